@@ -1,4 +1,3 @@
-import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { contentsOfFileData } from '../hdfs/fileData.ts'
 import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
@@ -24,16 +23,15 @@ export interface MapReduceCluster {
 }
 
 export function mapReduceClusterOf(world: World<MapReduceState>): MapReduceCluster {
-  const state = (address: Address) => world.state(address)
-  const workers = world.addresses.flatMap((address) => {
-    const found = state(address)
-    if (found?.role !== 'worker') return []
-    return [{ name: String(address), isUp: world.status(address) === 'up', state: found }]
-  })
+  const workers: MapReduceCluster['workers'][number][] = []
+  for (const address of world.addresses) {
+    const state = world.state(address)
+    if (state?.role === 'worker') workers.push({ name: String(address), isUp: world.status(address) === 'up', state })
+  }
   return {
-    client: state(MAPREDUCE_CLIENT) as MapReduceClientState,
-    master: state(MAPREDUCE_MASTER) as MapReduceMasterState,
-    namenode: state(NAMENODE) as NamenodeState,
+    client: world.state(MAPREDUCE_CLIENT) as MapReduceClientState,
+    master: world.state(MAPREDUCE_MASTER) as MapReduceMasterState,
+    namenode: world.state(NAMENODE) as NamenodeState,
     workers,
   }
 }

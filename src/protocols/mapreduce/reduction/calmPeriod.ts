@@ -12,8 +12,17 @@ import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { type MapReduceSettings, settingsOfEachJob } from '../settings.ts'
-import { formatAttemptId, type MapReduceState } from '../state.ts'
+import {
+  formatAttemptId,
+  MAPREDUCE_MASTER,
+  type MapReduceMasterState,
+  type MapReduceState,
+  type MapReduceWorkerState,
+  NAMENODE,
+  type TrackedWorker,
+} from '../state.ts'
 import { runTasksDirectly } from '../user-functions/runTasks.ts'
+import { cacheByIdentity } from './cacheByIdentity.ts'
 
 export type JobAmpleSetContext = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer>
 
@@ -39,8 +48,7 @@ export function isCalmPeriod(context: JobAmpleSetContext, cluster: MapReduceClus
     context.world.networkPartition === undefined &&
     context.actions.every((action) => CALM_ACTIONS.has(action.do)) &&
     context.messages.every(({ message }) => isCalmMessage(message)) &&
-    !isBlockMaintenanceActive(cluster.namenode) &&
-    canAllBlocksBeLocated(cluster.namenode) &&
+    canServeAllReads(cluster.namenode) &&
     canAllWritesFindDatanodes(context, cluster) &&
     areMapOutputsInPlace(cluster)
   )
@@ -69,33 +77,66 @@ function isCalmMessage(message: MapReduceMessage): boolean {
   }
 }
 
-function canAllBlocksBeLocated({ datanodes, files, leases, open }: NamenodeState): boolean {
-  // A lease means that a user is changing a file.
-  if (leases !== undefined || Object.values(open).some(({ lease }) => lease !== undefined)) return false
-  if (Object.values(datanodes).every(({ alive }) => alive)) return true
-  return Object.values(files).every((blocks) =>
-    blocks.every(({ replicas }) => replicas.some((name) => datanodes[name]?.alive)),
+/** Whether no file is being changed or repaired, and the namenode knows a live replica of every block. */
+const canServeAllReads = cacheByIdentity((namenode: NamenodeState): boolean => {
+  const { datanodes, files, leases, open } = namenode
+  return (
+    !isBlockMaintenanceActive(namenode) &&
+    leases === undefined &&
+    Object.values(open).every(({ lease }) => lease === undefined) &&
+    Object.values(files).every((blocks) =>
+      blocks.every(({ replicas }) => replicas.some((name) => datanodes[name]?.alive)),
+    )
   )
-}
+})
+
+/** Returns 0 if a disk has a limited size, because writers then compete for space. */
+const countWritableDatanodes = cacheByIdentity(({ datanodes }: NamenodeState): number => {
+  const all = Object.values(datanodes)
+  return all.some(({ disk }) => disk !== undefined) ? 0 : all.filter(({ alive }) => alive).length
+})
+
+const countExcludedDatanodes = cacheByIdentity(({ reduces }: MapReduceWorkerState): number =>
+  Math.max(0, ...Object.values(reduces).map(({ write }) => write?.excluded.length ?? 0)),
+)
 
 /** A write fails if it has excluded every live datanode. Each failure report in flight may exclude one more. */
 function canAllWritesFindDatanodes({ messages }: JobAmpleSetContext, { namenode, workers }: MapReduceCluster): boolean {
-  let spare = 0
-  for (const { alive, disk } of Object.values(namenode.datanodes)) {
-    if (disk !== undefined) return false
-    if (alive) spare++
-  }
-  for (const { message } of messages) if (message.kind === 'stored' && message.failed !== null) spare--
-  return workers.every(({ state }) =>
-    Object.values(state.reduces).every(({ write }) => (write?.excluded.length ?? 0) < spare),
-  )
+  let writable = countWritableDatanodes(namenode)
+  for (const { message } of messages) if (message.kind === 'stored' && message.failed !== null) writable--
+  return workers.every(({ state }) => countExcludedDatanodes(state) < writable)
 }
+
+const finishedMapAttemptsOf = cacheByIdentity(({ job }: MapReduceMasterState) =>
+  (job?.maps ?? []).flatMap(({ output }, task) =>
+    output === null ? [] : [{ worker: output.worker, id: formatAttemptId('map', task, output.attempt) }],
+  ),
+)
 
 /** A running worker that has lost a map output would answer a fetch with an error. */
 function areMapOutputsInPlace({ master, workers }: MapReduceCluster): boolean {
-  return (master.job?.maps ?? []).every(({ output }, task) => {
-    if (output === null) return true
-    const worker = workers.find(({ name }) => name === output.worker)
-    return !worker?.isUp || worker.state.maps[formatAttemptId('map', task, output.attempt)]?.phase === 'done'
+  for (const { worker, id } of finishedMapAttemptsOf(master))
+    for (const { name, isUp, state } of workers)
+      if (name === worker && isUp && state.maps[id]?.phase !== 'done') return false
+  return true
+}
+
+/**
+ * Whether the failure detectors can have no effect before the pending work has finished. Either they must wait for a
+ * timeout, which in turn waits for all work, or they have already noticed every crash.
+ */
+export function areFailureDetectorsIdle(
+  { otherTimers, actions, faultsLeft, world }: JobAmpleSetContext,
+  { master, namenode, workers }: MapReduceCluster,
+  { speculative, patience }: MapReduceSettings,
+): boolean {
+  // A crash could also cancel the timeout.
+  if (faultsLeft.crashes > 0 || actions.some((action) => action.do === 'crash')) return false
+  if (speculative || world.status(MAPREDUCE_MASTER) !== 'up' || world.status(NAMENODE) !== 'up') return false
+  if (otherTimers.some(({ timer }) => timer.kind === 'noWrite' || timer.kind === 'noPiece')) return true
+  return workers.every(({ name, isUp }) => {
+    const { alive, heard } = master.workers[name] as TrackedWorker
+    const isOverdue = alive && (master.job?.tick ?? 0) - heard >= patience
+    return alive === isUp && !isOverdue && namenode.datanodes[name]?.alive === isUp
   })
 }

@@ -5,24 +5,24 @@
 // Two block allocations commute up to the numbers of the new blocks, which no property reads. Closing an output file
 // is visible only to liveness properties. Their verdict depends on where runs end, and reordering does not change that.
 
-import type { PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
+import type { PendingMessage, PendingTimer } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isFileDataSentViaNamenode } from '../../hdfs/checks/invariants.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../cluster.ts'
-import type { MapReduceMessage } from '../messages.ts'
+import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { attemptIdsWithDuplicateFetch } from '../properties.ts'
 import type { MapReduceSettings } from '../settings.ts'
 import {
   attemptIdOfHdfsUser,
   formatAttemptId,
   MAPREDUCE_CLIENT,
-  MAPREDUCE_MASTER,
   type MapReduceJob,
   type MapReduceTask,
-  parseAttemptId,
+  type MapReduceWorkerState,
   type TaskAttemptId,
 } from '../state.ts'
-import { isCalmPeriod, type JobAmpleSetContext } from './calmPeriod.ts'
+import { cacheByIdentity } from './cacheByIdentity.ts'
+import { areFailureDetectorsIdle, isCalmPeriod, type JobAmpleSetContext } from './calmPeriod.ts'
 
 type Pending = PendingMessage<MapReduceMessage>
 
@@ -32,44 +32,73 @@ interface JobState {
   readonly settings: MapReduceSettings
 }
 
-/** Returns the messages of one attempt, or one message that commutes with all other events. */
-export function chooseJobAmpleSet(context: JobAmpleSetContext, settings: MapReduceSettings): Pending[] | undefined {
-  const { messages, world } = context
-  if (messages.length === 0) return undefined
-  const cluster = mapReduceClusterOf(world)
+/** Returns the messages of one attempt, or one event that commutes with all other events. */
+export function chooseJobAmpleSet(
+  context: JobAmpleSetContext,
+  settings: MapReduceSettings,
+): readonly (Pending | PendingTimer<MapReduceTimer>)[] | undefined {
+  const cluster = mapReduceClusterOf(context.world)
   if (!isCalmPeriod(context, cluster) || hasSafetyViolation(context, cluster)) return undefined
   const state = { context, cluster, settings }
-  // A crash discards the messages to its node, so it does not commute with their delivery.
-  const { actions, faultsLeft } = context
-  const mayCrash = (node: Address) =>
-    (faultsLeft.crashes > 0 && world.state(node)?.role === 'worker') ||
-    actions.some((action) => action.do === 'crash' && action.node === node)
+  return context.messages.length === 0 ? chooseReducerWork(state) : chooseMessages(state)
+}
+
+function chooseMessages(state: JobState): Pending[] | undefined {
+  const { messages } = state.context
   let smallest: Pending[] | undefined
   for (const pending of messages) {
-    if (mayCrash(pending.to)) continue
-    if (commutesWithAllEvents(pending.message, state)) return [pending]
+    if (mayCrash(pending.to, state)) continue
+    if (commutesWithAllEvents(pending, state)) return [pending]
     const owner = ownerOf(pending)
     if (owner === undefined) continue
     const group = messages.filter((other) => ownerOf(other) === owner)
-    if (group.length >= (smallest?.length ?? Number.POSITIVE_INFINITY) || group.some(({ to }) => mayCrash(to))) continue
-    if (!isUndisturbed(owner, group, state)) continue
+    if (smallest !== undefined && group.length >= smallest.length) continue
+    if (group.some(({ to }) => mayCrash(to, state)) || !isUndisturbed(owner, group, state)) continue
     if (group.length === 1) return group
     smallest = group
   }
   return smallest
 }
 
-/** The search does not check the states inside a chain of ample sets, so a chain must end at a violation. */
-function hasSafetyViolation({ world }: JobAmpleSetContext, { workers }: MapReduceCluster): boolean {
-  return (
-    isFileDataSentViaNamenode(world) ||
-    workers.some(({ state }) => Object.values(state.reduces).some((a) => attemptIdsWithDuplicateFetch(a).length > 0))
+/** After the map phase, only the failure detectors can observe the order in which the reducers finish computing. */
+function chooseReducerWork({ context, cluster, settings }: JobState): PendingTimer<MapReduceTimer>[] | undefined {
+  const { job } = cluster.master
+  if (job?.phase !== 'running' || job.mapsDone < job.maps.length || job.waitingReduces.length > 0) return undefined
+  const work = context.timers.find(
+    ({ timer }) => timer.kind === 'worked' && timer.attempt.startsWith('r') && soleAttemptsOf(job).has(timer.attempt),
   )
+  return work !== undefined && areFailureDetectorsIdle(context, cluster, settings) ? [work] : undefined
 }
 
-function commutesWithAllEvents(message: MapReduceMessage, { cluster, settings }: JobState): boolean {
+/** A crash discards the messages to its node, so it does not commute with their delivery. */
+function mayCrash(node: Address, { context: { faultsLeft, world, actions } }: JobState): boolean {
+  if (faultsLeft.crashes > 0 && world.state(node)?.role === 'worker') return true
+  return actions.some((action) => action.do === 'crash' && action.node === node)
+}
+
+const hasDuplicateFetch = cacheByIdentity(({ reduces }: MapReduceWorkerState): boolean =>
+  Object.values(reduces).some((attempt) => attemptIdsWithDuplicateFetch(attempt).length > 0),
+)
+
+/** The search does not check the states inside a chain of ample sets, so a chain must end at a violation. */
+function hasSafetyViolation({ world }: JobAmpleSetContext, { workers }: MapReduceCluster): boolean {
+  return isFileDataSentViaNamenode(world) || workers.some(({ state }) => hasDuplicateFetch(state))
+}
+
+function commutesWithAllEvents(pending: Pending, { context, cluster, settings }: JobState): boolean {
+  const { message, to } = pending
   const { job } = cluster.master
   switch (message.kind) {
+    // The master repeats an assignment that a ping has overtaken. The worker ignores the second copy.
+    case 'assignMap':
+    case 'assignReduce': {
+      const { maps, reduces, chain } = context.world.state(to) as MapReduceWorkerState
+      const attempts = message.kind === 'assignMap' ? maps : reduces
+      return message.chain?.run === chain?.run && Object.hasOwn(attempts, ownerOf(pending) as string)
+    }
+    // A finished map output never changes, so the reply is the same at any time.
+    case 'fetch':
+      return true
     // The client ends in the same state if the result of the job overtakes this confirmation.
     case 'submitted':
       return true
@@ -79,12 +108,14 @@ function commutesWithAllEvents(message: MapReduceMessage, { cluster, settings }:
     // The order of these reports matters only if a task is waiting for the freed slot, or a rival attempt may win.
     case 'mapDone':
       return (
-        job !== null && isOnlyAttempt(job.maps[message.task], message.attempt) && isMapOrderIrrelevant(job, settings)
+        job !== null &&
+        soleAttemptsOf(job).has(formatAttemptId('map', message.task, message.attempt)) &&
+        isMapOrderIrrelevant(job, settings)
       )
     case 'reduceDone':
       return (
         job !== null &&
-        isOnlyAttempt(job.reduces[message.task], message.attempt) &&
+        soleAttemptsOf(job).has(formatAttemptId('reduce', message.task, message.attempt)) &&
         job.waitingMaps.length + job.waitingReduces.length === 0
       )
     default:
@@ -101,14 +132,18 @@ function isMapOrderIrrelevant(job: MapReduceJob, { slowstart, lines }: MapReduce
   return waitsForAllMaps && waitingReduces.length === reduces.length
 }
 
-/** Whether the attempt is the task's only running attempt, so that the master will not kill it in favor of a backup. */
-function isOnlyAttempt(task: MapReduceTask | undefined, attempt: number): boolean {
-  const isAsExpected = task?.attempts.every((record) => (record.state === 'running') === (record.attempt === attempt))
-  return isAsExpected === true && task?.state === 'running'
-}
+/** Maps each running attempt without a rival to its task. The master cannot kill these attempts in favor of a backup. */
+const soleAttemptsOf = cacheByIdentity(({ maps, reduces }: MapReduceJob) => {
+  const sole = new Map<TaskAttemptId, MapReduceTask>()
+  for (const task of [...maps, ...reduces]) {
+    const [first, rival] = task.attempts.filter(({ state }) => state === 'running')
+    if (first !== undefined && rival === undefined) sole.set(`${task.id}.${first.attempt}`, task)
+  }
+  return sole
+})
 
 /** Returns the attempt that a message belongs to, or the client for the write of the input. Reports have no owner. */
-function ownerOf({ message }: Pending): string | undefined {
+const ownerOf = cacheByIdentity(({ message }: Pending): string | undefined => {
   switch (message.kind) {
     case 'assignMap':
       return formatAttemptId('map', message.task, message.attempt)
@@ -134,18 +169,19 @@ function ownerOf({ message }: Pending): string | undefined {
     default:
       return undefined
   }
-}
+})
 
 /** Whether no event outside `group` can affect the owner of these messages before one of them arrives. */
 function isUndisturbed(owner: string, group: readonly Pending[], state: JobState): boolean {
   const { job } = state.cluster.master
   if (owner === MAPREDUCE_CLIENT) return job === null
-  if (job?.phase !== 'running' || !/^[mr]\d+\.\d+$/.test(owner)) return false
-  const { kind, task, attempt } = parseAttemptId(owner)
-  const tracked = (kind === 'map' ? job.maps : job.reduces)[task]
-  if (tracked === undefined || !isOnlyAttempt(tracked, attempt)) return false
+  if (job?.phase !== 'running') return false
+  const tracked = soleAttemptsOf(job).get(owner)
+  if (tracked === undefined) return false
   if (state.context.timers.some(({ timer }) => timer.kind === 'worked' && timer.attempt === owner)) return false
-  return kind === 'map' || group.every((pending) => isReducerEventIndependent(pending, owner, tracked, job, state))
+  return (
+    owner.startsWith('m') || group.every((pending) => isReducerEventIndependent(pending, owner, tracked, job, state))
+  )
 }
 
 function isReducerEventIndependent(
@@ -155,17 +191,17 @@ function isReducerEventIndependent(
   job: MapReduceJob,
   { context, cluster, settings }: JobState,
 ): boolean {
-  const workerOf = (node: Address) => cluster.workers.find(({ name }) => name === node)
   switch (message.kind) {
     // A later update from the master could overtake these messages.
     case 'assignReduce':
     case 'outputs':
-      return from === MAPREDUCE_MASTER && job.mapsDone === job.maps.length
+      return job.mapsDone === job.maps.length
     // A later update appends another map output to the reducer's queue, with the same result before or after this fetch.
     case 'fetch':
     case 'piece': {
       if (job.mapsDone === job.maps.length) return true
-      const reducer = workerOf(task.attempts[parseAttemptId(owner).attempt]?.worker ?? '')?.state.reduces[owner]
+      const worker = task.attempts.find(({ state }) => state === 'running')?.worker
+      const reducer = cluster.workers.find(({ name }) => name === worker)?.state.reduces[owner]
       if (reducer === undefined || settings.lines.skipsBarrier) return false
       return [message.map, ...reducer.queue].every((map) => job.maps[map]?.state === 'done')
     }
@@ -175,7 +211,7 @@ function isReducerEventIndependent(
     // The first attempt that closes the file wins.
     case 'complete':
       return (
-        task.attempts.every(({ state, worker }) => state === 'running' || !workerOf(worker)?.isUp) &&
+        task.attempts.every(({ state, worker }) => state === 'running' || context.world.status(worker) !== 'up') &&
         context.messages.every(
           ({ message: other }) => other.kind !== 'complete' || other === message || other.file !== message.file,
         )
