@@ -27,8 +27,19 @@ function describeTerminalState(world: World<MapReduceState>): string {
           .sort()
       : 'down',
   )
-  const outputs = workers.map(({ isUp, state }) => (isUp ? Object.keys(state.maps).sort() : 'down'))
-  return JSON.stringify([client.phase, stored.sort(), attempts, outputs])
+  const outputs = workers.map(({ isUp, state }) =>
+    isUp
+      ? Object.values(state.maps)
+          .map(({ id, phase }) => `${id} ${phase}`)
+          .sort()
+      : 'down',
+  )
+  const disks = workers.map(({ state }) =>
+    Object.values(state.blocks)
+      .map(({ file }) => file)
+      .sort(),
+  )
+  return JSON.stringify([client.phase, stored.sort(), attempts, outputs, disks])
 }
 
 interface Case {
@@ -40,12 +51,24 @@ interface Case {
   readonly outcome?: string
   /** The number of steps between the start of the job and the start of the search. */
   readonly delay?: number
+  /** Starts the search when two reports of this kind are in flight. */
+  readonly racingReports?: string
 }
 
-function compare({ config, actions = [], code, bounds, property = 'OutputIsDirectCount', delay = 0 }: Case) {
+function compare({
+  config,
+  actions = [],
+  code,
+  bounds,
+  property = 'OutputIsDirectCount',
+  delay = 0,
+  racingReports,
+}: Case) {
   const scenario = job({ ...SMALL, ...TIMES, reducers: 1, ...config }, actions, code)
   const run = new ScenarioRun(mapReduceProtocol, scenario)
   while (mapReduceClusterOf(run.kernel).master.job?.phase !== 'running') run.step()
+  const countReports = () => run.kernel.messagesInFlight().filter(({ kind }) => kind === racingReports).length
+  while (racingReports !== undefined && countReports() < 2) expect(run.step()).toBeTruthy()
   return compareSearches(mapReduceProtocol, scenario, {
     step: run.kernel.steps + delay,
     property,
@@ -62,6 +85,14 @@ const CASES: Record<string, Case> = {
   'more map tasks than slots': { config: { input: THREE_SPLITS, workers: 2 } },
   'reducers that start early': { config: { input: THREE_SPLITS, slowstart: 0.3, replication: 1 } },
   'more reducers than slots': { config: { input: files('a m z\n'), reducers: 3, workers: 2, replication: 1 } },
+  'two map reports that race for a waiting task': {
+    config: { input: files('a\n', 'b\n', 'c\n'), workers: 2 },
+    racingReports: 'mapDone',
+  },
+  'two reduce reports that race for a waiting task': {
+    config: { input: files('a m z\n'), reducers: 3, workers: 2, replication: 1 },
+    racingReports: 'reduceDone',
+  },
   'a crash of the reducer’s worker': { actions: [crash('w1')] },
   'a crash of a datanode in the pipeline': { actions: [crash('w2')] },
   'a crash beside two reducers': { config: { input: files('a z\n'), reducers: 2 }, actions: [crash('w3')] },
@@ -78,7 +109,7 @@ const CASES: Record<string, Case> = {
   'a lost message': { config: { input: files('to be\n') }, bounds: { losses: 1 }, property: 'EachSplitCountedOnce' },
   'a crash that destroys the only replica': { config: { replication: 1 }, actions: [crash('w2')], outcome: 'violated' },
   'a map function that fails': {
-    config: { job: { map: '(file, line) => file === "f0" ? null.pairs : [[line, 1]]', reduce: '() => 1' }, workers: 2 },
+    config: { job: { map: '(file, line) => file === "f0" ? null.pairs : [[line, 1]]', reduce: '() => 1' }, workers: 3 },
     property: 'EachSplitCountedOnce',
   },
   'no barrier': { code: { instead: { 'schedule.barrier': 'early' } }, outcome: 'violated' },
