@@ -79,18 +79,19 @@ function compare({
 
 beforeAll(() => loadSandbox(() => 0))
 
+const TWO_SLOTS = ['w1', 'w2'].map((name) => ({ name, rack: 'r1', slots: 1 }))
 const THREE_SPLITS = files('to be\n', 'or\n', 'be\n')
 const CASES: Record<string, Case> = {
   'two reducers': { config: { reducers: 2 } },
-  'more map tasks than slots': { config: { input: THREE_SPLITS, workers: 2 } },
+  'more map tasks than slots': { config: { input: THREE_SPLITS, workers: TWO_SLOTS } },
   'reducers that start early': { config: { input: THREE_SPLITS, slowstart: 0.3, replication: 1 } },
-  'more reducers than slots': { config: { input: files('a m z\n'), reducers: 3, workers: 2, replication: 1 } },
+  'more reducers than slots': { config: { input: files('a m z\n'), reducers: 3, workers: TWO_SLOTS, replication: 1 } },
   'two map reports that race for a waiting task': {
-    config: { input: files('a\n', 'b\n', 'c\n'), workers: 2 },
+    config: { input: files('a\n', 'b\n', 'c\n'), workers: TWO_SLOTS },
     racingReports: 'mapDone',
   },
   'two reduce reports that race for a waiting task': {
-    config: { input: files('a m z\n'), reducers: 3, workers: 2, replication: 1 },
+    config: { input: files('a m z\n'), reducers: 3, workers: TWO_SLOTS, replication: 1 },
     racingReports: 'reduceDone',
   },
   'a crash of the reducer’s worker': { actions: [crash('w1')] },
