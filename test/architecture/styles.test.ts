@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 
 const read = (file: string) => readFileSync(file, 'utf8')
+const readWithoutComments = (file: string) => read(file).replace(/\/\*.*?\*\//gs, '')
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1] ?? '')
 const listSources = (pattern: RegExp) =>
   readdirSync('src', { recursive: true, encoding: 'utf8' })
@@ -12,7 +13,7 @@ const listSources = (pattern: RegExp) =>
 
 /** Returns the class names in the selectors of a stylesheet. */
 function readClassNames(file: string): Set<string> {
-  const selectors = captures(read(file).replace(/\/\*.*?\*\//gs, ''), /([^{};]+)\{/g)
+  const selectors = captures(readWithoutComments(file), /([^{};]+)\{/g)
   return new Set(captures(selectors.join(), /\.([a-z][\w-]*)/gi))
 }
 
@@ -42,6 +43,8 @@ describe('CSS classes', () => {
 // Chromium combines all `:has()` rules when it decides which elements to restyle. A single rule such as
 // `.row:has(.x) > *` therefore restyles the whole page at every step.
 test('no selector ends in * after :has()', () => {
-  const offenders = listSources(/\.css$/).filter((file) => /:has\([^{}]*\)[^{},]* \*\s*[,{]/.test(read(file)))
+  const offenders = listSources(/\.css$/).filter((file) =>
+    /:has\([^{}]*\)[^{},]* \*\s*[,{]/.test(readWithoutComments(file)),
+  )
   expect(offenders).toEqual([])
 })
