@@ -1,6 +1,7 @@
 import { findPseudocodeLine } from '../../src/engine/record/narrate.ts'
 import { withPseudocodeLineVariant } from '../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../src/features/model-check/counterexampleSearch.ts'
+import { loadProtocol } from '../../src/protocols/registry.ts'
 import { BranchTree } from '../../src/store/session/branchTree.ts'
 import { SLOPPY_PUT_DOCUMENT } from '../support/earlyTimeout.ts'
 import { read } from '../support/scenarios.ts'
@@ -127,6 +128,7 @@ test('an early timeout breaks a sloppy quorum, and the counterexample fires the 
   await page.locator('input[type=file]').setInputFiles({ name: 'slow.json', mimeType: 'application/json', buffer })
   await expect(page).toHaveTitle(new RegExp(SLOPPY_PUT_DOCUMENT.title))
   await showInvariants(page)
+  await loadProtocol('quorum')
   const model = new RunModel(read(SLOPPY_PUT_DOCUMENT))
   const result = modelChecker.result(page)
   await modelChecker.check(page, labelOf(model, 'EveryPutOnWReplicas')).click()
