@@ -78,6 +78,7 @@ export class OperationHistoryTable {
       if (effect.do === 'begin') {
         const operation: UserOperation = {
           id: entries.length + 1,
+          idInNodeStates: effect.operation,
           node,
           description: effect.description,
           invoked_us: now_us,

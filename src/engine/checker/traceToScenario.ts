@@ -132,6 +132,11 @@ class TraceTranslator<S, M, T, C> {
 
   #translated(value: unknown): unknown {
     if (isModelCheckerOperationId(value)) return this.#operations.get(value as number) ?? value
+    // An id can be part of a name, such as the writer "write 3" in HDFS.
+    if (typeof value === 'string')
+      return value.replace(/(?<= )\d+$/, (id) =>
+        isModelCheckerOperationId(Number(id)) ? String(this.#translated(Number(id))) : id,
+      )
     if (typeof value !== 'object' || value === null) return value
     if (Array.isArray(value)) return value.map((item) => this.#translated(item))
     return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, this.#translated(inner)]))

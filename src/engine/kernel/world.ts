@@ -8,6 +8,8 @@ export type NodeStatus = 'up' | 'crashed' | 'stopped'
 /** A request that a user made to the system, such as a lookup or a put. */
 export interface UserOperation {
   readonly id: OperationId
+  /** Set only in the model checker, where nodes know an operation by an id that does not depend on the event order. */
+  readonly idInNodeStates?: OperationId
   /** The node that received the request. */
   readonly node: Address
   /** The request, in the protocol's own format. */
@@ -59,3 +61,6 @@ export interface RunningWorld<S> extends World<S> {
    */
   touchedSince(step: number): Iterable<Address>
 }
+
+/** Returns the id by which node states and messages refer to an operation. */
+export const idKnownToNodes = ({ id, idInNodeStates }: UserOperation): OperationId => idInNodeStates ?? id

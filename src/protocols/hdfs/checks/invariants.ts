@@ -5,7 +5,7 @@ import {
   VERDICT_HOLDS,
   verdictFromOffenders,
 } from '../../../engine/checker/property.ts'
-import type { UserOperation, World } from '../../../engine/kernel/world.ts'
+import { idKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
@@ -115,7 +115,7 @@ function isWhatWasWritten(
     if (asked.do !== 'append') return []
     const { offset = null } = (operation.result ?? {}) as { offset?: number }
     const isBefore = !wasDeleted && (operation.returned_us ?? Number.POSITIVE_INFINITY) <= read.invoked_us
-    return [{ text: generateSampleRecordText(operation.id, asked.bytes), at: isBefore ? offset : null }]
+    return [{ text: generateSampleRecordText(idKnownToNodes(operation), asked.bytes), at: isBefore ? offset : null }]
   })
   return written.some((all) => {
     const expected = sliceFileData(all, offset, offset + length)
@@ -157,13 +157,14 @@ export function checkAppendedAtLeastOnce(
 ): PropertyVerdict {
   if (namenode.leases === undefined) return VERDICT_HOLDS
   const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
-  const lost = operations.flatMap(({ id, description, result }) => {
+  const lost = operations.flatMap((operation) => {
+    const { description, result } = operation
     const { block, from } = (result ?? {}) as { block?: string; from?: number }
     // Skip the blocks of deleted files.
     const info = block === undefined ? undefined : findBlockById(namenode, block)?.info
     if ((description as MapReduceOperation).do !== 'append' || info === undefined) return []
     const has = (datanode: string) =>
-      recordOffsetsIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(`${id} at ${from}`)
+      recordOffsetsIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(`${idKnownToNodes(operation)} at ${from}`)
     return info.replicas.every(has) ? [] : [info.id]
   })
   return verdictFromOffenders([...new Set(lost)])

@@ -1,4 +1,4 @@
-import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { idKnownToNodes, type UserOperation } from '../../../engine/kernel/world.ts'
 import { acknowledgedBlocks, writerIdForUserOperation } from '../namenode/writeLeases.ts'
 import type { NamenodeState } from '../state.ts'
 
@@ -19,8 +19,9 @@ export interface HdfsWriteResult {
  * Returns the outcome of a user's write. If the writer crashed and never reported a result, the outcome is read from
  * the namenode's state.
  */
-export function hdfsWriteResultOf({ id, result }: UserOperation, n: NamenodeState): HdfsWriteResult {
-  const reply = result as { bytes?: number; outcome?: HdfsWriteOutcome } | undefined
+export function hdfsWriteResultOf(write: UserOperation, n: NamenodeState): HdfsWriteResult {
+  const id = idKnownToNodes(write)
+  const reply = write.result as { bytes?: number; outcome?: HdfsWriteOutcome } | undefined
   if (reply?.bytes !== undefined) return { outcome: 'written', stored_bytes: reply.bytes }
   const revoked = n.revokedLeases?.[writerIdForUserOperation(id)]
   if (revoked?.cause === 'expired') return { outcome: 'recovered', stored_bytes: revoked.bytes }
@@ -39,7 +40,7 @@ export function hdfsWriteResultOf({ id, result }: UserOperation, n: NamenodeStat
  */
 export function lengthsOfFilesWritten(write: UserOperation, bytes: number, n: NamenodeState): number[] {
   const { outcome } = hdfsWriteResultOf(write, n)
-  const revoked = n.revokedLeases?.[writerIdForUserOperation(write.id)]
+  const revoked = n.revokedLeases?.[writerIdForUserOperation(idKnownToNodes(write))]
   return [
     ...(outcome === 'refused' || outcome === 'recovered' ? [] : [bytes]),
     ...(revoked?.cause === 'expired' ? [revoked.bytes] : []),
