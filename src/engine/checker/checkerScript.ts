@@ -12,7 +12,7 @@ interface ActionSequence {
 }
 
 /** Actions that affect nodes or the network regardless of what the nodes are doing. */
-const ENVIRONMENT_ACTIONS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
+export const ENVIRONMENT_ACTIONS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
 
 /**
  * The actions that the model checker can try. Each action in the scenario's `actions` list runs once. Each action in

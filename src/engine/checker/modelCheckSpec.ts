@@ -134,7 +134,7 @@ export interface ModelCheckReduction<S, M, T> {
   readonly symmetricNodes?: readonly Address[]
   /** Like `symmetricNodes`, but with several classes. Only the nodes of the same class are interchangeable. */
   readonly symmetryClasses?: readonly (readonly Address[])[]
-  /** Whether an action changes nothing in a search, such as a delay. The search omits such actions. */
+  /** Whether an action adds no runs, such as a delay or an action that `may` allows anyway. The search omits it. */
   hasNoEffect?(action: ScenarioAction): boolean
   /** Replaces the spec's own `relevantResult`. */
   readonly relevantResult?: ModelCheckSpec<S, M, T>['relevantResult']

@@ -3,6 +3,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
+import { createChordReduction } from './modelCheckReduction.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { successorListOf } from './state.ts'
 
@@ -21,7 +22,13 @@ export function chordModelCheckSpec(
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
   const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))
   // After an early timeout, the late reply is still in flight, so a new request must not reuse its number.
-  return { ...(timeouts === 0 && { canonicalState: withoutRequestCounter }), allows, may, settles: true }
+  return {
+    ...(timeouts === 0 && { canonicalState: withoutRequestCounter }),
+    allows,
+    may,
+    settles: true,
+    reduction: createChordReduction(scenario, [...verbs]),
+  }
 }
 
 /**

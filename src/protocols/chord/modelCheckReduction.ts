@@ -1,0 +1,61 @@
+import { ENVIRONMENT_ACTIONS } from '../../engine/checker/checkerScript.ts'
+import type { ModelCheckReduction } from '../../engine/checker/modelCheckSpec.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { ChordConfig } from './config.ts'
+import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
+import { chordSettingsOf } from './settings.ts'
+import { emptyChordState } from './state.ts'
+
+/** Returns the model checker's reduction rules for Chord. `maintenanceVerbs` names the maintenance actions. */
+export function createChordReduction(
+  scenario: Scenario,
+  maintenanceVerbs: readonly string[],
+): ModelCheckReduction<ChordState, ChordMessage, ChordTimer> {
+  const hasFingerTimer = chordSettingsOf(scenario).periods?.fixFingers !== undefined
+  const areCrashesFinal = !canNodeRestart(scenario)
+  return {
+    canonicalState(n, status) {
+      if (status === 'crashed' && areCrashesFinal) return withoutPointers(n)
+      return hasFingerTimer ? n : withoutNextFinger(n)
+    },
+    hasNoEffect: (action) => isRedundantMaintenance(action, scenario, maintenanceVerbs),
+  }
+}
+
+/** Only the periodic timer of fix_fingers reads `nextFinger`. Without this timer, the field has no effect. */
+function withoutNextFinger({ nextFinger: _nextFinger, ...n }: ChordState): ChordState {
+  return n
+}
+
+/** A node that never runs again matters only to the invariants. They read its keys, and whether it had a successor. */
+function withoutPointers({ successor, keys }: ChordState): ChordState {
+  return { ...emptyChordState(), successor: successor === null ? null : 0, keys }
+}
+
+/** Whether a crashed node might recover, or join again with the same identifier. */
+function canNodeRestart({ actions, may = [], config }: Scenario): boolean {
+  const isJoin = (action: ScenarioAction) => action.do === 'join' || action.do === 'create'
+  if ([...actions, ...may].some((action) => action.do === 'recover') || may.some(isJoin)) return true
+  const { nodes } = config as ChordConfig
+  const joining = actions.filter(isJoin).map(({ node }) => node)
+  if ('count' in nodes) return joining.length > 0
+  return new Set<unknown>([...nodes, ...joining]).size < nodes.length + joining.length
+}
+
+/**
+ * Whether a scripted maintenance action adds no runs, because the search may start it at any time anyway. It must be
+ * kept if a different kind of action at the same node has to wait for it.
+ */
+function isRedundantMaintenance(
+  action: ScenarioAction,
+  { actions, may = [] }: Scenario,
+  maintenanceVerbs: readonly string[],
+): boolean {
+  const isAlwaysAllowed = ({ do: verb, node }: ScenarioAction) =>
+    typeof node === 'number' &&
+    maintenanceVerbs.includes(verb) &&
+    may.some((other) => other.do === verb && other.node === 'all')
+  const canWait = ({ do: verb, node }: ScenarioAction) =>
+    !ENVIRONMENT_ACTIONS.includes(verb) && (typeof node !== 'number' || node === action.node)
+  return isAlwaysAllowed(action) && actions.slice(actions.indexOf(action)).filter(canWait).every(isAlwaysAllowed)
+}
