@@ -1,5 +1,6 @@
-import type { ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
+import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { createHdfsReduction } from '../hdfs/model-check/reduction.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
 import type { MapReduceConfig } from './config.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
@@ -32,7 +33,8 @@ const LIVENESS_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set(['ping'
  */
 export function mapReduceModelCheckSpec(
   scenario: Scenario,
-  property?: string,
+  property: string | undefined,
+  bounds: ModelCheckBounds,
 ): ModelCheckSpec<MapReduceState, MapReduceMessage, MapReduceTimer> {
   const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig)
   return {
@@ -42,11 +44,15 @@ export function mapReduceModelCheckSpec(
     isHeartbeat: ({ kind }) => LIVENESS_MESSAGES.has(kind),
     canonicalState: (state) => canonicalState(state, settings),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'worker',
-    ...(!settings.isHdfsOnly && { reduction: mapReduceJobReduction(scenario, property) }),
+    reduction: settings.isHdfsOnly
+      ? createHdfsReduction(scenario, property, bounds)
+      : mapReduceJobReduction(scenario, property),
     rules: [
       'The model checker crashes only workers. It does not limit the number of heartbeats.',
       ...(settings.isHdfsOnly
-        ? []
+        ? [
+            'While a datanode is running, the namenode checks for missed heartbeats only in an early timeout. Otherwise it never marks a datanode dead or replaces lost replicas.',
+          ]
         : ['The model checker does not run re-replication, so it does not check that lost replicas are replaced.']),
     ],
   }

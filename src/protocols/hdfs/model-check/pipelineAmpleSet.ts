@@ -1,0 +1,102 @@
+import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { MapReduceMessage, MapReduceTimer } from '../../mapreduce/messages.ts'
+import { type MapReduceState, type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
+import type { NamenodeState } from '../state.ts'
+
+type Context = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer>
+type Message = PendingMessage<MapReduceMessage>
+type MessageOfKind<K extends MapReduceMessage['kind']> = Extract<MapReduceMessage, { kind: K }>
+
+/**
+ * Returns one message of a write pipeline or of a record's push as an ample set. No timer fires while the message is in
+ * flight, and its handler ends no operation and sends no file data to the namenode. Valid only without injected faults.
+ */
+export function findIndependentPipelineMessage(context: Context): readonly Message[] | undefined {
+  const found = context.messages.find(({ to, message }) => {
+    const nextNodes = nextNodesIfIndependent(message, to, context)
+    return nextNodes !== undefined && !canBeDisconnected(to, nextNodes, context)
+  })
+  return found && [found]
+}
+
+/**
+ * If no other message can conflict with this message, returns the nodes to which its receiver may send next. Otherwise
+ * returns undefined.
+ */
+function nextNodesIfIndependent(
+  message: MapReduceMessage,
+  receiver: Address,
+  context: Context,
+): readonly Address[] | undefined {
+  switch (message.kind) {
+    case 'allocated':
+      // An empty pipeline ends the write.
+      return message.pipeline.length > 0 && isOnlyAccessToBlock(message, context)
+        ? message.pipeline.slice(0, 1)
+        : undefined
+    case 'write':
+      return isOnlyAccessToBlock(message, context) ? message.route.slice(message.at - 1, message.at + 2) : undefined
+    case 'stored': {
+      if (!isOnlyAccessToBlock(message, context)) return undefined
+      if (message.at === 0) return [NAMENODE]
+      const relay = stateOf(receiver, context).relays[message.block]
+      return relay?.route.slice(relay.at - 1, relay.at)
+    }
+    case 'push':
+      return isOnlyPushInFlight(message, context) ? message.route : undefined
+    case 'pushed':
+      return isOnlyPushInFlight(message, context)
+        ? stateOf(receiver, context).appends?.[message.writer]?.replicas.slice(0, 1)
+        : undefined
+    default:
+      return undefined
+  }
+}
+
+const stateOf = (node: Address, { world }: Context) => world.state(node) as MapReduceWorkerState
+
+const messagesOfWriter = (writer: string, { messages }: Context) =>
+  messages.filter(({ message }) => 'writer' in message && message.writer === writer)
+
+/**
+ * Nobody can locate the unacknowledged block of an open file, so only its writer's messages and the deletion of the
+ * file can touch it. Storing the block is invisible, because an open file already counts as pending repair work.
+ */
+function isOnlyAccessToBlock({ writer }: MessageOfKind<'allocated' | 'write' | 'stored'>, context: Context): boolean {
+  const file = (context.world.state(NAMENODE) as NamenodeState).open[writer]?.file
+  return (
+    file !== undefined &&
+    messagesOfWriter(writer, context).length === 1 &&
+    !context.messages.some(({ message }) => message.kind === 'delete' && message.file === file) &&
+    !context.actions.some((action) => action.do === 'delete' && action.file === file)
+  )
+}
+
+/**
+ * Whether the writer's messages all belong to one push, and none is a duplicate. They then only fill buffers that
+ * nobody reads before the last acknowledgment has arrived.
+ */
+function isOnlyPushInFlight({ writer }: MessageOfKind<'push' | 'pushed'>, context: Context): boolean {
+  const awaited: Address[] = []
+  let user: Address | undefined
+  for (const { to, message } of messagesOfWriter(writer, context)) {
+    if (message.kind === 'push') awaited.push(...message.route.slice(message.at))
+    else if (message.kind === 'pushed') awaited.push(message.datanode)
+    else return false
+    user = message.kind === 'push' ? message.route[0] : to
+  }
+  const append = stateOf(user as Address, context).appends?.[writer]
+  if (append?.phase !== 'push') return false
+  const all = [...append.pushed, ...awaited]
+  return new Set(all).size === all.length && all.every((datanode) => append.replicas.includes(datanode as string))
+}
+
+/** Whether a remaining action can decide whether this message or the next message is lost. */
+function canBeDisconnected(receiver: Address, nextNodes: readonly Address[], { actions }: Context): boolean {
+  return actions.some(({ do: verb, node }) => {
+    if (verb === 'crash') return node === receiver || node === NAMENODE
+    if (verb === 'recover') return nextNodes.includes(node as Address)
+    return verb === 'partition' || verb === 'heal'
+  })
+}

@@ -1,0 +1,89 @@
+import type { ModelCheckBounds, ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
+import type { MapReduceState } from '../../mapreduce/state.ts'
+import type { RecordAppendProgress } from '../state.ts'
+import { findIndependentPipelineMessage } from './pipelineAmpleSet.ts'
+
+const JOB_PROPERTIES = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']
+
+/** These properties read neither the results nor the order of user operations. */
+const PROPERTIES_WITHOUT_HISTORY = ['BlocksReplicated', 'NoDataThroughNamenode']
+
+/** Returns the model checker's reduction rules for a scenario without a MapReduce job. */
+export function createHdfsReduction(
+  scenario: Scenario,
+  property: string | undefined,
+  { losses, duplicates, crashes, timeouts }: ModelCheckBounds,
+): ModelCheckReduction<MapReduceState, MapReduceMessage, MapReduceTimer> {
+  const isFaultFree = losses + duplicates + crashes + timeouts === 0
+  const guarantee = findGuarantee(scenario, property)
+  const reads = countActions(scenario, 'read')
+  return {
+    ...(guarantee && { guarantee }),
+    // Each read is checked once, when it returns.
+    ...(property === 'ReadsReturnWhatWasWritten' && { isDecided: (world) => countReturnedReads(world) === reads }),
+    ...(PROPERTIES_WITHOUT_HISTORY.includes(property ?? '') && {
+      relevantResult: () => 'returned',
+      isOrderRelevant: () => false,
+    }),
+    // The search has no clock.
+    hasNoEffect: (action) => action.do === 'advance',
+    canonicalState: withoutFinishedOperations,
+    ...(isFaultFree && { ampleSet: findIndependentPipelineMessage }),
+  }
+}
+
+/** If the scenario has none of the events that the property is about, returns a sentence that says so. */
+function findGuarantee(scenario: Scenario, property = ''): string | undefined {
+  if (JOB_PROPERTIES.includes(property)) return 'This invariant is about a MapReduce job, and the scenario has no job.'
+  if (property === 'AppendedAtLeastOnce' && countActions(scenario, 'append') === 0)
+    return 'This invariant is about appended records, and the scenario appends no record.'
+  if (property === 'ReadsReturnWhatWasWritten' && countActions(scenario, 'read') === 0)
+    return 'This invariant is about reads, and the scenario reads no file.'
+  return undefined
+}
+
+/** Returns how often an action with this verb can happen in one run. */
+function countActions({ actions, may = [] }: Scenario, verb: string): number {
+  const hasVerb = (action: ScenarioAction) => action.do === verb
+  return may.some(hasVerb) ? Number.POSITIVE_INFINITY : actions.filter(hasVerb).length
+}
+
+const countReturnedReads = ({ operations }: World<MapReduceState>): number =>
+  operations.filter(
+    ({ description, returned_us }) => (description as MapReduceOperation).do === 'read' && returned_us !== undefined,
+  ).length
+
+/** Reduces each finished read, write and append to its phase. The handlers read nothing else of a finished operation. */
+function withoutFinishedOperations(state: MapReduceState): MapReduceState {
+  if (state.role !== 'client' && state.role !== 'worker') return state
+  const { reads, writes, appends } = state
+  return {
+    ...state,
+    ...(reads && { reads: keepOnlyPhaseIfFinished(reads) }),
+    ...(writes && { writes: keepOnlyPhaseIfFinished(writes) }),
+    ...(appends && { appends: keepOnlyPhaseIfFinished(withSortedAcknowledgments(appends)) }),
+  }
+}
+
+/** An append reads `pushed` only while it pushes its record, and then only as a set. */
+const withSortedAcknowledgments = (
+  appends: Record<string, RecordAppendProgress>,
+): Record<string, RecordAppendProgress> =>
+  Object.fromEntries(
+    Object.entries(appends).map(([id, append]) => [
+      id,
+      append.phase === 'push' ? { ...append, pushed: append.pushed.toSorted() } : { ...append, pushed: [] },
+    ]),
+  )
+
+function keepOnlyPhaseIfFinished<P extends { phase: string }>(operations: Record<string, P>): Record<string, P> {
+  return Object.fromEntries(
+    Object.entries(operations).map(([id, progress]) => [
+      id,
+      progress.phase === 'done' || progress.phase === 'failed' ? ({ phase: 'done' } as P) : progress,
+    ]),
+  )
+}
