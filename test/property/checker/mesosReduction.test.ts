@@ -64,7 +64,20 @@ test('Mesos: the reduced search agrees with the plain search on small clusters',
       const options = { property, step, bounds: { rounds, states: 3000 }, describeTerminalState }
       outcomes.add(compareSearches(mesosProtocol, scenario, options).plain.outcome)
     }),
-    { numRuns: Number(process.env.RUNS ?? 60), seed: 36 },
+    { numRuns: 60, seed: 36 },
   )
   expect([...outcomes]).toEqual(expect.arrayContaining(['holds', 'violated']))
+})
+
+test('Mesos: a status update that is in flight when the search begins can still arrive late', SLOW, () => {
+  const task = { cpus: 3, mem_gb: 1 }
+  const frameworks = [{ name: 'A', tasks: [{ ...task, duration_s: 1 }] }]
+  // B registers while the master has not yet learned that A's task has ended.
+  const actions = [{ do: 'addFramework', at_ms: 1042, framework: { name: 'B', tasks: [task] } }]
+  const config = { agents: { count: 1, cpus: 3, mem_gb: 4 }, frameworks }
+  const scenario = mesosScenario(config, actions, { network: { latency_ms: 10 } })
+  for (let step = 10; step <= 20; step++) {
+    const options = { property: 'OneOfferAtATime', step, describeTerminalState }
+    expect(compareSearches(mesosProtocol, scenario, options).plain.outcome).toBe('holds')
+  }
 })

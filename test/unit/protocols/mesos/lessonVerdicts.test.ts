@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest'
+import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
+import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { publicScenario, recorded } from '../../../support/scenarios.ts'
+
+const ALL_HOLD = { NoAgentOverCapacity: 'holds', OneOfferAtATime: 'holds', BooksAgree: 'holds', EveryTaskRuns: 'holds' }
+/** The search does not answer offers for the user, so the user's tasks never start. */
+const WAITS_FOR_USER = { ...ALL_HOLD, EveryTaskRuns: 'violated' }
+
+/** The verdicts from the first offer on. The lessons without a verdict are listed at the end of this file. */
+const VERDICTS = {
+  'mesos-two-frameworks': ALL_HOLD,
+  'mesos-drf-contended': ALL_HOLD,
+  'mesos-drf-priority': ALL_HOLD,
+  'mesos-drf': ALL_HOLD,
+  'mesos-gpus': ALL_HOLD,
+  'mesos-jobs-and-tasks': ALL_HOLD,
+  'mesos-remainder': ALL_HOLD,
+  'mesos-challenge-idle': ALL_HOLD,
+  'mesos-challenge-starve': ALL_HOLD,
+  'mesos-new': ALL_HOLD,
+  'mesos-answer-yourself': WAITS_FOR_USER,
+  'mesos-place-tasks': WAITS_FOR_USER,
+}
+
+test.for(Object.entries(VERDICTS))('%s has a verdict for every invariant', { tags: ['slow'] }, ([name, expected]) => {
+  const scenario = publicScenario(name)
+  const step = recorded(mesosProtocol, scenario).milestones.find(({ kind }) => kind === 'offer')?.step ?? 0
+  const verdicts = mesosProtocol.suite.properties.map(({ name: property }) => {
+    const query = createModelCheckQuery(mesosProtocol, scenario, step, { property, bounds: { states: 12_000 } })
+    return [property, new ModelChecker(query).search().outcome]
+  })
+  expect(Object.fromEntries(verdicts)).toEqual(expected)
+})
+
+test.todo('mesos-blue-file: delay scheduling can start an allocation round at any time, so few events commute')
+test.todo('mesos-three-masters: the master can crash at any time, and the reduction does not apply to faults')
+test.todo('mesos-200-agents: each allocation round can shuffle the agents in too many ways')
