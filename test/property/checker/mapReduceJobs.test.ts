@@ -91,7 +91,7 @@ const CASES: Record<string, Case> = {
     racingReports: 'mapDone',
   },
   'two reduce reports that race for a waiting task': {
-    config: { input: files('a m z\n'), reducers: 3, workers: TWO_SLOTS, replication: 1 },
+    config: { input: files('z\n'), reducers: 3, workers: TWO_SLOTS, replication: 1 },
     racingReports: 'reduceDone',
   },
   'a crash of the reducer’s worker': { actions: [crash('w1')] },

@@ -145,7 +145,7 @@ test('MapReduce: the output equals the direct count in every interleaving of two
   })
   // The input is in HDFS, and the first tasks have been assigned.
   const run = runUntil(mapReduceProtocol, scenario, ({ kernel }) => kernel.state('master').job?.phase === 'running')
-  const query = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 } }
+  const query = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 }, isPlain: true }
   const { outcome, states } = modelCheck(mapReduceProtocol, scenario, query)
   expect([outcome, states > 400_000]).toEqual(['holds', true])
 })
@@ -167,7 +167,7 @@ test('MapReduce: a chain of two jobs gives the sequential result in every interl
     actions: [{ do: 'submit' }],
   })
   const run = runUntil(mapReduceProtocol, scenario, ({ kernel }) => kernel.state('master').job?.phase === 'running')
-  const query = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 } }
+  const query = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 }, isPlain: true }
   const { outcome, states } = modelCheck(mapReduceProtocol, scenario, query)
   expect([outcome, states > 100]).toEqual(['holds', true])
 })
