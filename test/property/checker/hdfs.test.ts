@@ -43,6 +43,7 @@ describe('the reduced search of HDFS', { tags: ['slow'] }, () => {
   test.each([
     ['a read', [READ]],
     ['a crash and a recovery', [CRASH, RECOVER]],
+    ['a crash in the middle of the pipeline', [{ do: 'crash', node: 'w1' }]],
     ['a deletion', [DELETE]],
     ['an append and a crash', [APPEND, CRASH]],
   ])('reaches the same quiescent states as the plain search with %s', (_, actions) => {
