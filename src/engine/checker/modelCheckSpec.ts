@@ -134,6 +134,8 @@ export interface ModelCheckReduction<S, M, T> {
   readonly symmetricNodes?: readonly Address[]
   /** Like `symmetricNodes`, but with several classes. Only the nodes of the same class are interchangeable. */
   readonly symmetryClasses?: readonly (readonly Address[])[]
+  /** Whether a large search also follows random runs, which find long counterexamples much sooner. */
+  readonly triesRandomRuns?: boolean
   /** Whether an action adds no runs, such as a delay or an action that `may` allows anyway. The search omits it. */
   hasNoEffect?(action: ScenarioAction): boolean
   /** Replaces the spec's own `relevantResult`. */
@@ -141,10 +143,10 @@ export interface ModelCheckReduction<S, M, T> {
   /** Whether the property can still depend on the fact that `earlier` returned before `later` started. */
   readonly isOrderRelevant?: (earlier: UserOperation, later: UserOperation) => boolean
   /**
-   * Set if the scenario's settings alone guarantee the property. The search then checks only its initial state, and the
-   * result shows these sentences as the reason.
+   * Returns the reason why the scenario's settings guarantee the property from this initial state, or undefined. With a
+   * reason, the search checks only its initial state, and the result shows the reason.
    */
-  readonly guarantee?: string
+  findGuarantee?(start: World<S>): string | undefined
   /** Whether the property, which holds in this state, also holds in every later state. The search stops there. */
   isDecided?(world: RunningWorld<S>): boolean
 }

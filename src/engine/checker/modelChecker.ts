@@ -6,6 +6,7 @@ import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
 import { AmpleSetReducer } from './reduction/ampleSets.ts'
+import { RandomRunProbe } from './reduction/randomRuns.ts'
 import { removeTransitions } from './reduction/removeTransitions.ts'
 import { SleepSetReducer } from './reduction/sleepSets.ts'
 import { StateKeyHasher } from './reduction/stateKeyHasher.ts'
@@ -101,6 +102,8 @@ export class ModelChecker<S, M, T, C> {
   readonly #enabled: EnabledTransitions<S, M, T, C>
   readonly #space: StateSpace<S, M, T, C>
   readonly #sleep: SleepSetReducer<S, M, T, C> | undefined
+  readonly #guarantee: string | undefined
+  readonly #probe: RandomRunProbe<S, M, T, C> | undefined
   readonly #ample: AmpleSetReducer<S, M, T, C> | undefined
   /**
    * The cycle proviso: every state must lead to a fully expanded state, or else a cycle of ample sets could postpone a
@@ -123,7 +126,8 @@ export class ModelChecker<S, M, T, C> {
   #isLimitedByTimers = false
   #depth = 0
   #levelEnd = 1
-  #violation: { readonly place: number; readonly property: string } | undefined
+  /** A violation has the index of a visited state, or the path of the random run that found it. */
+  #violation: { readonly place: number | readonly TakenTransition[]; readonly property: string } | undefined
   /** The best counterexample so far. It is set as soon as the violation is known. */
   #counterexample: Counterexample<M, T> | undefined
   #shortening: Iterator<void> | undefined
@@ -158,10 +162,13 @@ export class ModelChecker<S, M, T, C> {
     this.#verdicts = new VerdictCache(query, properties, stateCodec, this.#memory)
     this.#enabled = new EnabledTransitions(space, this.#bounds, query.settles === true)
     this.#space = space
+    this.#guarantee = spec.reduction?.findGuarantee?.(stateCodec.worldOf(stateCodec.start))
     this.#keys = new StateKeyHasher(space, this.#enabled)
     const method = reductionMethodOf(query, spec)
     if (method === 'ampleSets') this.#ample = new AmpleSetReducer(space, this.#enabled, this.#verdicts)
     if (method === 'sleepSets') this.#sleep = new SleepSetReducer(space, this.#memory)
+    if (spec.reduction?.triesRandomRuns && method !== undefined && !query.skipsAmpleSets)
+      this.#probe = new RandomRunProbe(space, this.#enabled, this.#ample)
     if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
       this.#recovery = new LivenessGraph()
       this.#isLimitedByTimers = query.areTimersStopped === true
@@ -207,6 +214,11 @@ export class ModelChecker<S, M, T, C> {
         if (result !== undefined) return result
         continue
       }
+      if (this.#probe?.isDue(this.#seen.size)) {
+        const found = this.#probe.run((row, isEnd) => this.#findViolation(row, isEnd))
+        if (found !== undefined) this.#setViolation(found.path, found.property)
+        continue
+      }
       if (this.#nextToExpand === this.#levelEnd) {
         this.#depth++
         this.#levelEnd = this.#seen.size
@@ -221,9 +233,9 @@ export class ModelChecker<S, M, T, C> {
   }
 
   /** Sets the counterexample, and makes it as short as a limited amount of work allows. Yields to allow a pause. */
-  *#shorten(stateIndex: number, property: string): Generator<void> {
-    const path = this.#pathTo(stateIndex)
-    const isShortest = this.#ample === undefined || path.length === 0
+  *#shorten(place: number | readonly TakenTransition[], property: string): Generator<void> {
+    const path = typeof place === 'number' ? this.#pathTo(place) : place
+    const isShortest = (this.#ample === undefined && typeof place === 'number') || path.length === 0
     this.#setCounterexample(path, property, isShortest)
     if (isShortest) return
     const limits = { ...SHORTEST_SEARCH_LIMITS, depth: DEFAULT_MODEL_CHECK_BOUNDS.depth }
@@ -309,7 +321,7 @@ export class ModelChecker<S, M, T, C> {
     const states = this.#seen.size
     if (outcome === 'violated' && this.#counterexample) return { outcome, states, ...this.#counterexample.details }
     const { property } = this.#query
-    const guarantee = outcome === 'holds' ? this.#space.spec.reduction?.guarantee : undefined
+    const guarantee = outcome === 'holds' ? this.#guarantee : undefined
     const isComplete = outcome === 'holds' || limit === 'timers'
     return {
       outcome,
@@ -322,8 +334,14 @@ export class ModelChecker<S, M, T, C> {
     }
   }
 
-  #setViolation(stateIndex: number, property: string): void {
-    this.#violation ??= { place: stateIndex, property }
+  /** Returns the property that one state shows to be violated. For a liveness property, the run must end there. */
+  #findViolation(row: StateVector, isEnd: boolean): string | null {
+    const isFinal = this.#recovery === undefined || (isEnd && !this.#query.areTimersStopped && !this.#needsTimers(row))
+    return isFinal ? this.#verdicts.findFalse(row) : null
+  }
+
+  #setViolation(place: number | readonly TakenTransition[], property: string): void {
+    this.#violation ??= { place, property }
     this.#memory.removeLimit()
   }
 
@@ -365,7 +383,7 @@ export class ModelChecker<S, M, T, C> {
     // No later transition can change the results of operations that have returned.
     if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return true
     if (this.#recovery !== undefined && this.#recovery.statusOf(stateIndex) !== 'true') return false
-    if (this.#space.spec.reduction?.guarantee !== undefined) return true
+    if (this.#guarantee !== undefined) return true
     return this.#space.spec.reduction?.isDecided?.(this.#stateCodec.worldOf(row)) === true
   }
 

@@ -1,6 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { createModelCheckQuery } from '../../../src/engine/checker/createQuery.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS } from '../../../src/engine/checker/modelCheckSpec.ts'
 import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
+import { findFreshReadsGuarantee } from '../../../src/protocols/quorum/reduction/guarantees.ts'
+import { findQuorumSearchTraits } from '../../../src/protocols/quorum/reduction/scenarioTraits.ts'
 import { type Document, read } from '../../support/scenarios.ts'
 import { compareSearches } from './compareSearches.ts'
 
@@ -84,11 +88,55 @@ describe('the reduced search of the quorum lab', () => {
     fc.assert(
       fc.property(searches, ({ n, config, operations, faults, code, bounds, property, step }) => {
         const scenario = scenarioOf(n, config, [...operations, ...faults], code)
-        const options = { step, bounds: { ...bounds, states: 4000 }, ...(property && { property }) }
+        const options = { step, bounds: { ...bounds, states: 2500 }, ...(property && { property }) }
         outcomes.add(compareSearches(quorumProtocol, scenario, options).plain.outcome)
       }),
       { numRuns: 60 },
     )
     expect([...outcomes]).toEqual(expect.arrayContaining(['holds', 'violated']))
+  })
+
+  const ONE_PUT = [put('alice', '1'), get('alice')]
+  const TWO_PUTS = [put('alice', '1'), put('alice', '2'), get('alice')]
+  const TWO_WRITERS = [put('bob', '1'), put('alice', '2'), get('alice')]
+  const TWO_GETS = [put('alice', '1'), get('bob'), get('bob')]
+  const WIPE = { do: 'wipe', node: 'N1' }
+  const SKEW = { do: 'clockSkew', node: 'alice', ms: -500 }
+  const PARTITION = { do: 'partition', groups: [['alice', 'N1'], ['N2']] }
+  const LOCAL = { w: 2, r: 2, unreachable: 'answerLocal' }
+  const NO_CHECK = { without: ['write.if'] }
+
+  // Each violation is hidden if a rule is applied outside its conditions.
+  it.for<[string, string, Document, Document[], Document?, number?]>([
+    ['W + R = N', 'SetsOverlap', { w: 1, r: 1 }, ONE_PUT],
+    ['a get with its own R', 'SetsOverlap', { w: 1, r: 2 }, [put('alice', '1'), get('alice', { r: 'ONE' })]],
+    ['a lost disk', 'EveryPutOnWReplicas', { w: 2, r: 1 }, [...ONE_PUT, WIPE]],
+    ['local answers', 'EveryPutOnWReplicas', LOCAL, [...ONE_PUT, PARTITION]],
+    ['one ack too few', 'EveryPutOnWReplicas', { w: 2, r: 1 }, ONE_PUT, { instead: { 'put.wait': 'oneLess' } }],
+    ['no version check', 'ReplicasAgree', { w: 1, r: 2 }, TWO_PUTS, NO_CHECK],
+    ['a refused write', 'ReplicasAgree', { w: 1, r: 2 }, [...ONE_PUT, { do: 'refuse', node: 'N2' }]],
+    ['a new value before an old value', 'Linearizable', { w: 2, r: 1 }, TWO_GETS],
+    ['W + R = N', 'FreshReads', { w: 1, r: 1 }, TWO_PUTS],
+    ['a lost disk', 'FreshReads', { w: 2, r: 1 }, [...ONE_PUT, WIPE]],
+    ['no version check', 'FreshReads', { w: 1, r: 2 }, TWO_PUTS, NO_CHECK],
+    ['the first response', 'FreshReads', { w: 1, r: 2 }, ONE_PUT, { instead: { 'get.return': 'first' } }],
+    ['clock skew', 'FreshReads', { w: 2, r: 2 }, [SKEW, ...TWO_WRITERS]],
+    ['equal timestamps', 'FreshReads', { w: 2, r: 2 }, TWO_WRITERS, {}, 1],
+  ])('finds that with %s, %s is violated', { tags: ['slow'] }, ([, property, config, actions, code, step = 0]) => {
+    const scenario = scenarioOf(2, config, actions, code)
+    expect(compareSearches(quorumProtocol, scenario, { property, step }).plain.outcome).toBe('violated')
+    if (property !== 'FreshReads') return
+    const { run } = createModelCheckQuery(quorumProtocol, scenario, step, { property })
+    const traits = findQuorumSearchTraits(scenario, property, DEFAULT_MODEL_CHECK_BOUNDS)
+    expect(findFreshReadsGuarantee(run.kernel, traits)).toBeUndefined()
+  })
+
+  it('tries every order of the responses that are already in flight', { tags: ['slow'] }, () => {
+    const scenario = scenarioOf(
+      2,
+      { w: 1, r: 1 },
+      ONE_PUT.with(1, get('alice', { at_ms: 50 })).concat({ do: 'refuse', node: 'N2', at_step: 0 }),
+    )
+    for (let step = 0; step < 12; step++) compareSearches(quorumProtocol, scenario, { property: 'FreshReads', step })
   })
 })

@@ -5,6 +5,7 @@ import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { hasNewerVersion } from '../versions.ts'
 import { isWriteObsolete } from './equivalentStates.ts'
+import { isGetCertainlyFresh } from './freshGets.ts'
 import { areGetResultsUnused, type QuorumSearchTraits } from './scenarioTraits.ts'
 
 type Context = AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>
@@ -30,11 +31,18 @@ export function createQuorumAmpleSet(
     canGetsRunAhead && traits.hasEqualVotes && !traits.takesFirstResponse && quorum.read !== 'asyncRepair'
   // If nothing uses the result of a get, the get only delays its client.
   const deliversReads = areGetResultsUnused(traits) && quorum.read !== 'asyncRepair'
+  // The same applies to `FreshReads` once a get can no longer return a stale value.
+  const deliversFreshReads =
+    !checks('SetsOverlap', 'Linearizable', 'NoInventedValues') &&
+    checks('FreshReads') &&
+    quorum.read === 'none' &&
+    quorum.versions === 'timestamp' &&
+    !traits.takesFirstResponse
   // Replicas that keep the newest version end in the same state, no matter in which order the writes arrive.
   const deliversWrites = checks('ReplicasAgree') && areGetResultsUnused(traits) && traits.isMonotonic
 
   function isLeftMover(pending: PendingMessage<QuorumMessage>, context: Context): boolean {
-    const { message, to } = pending
+    const { message, from, to } = pending
     switch (message.kind) {
       case 'ack':
       case 'refused':
@@ -43,7 +51,7 @@ export function createQuorumAmpleSet(
         // A get that started before the search may have several responses in flight, and their reads are in the past.
         return deliversReads || (deliversResponses && isModelCheckerOperationId(message.operation))
       case 'read':
-        return deliversReads
+        return deliversReads || (deliversFreshReads && isGetCertainlyFresh(from, context.world))
       case 'write':
       case 'repair':
         if (deliversAcks && isWriteObsolete(message, context.world.state(to), traits)) return true

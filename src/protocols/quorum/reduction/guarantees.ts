@@ -6,11 +6,12 @@ import type { QuorumSearchTraits } from './scenarioTraits.ts'
 
 /**
  * Returns the reason why the settings and actions of a scenario guarantee a property in every run, even with lost
- * messages and crashes. Returns undefined if only a search can tell. The traits must be those of a strict quorum.
+ * messages and crashes. Returns undefined if only a search can tell.
  */
 export function findQuorumGuarantee(property: string | undefined, traits: QuorumSearchTraits): string | undefined {
   const { quorum, isMonotonic } = traits
-  const waitsForQuorum = quorum.unreachable !== 'answerLocal'
+  if (quorum.scheme === 'leader') return undefined
+  const waitsForQuorum = traits.isStrict && quorum.unreachable !== 'answerLocal'
   switch (property) {
     case 'NoInventedValues':
       return 'Only a write creates a value. Replicas and reads only copy existing values.'
@@ -26,6 +27,22 @@ export function findQuorumGuarantee(property: string | undefined, traits: Quorum
     default:
       return undefined
   }
+}
+
+/**
+ * Returns the reason why no read can be stale, or undefined. Every get hears from a replica that has each completed put
+ * or a newer version. With timestamps, "newer" must also agree with real time. That is certain for one writer, and for
+ * puts that start during the search, whose clock advances after each put.
+ */
+export function findFreshReadsGuarantee(start: World<unknown>, traits: QuorumSearchTraits): string | undefined {
+  const writers = new Set(traits.actions.filter((action) => action.do === 'put').map((action) => action.client))
+  const hasPutStarted = start.operations.some(({ description }) => (description as QuorumRequest).do === 'put')
+  const areVersionsOrdered =
+    traits.quorum.versions === 'vectorClock' ||
+    (!traits.hasAction('clockSkew') && (writers.size <= 1 || !hasPutStarted))
+  const overlap = findQuorumGuarantee('SetsOverlap', traits)
+  if (overlap === undefined || !traits.isMonotonic || traits.takesFirstResponse || !areVersionsOrdered) return undefined
+  return `${overlap} Replicas keep the newest version, and a read returns the newest version in its quorum.`
 }
 
 /** Returns the fewest votes that a put or a get of the scenario waits for. */

@@ -8,7 +8,7 @@ import {
   isQuorumOrderRelevant,
   relevantQuorumResult,
 } from './equivalentStates.ts'
-import { findQuorumGuarantee, haveAllGetsReturned } from './guarantees.ts'
+import { findFreshReadsGuarantee, findQuorumGuarantee, haveAllGetsReturned } from './guarantees.ts'
 import type { QuorumSearchTraits } from './scenarioTraits.ts'
 import { findReplicaSymmetryClasses } from './symmetricReplicas.ts'
 
@@ -16,6 +16,9 @@ type QuorumReduction = ModelCheckReduction<QuorumNodeState, QuorumMessage, Quoru
 
 /** These actions refer to the time or to a message number of one run. A state of the search has neither. */
 const IGNORED_ACTIONS = ['advance', 'delay', 'drop']
+
+/** Up to this size, `FreshReads` is searched even if the settings guarantee it, because a search tests the code too. */
+const MAX_SEARCHED_OPERATIONS = 4
 
 /** Returns the rules that make a search smaller and are sound for this scenario, property and bounds. */
 export function createQuorumReduction(
@@ -26,15 +29,21 @@ export function createQuorumReduction(
 ): QuorumReduction {
   const hasOptionalActions = (scenario.may ?? []).length > 0
   const getCount = scenario.actions.filter((action) => action.do === 'get').length
+  const operationCount = getCount + scenario.actions.filter((action) => action.do === 'put').length
   const checksOnlyReads = !traits.checks('EveryPutOnWReplicas', 'ReplicasAgree')
   const common: QuorumReduction = {
+    findGuarantee: (start) => {
+      if (property !== 'FreshReads') return findQuorumGuarantee(property, traits)
+      return operationCount > MAX_SEARCHED_OPERATIONS && !hasOptionalActions
+        ? findFreshReadsGuarantee(start, traits)
+        : undefined
+    },
+    triesRandomRuns: true,
     hasNoEffect: (action) => IGNORED_ACTIONS.includes(action.do),
     ...(checksOnlyReads && !hasOptionalActions && { isDecided: (world) => haveAllGetsReturned(world, getCount) }),
   }
   // Leaders, fallback nodes and hints depend on the order of the replicas and of their acks.
   if (!traits.isStrict) return common
-  const guarantee = findQuorumGuarantee(property, traits)
-  if (guarantee !== undefined) return { guarantee }
   return {
     ...common,
     ...(!hasOptionalActions && canDeliverEarly(bounds, traits) && { ampleSet: createQuorumAmpleSet(traits) }),

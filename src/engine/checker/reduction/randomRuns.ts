@@ -1,0 +1,74 @@
+import { RandomStream } from '../../kernel/random.ts'
+import type { EnabledTransitions, TakenTransition } from '../enabledTransitions.ts'
+import type { StateSpace } from '../stateSpace.ts'
+import type { StateVector, TransitionKind } from '../stateVector.ts'
+import type { AmpleSetReducer } from './ampleSets.ts'
+
+/** A search that ends before this many states needs no help. */
+const STATES_BEFORE_FIRST_RUN = 1500
+const STATES_PER_RUN = 25
+const MAX_RUNS = 400
+const MAX_CHOICES_PER_RUN = 200
+
+/**
+ * Follows random runs beside a breadth-first search. That search reaches a long counterexample only after all shorter
+ * runs, even if most runs violate the property. A random run can only find a violation, so it never causes `holds`.
+ */
+export class RandomRunProbe<S, M, T, C> {
+  readonly #space: StateSpace<S, M, T, C>
+  readonly #enabled: EnabledTransitions<S, M, T, C>
+  readonly #ample: AmpleSetReducer<S, M, T, C> | undefined
+  /** The seed is fixed, so that a search always gives the same result. */
+  readonly #random = new RandomStream(1, 'choices')
+  #runs = 0
+
+  constructor(
+    space: StateSpace<S, M, T, C>,
+    enabled: EnabledTransitions<S, M, T, C>,
+    ample: AmpleSetReducer<S, M, T, C> | undefined,
+  ) {
+    this.#space = space
+    this.#enabled = enabled
+    this.#ample = ample
+  }
+
+  /** Whether a search that has visited this many states should follow another random run. */
+  isDue(states: number): boolean {
+    return this.#runs < MAX_RUNS && states >= STATES_BEFORE_FIRST_RUN + this.#runs * STATES_PER_RUN
+  }
+
+  /**
+   * Follows one run, and returns its path to the first violation.
+   *
+   * @param findViolation Returns the property that a state violates, or null. `isEnd` says whether the run ends there.
+   */
+  run(
+    findViolation: (row: StateVector, isEnd: boolean) => string | null,
+  ): { readonly path: readonly TakenTransition[]; readonly property: string } | undefined {
+    this.#runs++
+    const path: TakenTransition[] = []
+    let row = this.#space.stateCodec.start
+    for (let choices = 0; choices < MAX_CHOICES_PER_RUN; choices++) {
+      const transition = this.#chooseTransition(row)
+      const property = findViolation(row, transition === undefined)
+      if (property !== null) return { path, property }
+      if (transition === undefined) break
+      path.push(transition)
+      row = this.#ample?.runChain(transition.next.row, path) ?? transition.next.row
+    }
+    return undefined
+  }
+
+  #chooseTransition(row: StateVector): TakenTransition | undefined {
+    const { kinds, targets } = this.#enabled.all(row)
+    const untried = [...kinds.keys()]
+    while (untried.length > 0) {
+      const index = untried.splice(this.#random.below(untried.length), 1)[0] as number
+      const [kind, target] = [kinds[index] as TransitionKind, targets[index] as number]
+      const successors = this.#space.successors.after(row, kind, target)
+      const next = successors[this.#random.below(Math.max(successors.length, 1))]
+      if (next !== undefined) return { row, kind, target, next }
+    }
+    return undefined
+  }
+}
