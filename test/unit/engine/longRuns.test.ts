@@ -31,21 +31,25 @@ function countReads(counter, object, field) {
 }
 
 describe('the cost of a step does not grow with the length of the run', () => {
-  test.each(['Quorums', 'Raft', 'Tiers', 'Whole stack'])('%s: the checks do not read old operations', SLOW, (name) => {
-    const scenario = scenarioOf(name, 200)
-    const protocol = getLoadedProtocol(scenario.lab)
-    const run = new ScenarioRun(protocol, scenario)
-    const { kernel } = run
-    const checker = protocol.suite.createIncrementalChecker?.(kernel)
-    const runUntil = (operations) => {
-      while (kernel.operations.length < operations && run.step()) checker?.verdicts() ?? protocol.suite.check(kernel)
-    }
-    runUntil(170)
-    const counter = { reads: 0 }
-    for (const operation of kernel.operations.slice(70, 100)) countReads(counter, operation, 'description')
-    runUntil(190)
-    expect([kernel.operations.length, counter.reads]).toEqual([190, 0])
-  })
+  test.each(['Quorums', 'Raft', 'HDFS', 'Tiers', 'Whole stack'])(
+    '%s: the checks do not read old operations',
+    SLOW,
+    (name) => {
+      const scenario = scenarioOf(name, 200)
+      const protocol = getLoadedProtocol(scenario.lab)
+      const run = new ScenarioRun(protocol, scenario)
+      const { kernel } = run
+      const checker = protocol.suite.createIncrementalChecker?.(kernel)
+      const runUntil = (operations) => {
+        while (kernel.operations.length < operations && run.step()) checker?.verdicts() ?? protocol.suite.check(kernel)
+      }
+      runUntil(170)
+      const counter = { reads: 0 }
+      for (const operation of kernel.operations.slice(70, 100)) countReads(counter, operation, 'description')
+      runUntil(190)
+      expect([kernel.operations.length, counter.reads]).toEqual([190, 0])
+    },
+  )
 
   test('Raft: servers with equal logs share one list', SLOW, () => {
     const { steps } = record(scenarioOf('Raft', 200))

@@ -5,6 +5,7 @@ import {
   VERDICT_HOLDS,
   verdictFromOffenders,
 } from '../../../engine/checker/property.ts'
+import { createOperationSummarizer, putInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
 import { idKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
@@ -69,37 +70,64 @@ export function isFileDataSentViaNamenode(world: World<MapReduceState>): boolean
 
 const readCheckCache = new WeakMap<object, boolean>()
 
+interface FileOperations {
+  readonly byFile: Map<string, UserOperation[]>
+  /** The completed reads that are wrong or have not been checked yet. */
+  suspectReads: UserOperation[]
+}
+
+const summarizeFileOperations = createOperationSummarizer<FileOperations>(
+  () => ({ byFile: new Map(), suspectReads: [] }),
+  ({ byFile, suspectReads }, operation) => {
+    const request = operation.description as MapReduceOperation
+    if (request.do === 'read') {
+      if (dataOfRead(operation) !== undefined) putInInvocationOrder(suspectReads, operation)
+    } else if ('file' in request) {
+      const ofFile = byFile.get(request.file) ?? []
+      byFile.set(request.file, ofFile)
+      putInInvocationOrder(ofFile, operation)
+    }
+  },
+)
+
+const fileOf = ({ description }: UserOperation) => (description as MapReduceOperation & { do: 'read' }).file
+
+function dataOfRead({ result }: UserOperation): FileData | undefined {
+  const { text, bytes } = (result ?? {}) as { text?: string; bytes?: number }
+  return text ?? (typeof bytes === 'number' ? createDataWithoutContents(bytes) : undefined)
+}
+
 /**
  * Returns the files for which a user's read returned something other than the written data. Results never change, so
  * each read is checked only once.
  */
 export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: MapReduceCluster): readonly string[] {
   const { client, workers } = cluster
-  // Return early if no user has read a file. The search below would be slow, because a job has thousands of operations.
+  // Return early if no user has read a file, because a job has thousands of operations.
   const users = [client, ...workers.map(({ state }) => state)]
   if (users.every(({ reads }) => reads === undefined || Object.keys(reads).length === 0)) return []
-  return world.operations.flatMap((read) => {
-    const request = read.description as MapReduceOperation
-    const { text, bytes } = (read.result ?? {}) as { text?: string; bytes?: number }
-    if (request.do !== 'read' || (text ?? bytes) === undefined) return []
-    const data = text ?? createDataWithoutContents(bytes ?? 0)
-    const isRight = readCheckCache.get(read.result as object) ?? isWhatWasWritten(read, data, world, cluster)
+  const summary = summarizeFileOperations(world.operations)
+  summary.suspectReads = summary.suspectReads.filter((read) => {
+    const isRight =
+      readCheckCache.get(read.result as object) ??
+      isWhatWasWritten(read, dataOfRead(read) as FileData, summary.byFile.get(fileOf(read)) ?? [], cluster)
     readCheckCache.set(read.result as object, isRight)
-    return isRight ? [] : [request.file]
+    return !isRight
   })
+  return summary.suspectReads.map(fileOf)
 }
 
 function isWhatWasWritten(
   read: UserOperation,
   text: FileData,
-  { operations }: World<MapReduceState>,
+  changesToFile: readonly UserOperation[],
   { client: { input }, namenode }: MapReduceCluster,
 ): boolean {
   const { file, offset, length } = read.description as MapReduceOperation & { do: 'read' }
-  const fileOperations = operations.flatMap((operation) => {
-    const request = operation.description as MapReduceOperation
-    return 'file' in request && request.file === file ? [{ operation, asked: request }] : []
-  })
+  const fileOperations = changesToFile.map((operation) => ({
+    operation,
+    asked: operation.description as MapReduceOperation,
+  }))
   const written = [
     ...input.flatMap(({ name, data }) => (name === file ? [data] : [])),
     ...fileOperations.flatMap(({ operation, asked }) => {

@@ -62,15 +62,33 @@ export function hasBlockWhere(
   return false
 }
 
+/** Searching fewer files is cheaper than remembering where a block was found. */
+const MIN_FILES_SEARCHED = 32
+
+/** The file in which a long search last found each block. It may be outdated or from another run, so it is verified. */
+const likelyFileOfBlock = new Map<BlockId, string>()
+
 /** Finds a block among the complete files. */
 export function findBlockById(
   { files }: Pick<NamenodeState, 'files'>,
   block: BlockId,
 ): { readonly file: string; readonly index: number; readonly info: BlockInfo } | undefined {
+  const likely = likelyFileOfBlock.get(block)
+  const known = likely !== undefined && Object.hasOwn(files, likely) ? findInFile(files, likely, block) : undefined
+  if (known !== undefined) return known
+  let searched = 0
   for (const file in files) {
-    const blocks = files[file] as readonly BlockInfo[]
-    const index = indexOfBlockList(blocks).positions.get(block)
-    if (index !== undefined) return { file, index, info: blocks[index] as BlockInfo }
+    const found = findInFile(files, file, block)
+    searched++
+    if (found === undefined) continue
+    if (searched >= MIN_FILES_SEARCHED) likelyFileOfBlock.set(block, file)
+    return found
   }
   return undefined
+}
+
+function findInFile(files: NamenodeState['files'], file: string, block: BlockId) {
+  const blocks = files[file] as readonly BlockInfo[]
+  const index = indexOfBlockList(blocks).positions.get(block)
+  return index === undefined ? undefined : { file, index, info: blocks[index] as BlockInfo }
 }

@@ -10,7 +10,7 @@ import { completeBlockMove } from './balancer.ts'
 import { findBlockById, hasBlockWhere } from './blockIndex.ts'
 import { blockLeaseHolder, liveDatanodesOfBlock, setReplicasOfBlock } from './blockMetadata.ts'
 import { hasUnreportedBlockChanges } from './blockReports.ts'
-import { chooseReplicaTargets, datanodeFreeBytes } from './replicaPlacement.ts'
+import { chooseReplicaTargets, datanodeHasRoom } from './replicaPlacement.ts'
 
 /**
  * The maximum number of replicas that a datanode sends at once. The higher limit applies to blocks with only one
@@ -39,7 +39,7 @@ export function canAddReplica(
 ): boolean {
   const count = replicas.filter((name) => datanodes.includes(name)).length
   if (count === 0 || count >= n.replication) return false
-  return datanodes.some((name) => !replicas.includes(name) && datanodeFreeBytes(n, name) >= bytes)
+  return datanodes.some((name) => !replicas.includes(name) && datanodeHasRoom(n, name, bytes))
 }
 
 /**

@@ -35,7 +35,7 @@ export function chooseReplicaTargets(
     n.datanodes[name]?.alive === true &&
     !excluded.includes(name) &&
     !has.includes(name) &&
-    datanodeFreeBytes(n, name) >= bytes
+    datanodeHasRoom(n, name, bytes)
   const isWriter = has.length === 0 && isUsable(source as string)
   const start = isWriter ? names.indexOf(source as string) : n.nextDatanode
   let free = names.map((_, i) => names[(start + i) % names.length] as string).filter(isUsable)
@@ -112,6 +112,12 @@ export function datanodeCapacity(n: NamenodeState, datanode: string): number {
   let capacity = TERABYTE
   while (capacity < 2 * allFileBytes) capacity *= 10
   return capacity
+}
+
+/** Whether a datanode can store this many more bytes. A disk without a configured size is always at least half empty. */
+export function datanodeHasRoom(n: NamenodeState, datanode: string, bytes: number): boolean {
+  if (n.datanodes[datanode]?.disk === undefined && bytes <= TERABYTE / 2) return true
+  return datanodeFreeBytes(n, datanode) >= bytes
 }
 
 /** Returns the free bytes on a datanode's disk, according to the namenode's metadata. */
