@@ -15,10 +15,7 @@ const QUESTIONS = 20
 /** Returns the CPU times of the tasks on one scenario, in milliseconds. */
 function measureTasks(scenario: Scenario): Record<string, number> {
   const protocol = getLoadedProtocol(scenario.lab)
-  const time_ms = (work: () => void) => {
-    globalThis.gc?.()
-    return measureCpuPerEvent(work, 1) / 1e6
-  }
+  const time_ms = (work: () => void) => measureCpuPerEvent(work, 1) / 1e6
   const run = time_ms(() => simulate(protocol, scenario, { violations: true }))
   let recorder = new Recorder(protocol, scenario)
   const recorded = time_ms(() => {
@@ -43,10 +40,10 @@ export async function operationGrowth(report: Report): Promise<void> {
   console.log('\nGrowth: N and 10 N operations on the same nodes')
   await loadAllProtocols()
   for (const { name, operations, scenario } of LONG_RUN_WORKLOADS) {
-    // Without a warm-up, compilation would make the short run slower and hide the growth.
-    measureTasks(scenario(3 * operations))
-    const short = measureTasks(scenario(operations))
+    // Compilation would make the short run slower and hide the growth, so the short run is measured last.
+    measureTasks(scenario(2 * operations))
     const long = measureTasks(scenario(10 * operations))
+    const short = measureTasks(scenario(operations))
     for (const [task, short_ms] of Object.entries(short)) {
       const long_ms = long[task] as number
       const grown = long_ms / short_ms

@@ -32,7 +32,7 @@ export const LONG_RUN_WORKLOADS: readonly LongRunWorkload[] = [
   },
   {
     name: 'Kademlia: puts and gets',
-    operations: 300,
+    operations: 100,
     scenario: (count) => scenarioOf('overlays', { overlay: 'kademlia', bits: 6, nodes: DHT_NODES }, dhtActions(count)),
   },
   {
@@ -87,7 +87,7 @@ export const LONG_RUN_WORKLOADS: readonly LongRunWorkload[] = [
     scenario: (count) =>
       scenarioOf(
         'mapreduce',
-        { input: { text: 'a rose\n' }, workers: 4, block_bytes: 32 },
+        { workers: 4, block_bytes: 32 },
         repeat(count, (i) => ({
           file: `f${i >> 1}`,
           ...(i % 2 === 0 ? { do: 'write', bytes: 32 } : { do: 'read', length: 32 }),
@@ -117,7 +117,7 @@ export const LONG_RUN_WORKLOADS: readonly LongRunWorkload[] = [
   },
   {
     name: 'Whole stack: gets',
-    operations: 200,
+    operations: 60,
     scenario: (count) =>
       scenarioOf('stack', publicScenario('stack-new').config, [
         { do: 'submit' },
