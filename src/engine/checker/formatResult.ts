@@ -21,8 +21,6 @@ export function formatNoViolationMessage(explored: ModelCheckResult): string {
       : 'The result is unknown'
     return `${finding}: ${reason} (${formatCountWithSeparators(states, 'state')} checked).`
   }
-  if (explored.guarantee !== undefined)
-    return `No violation is possible, so no search was needed. ${explored.guarantee}`
   const reachable = formatCountWithSeparators(states, 'reachable state')
   if (temporarilyFalse) return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
   return `No violation in the ${reachable}.${waitsForTimers ? ' The search limits the number of periodic timer events, so some runs were not checked.' : ''}`

@@ -142,11 +142,6 @@ export interface ModelCheckReduction<S, M, T> {
   readonly relevantResult?: ModelCheckSpec<S, M, T>['relevantResult']
   /** Whether the property can still depend on the fact that `earlier` returned before `later` started. */
   readonly isOrderRelevant?: (earlier: UserOperation, later: UserOperation) => boolean
-  /**
-   * Returns the reason why the scenario's settings guarantee the property from this initial state, or undefined. With a
-   * reason, the search checks only its initial state, and the result shows the reason.
-   */
-  findGuarantee?(start: World<S>): string | undefined
   /** Whether the property, which holds in this state, also holds in every later state. The search stops there. */
   isDecided?(world: RunningWorld<S>): boolean
 }

@@ -54,8 +54,6 @@ export interface ModelCheckResult {
   readonly temporarilyFalse?: true
   /** Set if the search for a shortest counterexample was too large, so a shorter counterexample may exist. */
   readonly mayNotBeShortest?: true
-  /** Set if the property holds without a search. It says why the scenario's settings guarantee the property. */
-  readonly guarantee?: string
 }
 
 /**
@@ -102,7 +100,6 @@ export class ModelChecker<S, M, T, C> {
   readonly #enabled: EnabledTransitions<S, M, T, C>
   readonly #space: StateSpace<S, M, T, C>
   readonly #sleep: SleepSetReducer<S, M, T, C> | undefined
-  readonly #guarantee: string | undefined
   readonly #probe: RandomRunProbe<S, M, T, C> | undefined
   readonly #ample: AmpleSetReducer<S, M, T, C> | undefined
   /**
@@ -162,7 +159,6 @@ export class ModelChecker<S, M, T, C> {
     this.#verdicts = new VerdictCache(query, properties, stateCodec, this.#memory)
     this.#enabled = new EnabledTransitions(space, this.#bounds, query.settles === true)
     this.#space = space
-    this.#guarantee = spec.reduction?.findGuarantee?.(stateCodec.worldOf(stateCodec.start))
     this.#keys = new StateKeyHasher(space, this.#enabled)
     const method = reductionMethodOf(query, spec)
     if (method === 'ampleSets') this.#ample = new AmpleSetReducer(space, this.#enabled, this.#verdicts)
@@ -321,7 +317,6 @@ export class ModelChecker<S, M, T, C> {
     const states = this.#seen.size
     if (outcome === 'violated' && this.#counterexample) return { outcome, states, ...this.#counterexample.details }
     const { property } = this.#query
-    const guarantee = outcome === 'holds' ? this.#guarantee : undefined
     const isComplete = outcome === 'holds' || limit === 'timers'
     return {
       outcome,
@@ -330,7 +325,6 @@ export class ModelChecker<S, M, T, C> {
       ...(isComplete && this.#isLimitedByTimers && { waitsForTimers: true }),
       ...(limit !== undefined && { limit }),
       ...(this.#wasFalse && { temporarilyFalse: true }),
-      ...(guarantee !== undefined && { guarantee }),
     }
   }
 
@@ -383,7 +377,6 @@ export class ModelChecker<S, M, T, C> {
     // No later transition can change the results of operations that have returned.
     if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return true
     if (this.#recovery !== undefined && this.#recovery.statusOf(stateIndex) !== 'true') return false
-    if (this.#guarantee !== undefined) return true
     return this.#space.spec.reduction?.isDecided?.(this.#stateCodec.worldOf(row)) === true
   }
 

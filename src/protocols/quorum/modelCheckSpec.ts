@@ -28,7 +28,7 @@ export function createQuorumModelCheckSpec(
   const traits = findQuorumSearchTraits(scenario, property, bounds)
   return {
     ...createPlainSpec(scenario, property, traits),
-    reduction: createQuorumReduction(scenario, property, bounds, traits),
+    reduction: createQuorumReduction(scenario, bounds, traits),
   }
 }
 

@@ -1,10 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { createModelCheckQuery } from '../../../src/engine/checker/createQuery.ts'
-import { DEFAULT_MODEL_CHECK_BOUNDS } from '../../../src/engine/checker/modelCheckSpec.ts'
 import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
-import { findFreshReadsGuarantee } from '../../../src/protocols/quorum/reduction/guarantees.ts'
-import { findQuorumSearchTraits } from '../../../src/protocols/quorum/reduction/scenarioTraits.ts'
 import { type Document, read } from '../../support/scenarios.ts'
 import { compareSearches } from './compareSearches.ts'
 
@@ -125,10 +121,6 @@ describe('the reduced search of the quorum lab', () => {
   ])('finds that with %s, %s is violated', { tags: ['slow'] }, ([, property, config, actions, code, step = 0]) => {
     const scenario = scenarioOf(2, config, actions, code)
     expect(compareSearches(quorumProtocol, scenario, { property, step }).plain.outcome).toBe('violated')
-    if (property !== 'FreshReads') return
-    const { run } = createModelCheckQuery(quorumProtocol, scenario, step, { property })
-    const traits = findQuorumSearchTraits(scenario, property, DEFAULT_MODEL_CHECK_BOUNDS)
-    expect(findFreshReadsGuarantee(run.kernel, traits)).toBeUndefined()
   })
 
   it('tries every order of the responses that are already in flight', { tags: ['slow'] }, () => {

@@ -6,8 +6,6 @@ import type { MapReduceState } from '../../mapreduce/state.ts'
 import type { RecordAppendProgress } from '../state.ts'
 import { findIndependentPipelineMessage } from './pipelineAmpleSet.ts'
 
-const JOB_PROPERTIES = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']
-
 /** These properties read neither the results nor the order of user operations. */
 const PROPERTIES_WITHOUT_HISTORY = ['BlocksReplicated', 'NoDataThroughNamenode']
 
@@ -18,10 +16,8 @@ export function createHdfsReduction(
   { losses, duplicates, crashes, timeouts }: ModelCheckBounds,
 ): ModelCheckReduction<MapReduceState, MapReduceMessage, MapReduceTimer> {
   const isFaultFree = losses + duplicates + crashes + timeouts === 0
-  const guarantee = findGuarantee(scenario, property)
   const reads = countActions(scenario, 'read')
   return {
-    ...(guarantee && { guarantee }),
     // Each read is checked once, when it returns.
     ...(property === 'ReadsReturnWhatWasWritten' && { isDecided: (world) => countReturnedReads(world) === reads }),
     ...(PROPERTIES_WITHOUT_HISTORY.includes(property ?? '') && {
@@ -33,16 +29,6 @@ export function createHdfsReduction(
     canonicalState: withoutFinishedOperations,
     ...(isFaultFree && { ampleSet: findIndependentPipelineMessage }),
   }
-}
-
-/** If the scenario has none of the events that the property is about, returns a sentence that says so. */
-function findGuarantee(scenario: Scenario, property = ''): string | undefined {
-  if (JOB_PROPERTIES.includes(property)) return 'This invariant is about a MapReduce job, and the scenario has no job.'
-  if (property === 'AppendedAtLeastOnce' && countActions(scenario, 'append') === 0)
-    return 'This invariant is about appended records, and the scenario appends no record.'
-  if (property === 'ReadsReturnWhatWasWritten' && countActions(scenario, 'read') === 0)
-    return 'This invariant is about reads, and the scenario reads no file.'
-  return undefined
 }
 
 /** Returns how often an action with this verb can happen in one run. */

@@ -8,7 +8,7 @@ import {
   isQuorumOrderRelevant,
   relevantQuorumResult,
 } from './equivalentStates.ts'
-import { findFreshReadsGuarantee, findQuorumGuarantee, haveAllGetsReturned } from './guarantees.ts'
+import { haveAllGetsReturned } from './returnedGets.ts'
 import type { QuorumSearchTraits } from './scenarioTraits.ts'
 import { findReplicaSymmetryClasses } from './symmetricReplicas.ts'
 
@@ -17,27 +17,16 @@ type QuorumReduction = ModelCheckReduction<QuorumNodeState, QuorumMessage, Quoru
 /** These actions refer to the time or to a message number of one run. A state of the search has neither. */
 const IGNORED_ACTIONS = ['advance', 'delay', 'drop']
 
-/** Up to this size, `FreshReads` is searched even if the settings guarantee it, because a search tests the code too. */
-const MAX_SEARCHED_OPERATIONS = 4
-
 /** Returns the rules that make a search smaller and are sound for this scenario, property and bounds. */
 export function createQuorumReduction(
   scenario: Scenario,
-  property: string | undefined,
   bounds: ModelCheckBounds,
   traits: QuorumSearchTraits,
 ): QuorumReduction {
   const hasOptionalActions = (scenario.may ?? []).length > 0
   const getCount = scenario.actions.filter((action) => action.do === 'get').length
-  const operationCount = getCount + scenario.actions.filter((action) => action.do === 'put').length
   const checksOnlyReads = !traits.checks('EveryPutOnWReplicas', 'ReplicasAgree')
   const common: QuorumReduction = {
-    findGuarantee: (start) => {
-      if (property !== 'FreshReads') return findQuorumGuarantee(property, traits)
-      return operationCount > MAX_SEARCHED_OPERATIONS && !hasOptionalActions
-        ? findFreshReadsGuarantee(start, traits)
-        : undefined
-    },
     triesRandomRuns: true,
     hasNoEffect: (action) => IGNORED_ACTIONS.includes(action.do),
     ...(checksOnlyReads && !hasOptionalActions && { isDecided: (world) => haveAllGetsReturned(world, getCount) }),

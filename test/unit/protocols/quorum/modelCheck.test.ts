@@ -45,36 +45,35 @@ const PROPERTIES = [
 
 // The verdicts are in the order of `PROPERTIES`. `too-large` marks a search that is too slow for the page.
 test.for<[string, string]>([
-  ['quorum-cap-stock', 'guaranteed guaranteed guaranteed violated guaranteed violated'],
-  ['quorum-cap-views', 'violated violated violated violated guaranteed violated'],
-  ['quorum-challenge-new-then-old', 'guaranteed guaranteed holds violated guaranteed holds'],
-  ['quorum-challenge-old-value', 'guaranteed guaranteed holds holds guaranteed holds'],
-  ['quorum-challenge-stale', 'guaranteed violated violated violated guaranteed holds'],
+  ['quorum-cap-stock', 'too-large too-large too-large violated too-large violated'],
+  ['quorum-cap-views', 'violated violated violated violated too-large violated'],
+  ['quorum-challenge-new-then-old', 'holds holds holds violated holds holds'],
+  ['quorum-challenge-old-value', 'holds holds holds holds holds holds'],
+  ['quorum-challenge-stale', 'holds violated violated violated holds holds'],
   ['quorum-leader-kept', 'holds violated holds holds holds holds'],
   ['quorum-leader-lost', 'holds violated violated violated holds violated'],
-  ['quorum-lost-copy-overlap', 'violated guaranteed holds violated guaranteed violated'],
-  ['quorum-lost-copy', 'violated guaranteed violated violated guaranteed violated'],
-  ['quorum-lost-update', 'guaranteed guaranteed violated violated guaranteed holds'],
-  ['quorum-merkle', 'guaranteed guaranteed guaranteed holds guaranteed violated'],
-  ['quorum-n3-alone-nil', 'guaranteed violated violated violated guaranteed violated'],
-  ['quorum-new-then-old', 'guaranteed guaranteed holds violated guaranteed holds'],
-  ['quorum-new', 'guaranteed guaranteed holds holds guaranteed holds'],
-  ['quorum-order-kept', 'guaranteed guaranteed holds violated guaranteed holds'],
-  ['quorum-order-lost', 'violated guaranteed holds violated guaranteed violated'],
-  ['quorum-overlap', 'guaranteed guaranteed guaranteed violated guaranteed violated'],
-  ['quorum-put-at-3-get-at-3', 'guaranteed guaranteed holds holds guaranteed violated'],
-  ['quorum-put-k14', 'guaranteed guaranteed holds violated guaranteed violated'],
-  ['quorum-read-repair', 'guaranteed guaranteed holds violated guaranteed violated'],
-  ['quorum-siblings', 'guaranteed guaranteed guaranteed too-large guaranteed holds'],
-  ['quorum-sliders', 'guaranteed guaranteed holds holds guaranteed holds'],
-  ['quorum-sloppy', 'violated violated violated violated guaranteed violated'],
-  ['quorum-stale-read', 'guaranteed violated violated violated guaranteed holds'],
-  ['quorum-write-back', 'guaranteed guaranteed holds holds guaranteed holds'],
+  ['quorum-lost-copy-overlap', 'violated holds holds violated holds violated'],
+  ['quorum-lost-copy', 'violated holds violated violated holds violated'],
+  ['quorum-lost-update', 'holds holds violated violated holds holds'],
+  ['quorum-merkle', 'too-large too-large too-large holds too-large violated'],
+  ['quorum-n3-alone-nil', 'holds violated violated violated holds violated'],
+  ['quorum-new-then-old', 'holds holds holds violated holds holds'],
+  ['quorum-new', 'holds holds holds holds holds holds'],
+  ['quorum-order-kept', 'holds holds holds violated holds holds'],
+  ['quorum-order-lost', 'violated holds holds violated holds violated'],
+  ['quorum-overlap', 'too-large too-large too-large violated too-large violated'],
+  ['quorum-put-at-3-get-at-3', 'too-large too-large holds holds too-large violated'],
+  ['quorum-put-k14', 'holds holds holds violated holds violated'],
+  ['quorum-read-repair', 'holds holds holds violated holds violated'],
+  ['quorum-siblings', 'too-large too-large too-large too-large too-large holds'],
+  ['quorum-sliders', 'holds holds holds holds holds holds'],
+  ['quorum-sloppy', 'violated violated violated violated too-large violated'],
+  ['quorum-stale-read', 'holds violated violated violated holds holds'],
+  ['quorum-write-back', 'too-large too-large holds holds too-large holds'],
 ])('every invariant of %s has its known verdict', { tags: ['slow'] }, ([lesson, verdicts]) => {
   const scenario = read(JSON.parse(readFileSync(`public/scenarios/${lesson}.json`, 'utf8')))
   for (const [i, expected] of verdicts.split(' ').entries()) {
     if (expected === 'too-large') continue
-    const { outcome, guarantee } = check(scenario, PROPERTIES[i] as string)
-    expect(guarantee === undefined ? outcome : 'guaranteed', PROPERTIES[i]).toBe(expected)
+    expect(check(scenario, PROPERTIES[i] as string).outcome, PROPERTIES[i]).toBe(expected)
   }
 })
