@@ -130,9 +130,7 @@ export interface ModelCheckReduction<S, M, T> {
   readonly canonicalState?: ModelCheckSpec<S, M, T>['canonicalState']
   /** A message is removed if this function or the spec's own `isMessageRelevant` returns false. */
   readonly isMessageRelevant?: ModelCheckSpec<S, M, T>['isMessageRelevant']
-  /** Replaces the spec's own `symmetricNodes`. */
-  readonly symmetricNodes?: readonly Address[]
-  /** Like `symmetricNodes`, but with several classes. Only the nodes of the same class are interchangeable. */
+  /** Replaces the spec's own `symmetricNodes`. Only the nodes of the same class are interchangeable. */
   readonly symmetryClasses?: readonly (readonly Address[])[]
   /** Whether a large search also follows random runs, which find long counterexamples much sooner. */
   readonly triesRandomRuns?: boolean

@@ -80,11 +80,10 @@ export function resolveModelCheckSpec<S, M, T, C>(
   const { reduction, ...spec }: ModelCheckSpec<S, M, T> =
     protocol.checking?.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
   if (isPlain || reduction === undefined) return spec
-  const { canonicalState, isMessageRelevant, symmetricNodes } = reduction
+  const { canonicalState, isMessageRelevant } = reduction
   return {
     ...spec,
     reduction,
-    ...(symmetricNodes && { symmetricNodes }),
     ...(canonicalState && {
       canonicalState: (state, status) => canonicalState(spec.canonicalState?.(state) ?? state, status),
     }),

@@ -65,7 +65,7 @@ export function randomAutomata(seed, { hasAmpleSets, isSymmetric = false }) {
   const spec = {
     classifyTimer: ({ category }) => category,
     allows: ({ node }) => GROUPS[0].includes(node),
-    reduction: { ...(hasAmpleSets && { ampleSet }), ...(isSymmetric && { symmetricNodes: ['B', 'C'] }) },
+    reduction: { ...(hasAmpleSets && { ampleSet }), ...(isSymmetric && { symmetryClasses: [['B', 'C']] }) },
   }
   const protocol = {
     ...relay,
