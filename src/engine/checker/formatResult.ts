@@ -7,6 +7,8 @@ const LIMIT_REASONS: Readonly<Record<ModelCheckLimitKind, string>> = {
   memory: 'the search reached its memory limit',
   settling: 'an operation did not finish',
   timers: 'the search reached its limit on periodic timer events',
+  user: 'a node is waiting for your decision, and the search does not decide for you',
+  approximation: 'the search has merged states that may behave differently',
 }
 
 export const MAY_NOT_BE_SHORTEST_TEXT = 'A shorter counterexample may exist.'

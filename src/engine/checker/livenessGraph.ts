@@ -1,6 +1,6 @@
 /**
  * The status of a liveness property in a state. `waiting` means that the property is false now, but might become true
- * if more timers fired than the search allows.
+ * through events that the search does not try, such as further timer events.
  */
 export type LivenessStatus = 'true' | 'false' | 'waiting'
 

@@ -21,6 +21,12 @@ import type { ScenarioAction } from '../scenario/scenario.ts'
  */
 export type TimerCategory = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
 
+/**
+ * Why a search cannot tell whether a liveness property stays false. `user` means that a node waits for the user's
+ * decision. `approximation` means that the state's key also stands for states that may behave differently.
+ */
+export type LivenessLimitKind = 'user' | 'approximation'
+
 /** A protocol's settings for the model checker. They select the relevant transitions and merge equivalent states. */
 export interface ModelCheckSpec<S, M, T> {
   /**
@@ -53,6 +59,11 @@ export interface ModelCheckSpec<S, M, T> {
   stateKey?(context: AmpleSetContext<S, M, T>): string | undefined
   /** Whether periodic timers fire any number of times, whatever the bound `rounds` says. */
   readonly hasUnlimitedRounds?: boolean
+  /**
+   * Called for a state in which a liveness property is false. Returns a reason if the real system may have a way to make
+   * the property true that the search lacks. Such a state never counts as a violation.
+   */
+  findLivenessLimit?(world: World<S>): LivenessLimitKind | undefined
   /** Returns the part of a completed operation that matters to the property. By default, the whole result matters. */
   relevantResult?(operation: UserOperation): unknown
   /** Whether the property depends only on node states, so the history of user operations is not tracked. */

@@ -4,7 +4,7 @@ import type { ModelCheckerActions } from './checkerScript.ts'
 import { EnabledTransitions, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
-import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type LivenessLimitKind, type ModelCheckBounds } from './modelCheckSpec.ts'
 import { AmpleSetReducer } from './reduction/ampleSets.ts'
 import { RandomRunProbe } from './reduction/randomRuns.ts'
 import { removeTransitions } from './reduction/removeTransitions.ts'
@@ -27,7 +27,7 @@ const SHORTEST_SEARCH_LIMITS = { states: 30_000, memory: 100 } as const
  * that an operation never finished. `timers` means that deciding a liveness property needs more timer events than the
  * search allows.
  */
-export type ModelCheckLimitKind = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
+export type ModelCheckLimitKind = 'states' | 'depth' | 'memory' | 'settling' | 'timers' | LivenessLimitKind
 
 /** The result of a search so far. */
 export interface ModelCheckResult {
@@ -131,6 +131,8 @@ export class ModelChecker<S, M, T, C> {
   readonly #verdicts: VerdictCache<S, M, T, C>
   /** Defined if the property is a liveness property. */
   readonly #recovery: LivenessGraph | undefined
+  /** The states in which the liveness property is false, and from which the lab says that the search is incomplete. */
+  readonly #livenessLimits = new Map<number, LivenessLimitKind>()
   #wasFalse = false
   #isOutOfMemory = false
 
@@ -286,7 +288,10 @@ export class ModelChecker<S, M, T, C> {
       this.#setViolation(trapped, this.#query.property as string)
       return undefined
     }
-    this.#isLimitedByTimers ||= this.#recovery.findTrapped(['true']).length > 0
+    const undecided = this.#recovery.findTrapped(['true'])
+    const limit = undecided.map((state) => this.#livenessLimits.get(state)).find((kind) => kind !== undefined)
+    if (limit !== undefined) return this.#result('bounded', limit)
+    this.#isLimitedByTimers ||= undecided.length > 0
     return this.#isLimitedByTimers ? this.#result('bounded', 'timers') : this.#result('holds')
   }
 
@@ -355,7 +360,13 @@ export class ModelChecker<S, M, T, C> {
     else if (this.#recovery === undefined) this.#setViolation(stateIndex, falseProperty)
     else {
       this.#wasFalse = true
-      this.#recovery.addState(this.#query.areTimersStopped || this.#needsTimers(row) ? 'waiting' : 'false')
+      const limit = this.#space.spec.findLivenessLimit?.(this.#stateCodec.worldOf(row))
+      const isWaiting = limit !== undefined || this.#query.areTimersStopped || this.#needsTimers(row)
+      this.#recovery.addState(isWaiting ? 'waiting' : 'false')
+      if (limit !== undefined) {
+        this.#livenessLimits.set(stateIndex, limit)
+        this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
+      }
     }
     return stateIndex
   }

@@ -3,6 +3,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { mesosProperties } from './invariants/properties.ts'
 import type { MesosMessage, MesosTimer } from './messages.ts'
 import { chooseMesosAmpleSet } from './model-check/ampleSet.ts'
+import { findMesosLivenessLimit } from './model-check/livenessLimits.ts'
 import { keyOfSteadyCluster, keyWithoutCounters, MAX_ALLOCATION_LEAD } from './model-check/stateKeys.ts'
 import { isClusterSteady, isFaultlessMesosScenario } from './model-check/steadyCluster.ts'
 import type { MesosConfig } from './scenario/config.ts'
@@ -34,6 +35,7 @@ const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
 
 const HEARTBEAT_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
 
+const ALLOCATION_LEAD_ASSUMPTION = `and that a framework’s lead in offers received matters only up to ${MAX_ALLOCATION_LEAD} offers`
 const ALLOCATION_LEAD_RULE = `If two shares are equal, the framework that has had fewer offers goes first. The search does not distinguish a lead of ${MAX_ALLOCATION_LEAD} offered agents from a larger lead.`
 
 export function mesosModelCheckSpec(
@@ -47,7 +49,12 @@ export function mesosModelCheckSpec(
   const hasUnlimitedRounds = isReliable && isLiveness(property) && hasFinitelyManyKeys(scenario)
   const isFaultless = isReliable && crashes === 0 && isFaultlessMesosScenario(scenario)
   return {
-    ...(hasUnlimitedRounds && { hasUnlimitedRounds, stateKey: keyWithoutCounters }),
+    ...(hasUnlimitedRounds && {
+      hasUnlimitedRounds,
+      stateKey: keyWithoutCounters,
+      restrictions: [ALLOCATION_LEAD_ASSUMPTION],
+    }),
+    findLivenessLimit: (world) => findMesosLivenessLimit(world, property, hasUnlimitedRounds),
     ...(isFaultless && {
       reduction: {
         ampleSet: chooseMesosAmpleSet,

@@ -5,8 +5,8 @@ import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const ALL_HOLD = { NoAgentOverCapacity: 'holds', OneOfferAtATime: 'holds', BooksAgree: 'holds', EveryTaskRuns: 'holds' }
-/** The search does not answer offers for the user, so the user's tasks never start. */
-const WAITS_FOR_USER = { ...ALL_HOLD, EveryTaskRuns: 'violated' }
+/** The search does not answer offers for the user, so it cannot tell whether the user's tasks start. */
+const WAITS_FOR_USER = { ...ALL_HOLD, EveryTaskRuns: 'user' }
 
 /** The verdicts from the first offer on. The lessons without a verdict are listed at the end of this file. */
 const VERDICTS = {
@@ -24,15 +24,20 @@ const VERDICTS = {
   'mesos-place-tasks': WAITS_FOR_USER,
 }
 
-test.for(Object.entries(VERDICTS))('%s has a verdict for every invariant', { tags: ['slow'] }, ([name, expected]) => {
-  const scenario = publicScenario(name)
-  const step = recorded(mesosProtocol, scenario).milestones.find(({ kind }) => kind === 'offer')?.step ?? 0
-  const verdicts = mesosProtocol.suite.properties.map(({ name: property }) => {
-    const query = createModelCheckQuery(mesosProtocol, scenario, step, { property, bounds: { states: 12_000 } })
-    return [property, new ModelChecker(query).search().outcome]
-  })
-  expect(Object.fromEntries(verdicts)).toEqual(expected)
-})
+test.for(Object.entries(VERDICTS))(
+  '%s has the listed result for every invariant',
+  { tags: ['slow'] },
+  ([name, expected]) => {
+    const scenario = publicScenario(name)
+    const step = recorded(mesosProtocol, scenario).milestones.find(({ kind }) => kind === 'offer')?.step ?? 0
+    const verdicts = mesosProtocol.suite.properties.map(({ name: property }) => {
+      const query = createModelCheckQuery(mesosProtocol, scenario, step, { property, bounds: { states: 12_000 } })
+      const { outcome, limit } = new ModelChecker(query).search()
+      return [property, limit ?? outcome]
+    })
+    expect(Object.fromEntries(verdicts)).toEqual(expected)
+  },
+)
 
 test.todo('mesos-blue-file: delay scheduling can start an allocation round at any time, so few events commute')
 test.todo('mesos-three-masters: the master can crash at any time, and the reduction does not apply to faults')
