@@ -83,7 +83,7 @@ const isLiveness = (property: string | undefined): boolean =>
 
 /** `keyWithoutCounters` covers neither the counters of the other scheduler architectures nor those of several roles. */
 function hasFinitelyManyKeys({ config }: Scenario): boolean {
-  const { scheduler = 'mesos', frameworks } = config as MesosConfig
+  const { scheduler, frameworks } = config as MesosConfig
   return scheduler === 'mesos' && new Set(frameworks.map(({ role }) => role)).size <= 1
 }
 

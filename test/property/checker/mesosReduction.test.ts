@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { World } from '../../../src/engine/kernel/world.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { mesosProtocol } from '../../../src/protocols/mesos/protocol.ts'
 import type { MesosNodeState } from '../../../src/protocols/mesos/state.ts'
 import { mesosScenario } from '../../unit/protocols/mesos/support.ts'
@@ -80,4 +81,19 @@ test('Mesos: a status update that is in flight when the search begins can still 
     const options = { property: 'OneOfferAtATime', step, describeTerminalState }
     expect(compareSearches(mesosProtocol, scenario, options).plain.outcome).toBe('holds')
   }
+})
+
+test('Mesos: a violation that depends on a large lead in offers is reported as unknown', SLOW, () => {
+  const declining = (name: string) => ({ name, refuse_s: 0, tasks: [{ cpus: 4, mem_gb: 1 }] })
+  const config = { agents: { count: 1, cpus: 3, mem_gb: 4 }, frameworks: [declining('A')] }
+  const checkAfterRun = (actions: object[]) => {
+    const scenario = mesosScenario(config, actions)
+    const run = new ScenarioRun(mesosProtocol, scenario)
+    while (run.planned.length > 0) run.step()
+    return compareSearches(mesosProtocol, scenario, { property: 'EveryTaskRuns', step: run.kernel.steps })
+  }
+  expect(checkAfterRun([]).reduced.outcome).toBe('violated')
+  // A has declined many offers when B registers, so B wins every tie until it has caught up.
+  const { plain, reduced } = checkAfterRun([{ do: 'addFramework', at_ms: 9500, framework: declining('B') }])
+  expect([plain.limit, reduced.limit]).toEqual(['approximation', 'approximation'])
 })

@@ -31,7 +31,7 @@ const FAULTLESS_ACTIONS: ReadonlySet<string> = new Set([
 
 /** Whether the scenario has one master that makes ordinary offers, no offer timeout and no faults of its own. */
 export function isFaultlessMesosScenario({ config, actions, network }: Scenario): boolean {
-  const { masters = 1, scheduler = 'mesos', offer_timeout_s } = config as MesosConfig
+  const { masters, scheduler, offer_timeout_s } = config as MesosConfig
   return (
     masters === 1 &&
     scheduler === 'mesos' &&
