@@ -47,6 +47,7 @@ export function mesosModelCheckSpec(
   const isReliable = losses + duplicates + timeouts === 0
   // Only the periodic allocation can place a waiting task, so a liveness property needs any number of rounds.
   const hasUnlimitedRounds = isReliable && isLiveness(property) && hasFinitelyManyKeys(scenario)
+  const frameworkCount = countFrameworks(scenario)
   const isFaultless = isReliable && crashes === 0 && isFaultlessMesosScenario(scenario)
   return {
     ...(hasUnlimitedRounds && {
@@ -67,7 +68,7 @@ export function mesosModelCheckSpec(
     ignoresOperations: true,
     classifyTimer: ({ kind }) => TIMINGS[kind],
     isHeartbeat: ({ kind }) => HEARTBEAT_KINDS.has(kind),
-    canonicalState: (state) => canonicalState(state, isReliable),
+    canonicalState: (state) => canonicalState(state, isReliable, frameworkCount),
     arrivesImmediately: (message) => isReliable && isConfirmation(message),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'agent',
     rules: [
@@ -87,6 +88,12 @@ function hasFinitelyManyKeys({ config }: Scenario): boolean {
   return scheduler === 'mesos' && new Set(frameworks.map(({ role }) => role)).size <= 1
 }
 
+/** Counts the frameworks that exist from the start or that an action adds. */
+function countFrameworks({ config, actions, may = [] }: Scenario): number {
+  const added = [...actions, ...may].filter((action) => action.do === 'addFramework')
+  return (config as MesosConfig).frameworks.length + added.length
+}
+
 /** Returns whether a message only confirms an expected result, so its delivery time does not matter. */
 function isConfirmation(message: MesosMessage): boolean {
   switch (message.kind) {
@@ -102,10 +109,10 @@ function isConfirmation(message: MesosMessage): boolean {
   }
 }
 
-function canonicalState(state: MesosNodeState, isReliable: boolean): MesosNodeState {
+function canonicalState(state: MesosNodeState, isReliable: boolean, frameworkCount: number): MesosNodeState {
   switch (state.role) {
     case 'master':
-      return canonicalMaster(state, isReliable)
+      return canonicalMaster(state, isReliable, frameworkCount)
     case 'agent':
       return canonicalAgent(state)
     case 'framework':
@@ -114,7 +121,7 @@ function canonicalState(state: MesosNodeState, isReliable: boolean): MesosNodeSt
 }
 
 /** Clears the fields that the master keeps only for narration and for deciding when a run ends. */
-function canonicalMaster(m: MesosMasterState, isReliable: boolean): MesosMasterState {
+function canonicalMaster(m: MesosMasterState, isReliable: boolean, frameworkCount: number): MesosMasterState {
   const agents = Object.entries(m.agents).map(([name, entry], index): [string, AgentTrackedByMaster] => [
     name,
     // The order in which agents registered affects the master's behavior. Store it in `operation`, so that states with
@@ -128,9 +135,11 @@ function canonicalMaster(m: MesosMasterState, isReliable: boolean): MesosMasterS
   ])
   const entries = Object.values(m.frameworks)
   // If two shares are equal, the framework with fewer allocations goes first. With only one role, the counts (5, 7)
-  // therefore behave like (0, 2), so the smallest count is subtracted.
+  // therefore behave like (0, 2), so the smallest count is subtracted. A framework that has yet to register
+  // counts as 0.
   const isOneRole = new Set(entries.map(({ group }) => group)).size === 1
-  const least = isOneRole ? Math.min(...entries.map(({ allocations }) => allocations)) : 0
+  const least =
+    isOneRole && entries.length >= frameworkCount ? Math.min(...entries.map(({ allocations }) => allocations)) : 0
   const frameworks = Object.entries(m.frameworks).map(([name, entry]) => [
     name,
     {

@@ -39,7 +39,9 @@ function masterWithoutCounters(master: MesosMasterState): unknown {
     { ...entry, filters: describeFilters(entry), allocations: rankOfCount(entry, entries, MAX_ALLOCATION_LEAD) },
   ])
   const offers = master.offers.map((offer) => ({ ...withoutHandles(offer), id: 0 }))
-  return { ...master, frameworks, offers, nextId: 0, calls: 0 }
+  // The lowest count is the lead over a framework that has yet to register.
+  const lowestCount = Math.min(MAX_ALLOCATION_LEAD, ...entries.map(({ allocations }) => allocations))
+  return { ...master, frameworks, lowestCount, offers, nextId: 0, calls: 0 }
 }
 
 function frameworkWithoutCounters(framework: FrameworkState, openOffers: readonly number[]): unknown {
