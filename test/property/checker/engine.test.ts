@@ -9,7 +9,7 @@ const CASES = ['Safe', 'Live'].flatMap((property) => FAULTS.map((bounds) => [pro
 /** Lists the nodes' values. The values of B and C are sorted, because these nodes may be symmetric. */
 const describeTerminalState = (world) => {
   const [a, b, c, ...rest] = world.addresses.map((node) => `${world.status(node)} ${world.state(node).value}`)
-  return [a, ...[b, c].sort(), ...rest].join()
+  return [a, ...[b, c].sort((x, y) => x.localeCompare(y)), ...rest].join()
 }
 
 function compareAll(property, bounds, optionsOf) {

@@ -18,7 +18,8 @@ const crash = (node: string) => ({ do: 'crash', node, at_ms: 1_000_000 })
 function describeTerminalState(world: World<MapReduceState>): string {
   const { client, namenode, workers } = mapReduceClusterOf(world)
   const stored = Object.entries(namenode.files).map(
-    ([name, blocks]) => `${name} ${blocks.map(({ replicas }) => replicas)} ${readHdfsFileContent(blocks, workers)}`,
+    ([name, blocks]) =>
+      `${name} ${blocks.map(({ replicas }) => replicas).join()} ${readHdfsFileContent(blocks, workers)}`,
   )
   const attempts = workers.map(({ isUp, state }) =>
     isUp

@@ -41,7 +41,10 @@ describe('the cost of a step does not grow with the length of the run', () => {
       const { kernel } = run
       const checker = protocol.suite.createIncrementalChecker?.(kernel)
       const runUntil = (operations) => {
-        while (kernel.operations.length < operations && run.step()) checker?.verdicts() ?? protocol.suite.check(kernel)
+        while (kernel.operations.length < operations && run.step()) {
+          if (checker === undefined) protocol.suite.check(kernel)
+          else checker.verdicts()
+        }
       }
       runUntil(170)
       const counter = { reads: 0 }

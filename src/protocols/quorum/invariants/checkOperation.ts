@@ -24,7 +24,7 @@ export interface QuorumOperationVerdict {
 }
 
 /** The checks on a get's result, evaluated when it returns. */
-export interface QuorumReadVerdict {
+interface QuorumReadVerdict {
   /**
    * The version that the get should have returned. If the read was stale, it is the newest version that the get missed.
    * Otherwise, it is the newest version whose put succeeded before the get started. Null if there is no such put.

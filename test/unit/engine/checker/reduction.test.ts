@@ -11,7 +11,7 @@ const namesOf = (count) => Array.from({ length: count }, (_, i) => `N${i}`)
 const ampleSet = ({ messages }) => messages.filter(({ to }) => to !== 'B').slice(0, 1)
 
 /** Node A has sent one word to each of `others`, and `words` to node B. The property fails once B has heard `limit`. */
-function queryOf({ others, words = [], limit = Number.POSITIVE_INFINITY, reduction = {}, role = undefined, ...more }) {
+function queryOf({ others, words = [], limit = Number.POSITIVE_INFINITY, reduction = {}, role, ...more }) {
   const say = (to, word) => ({ do: 'say', node: 'A', to, word, hops: 0, at_ms: 0 })
   const actions = [...others.map((to) => say(to, to)), ...words.map((word) => say('B', word))]
   const scenario = relayScenario(actions, { nodes: ['A', 'B', ...others] })
@@ -59,7 +59,7 @@ describe('ample sets', () => {
   })
 
   test('if the search for a shortest counterexample is too large, the result says so', { tags: ['slow'] }, () => {
-    const query = queryOf({ others: namesOf(30), words: [...'uvwxyz'], limit: 6, reduction: { ampleSet } })
+    const query = queryOf({ others: namesOf(30), words: 'uvwxyz'.split(''), limit: 6, reduction: { ampleSet } })
     const { depth, mayNotBeShortest, summary, counterexample } = runModelCheck(query)
     expect({ depth, mayNotBeShortest }).toEqual({ depth: 6, mayNotBeShortest: true })
     expect([summary, counterexample.summary]).toMatchSnapshot()
