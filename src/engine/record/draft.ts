@@ -1,3 +1,5 @@
+import { copyAsSharedTable } from './sharedTable.ts'
+
 /** An array or object of plain data. */
 type Container = Record<PropertyKey, unknown>
 
@@ -17,9 +19,12 @@ class Draft {
   /** The keys that have been written. */
   #written: Set<PropertyKey> | undefined
   #isFinished = false
+  /** Whether large records at or below this draft are copied as shared tables. */
+  readonly #sharesTables: boolean
 
-  constructor(base: Container) {
+  constructor(base: Container, sharesTables: boolean) {
     this.base = base
+    this.#sharesTables = sharesTables
     // A proxy behaves as an array only if its target is an array.
     this.proxy = (Array.isArray(base)
       ? new Proxy([this], arrayProxyHandler)
@@ -30,6 +35,11 @@ class Draft {
     return this.copy ?? this.base
   }
 
+  /** Whether the handler cannot have changed this value: it wrote no key and holds no nested draft. */
+  get isUntouched(): boolean {
+    return this.copy === undefined && this.#children === undefined
+  }
+
   read(key: PropertyKey): unknown {
     const value = this.current[key]
     // Plain values need no copy-on-write wrapper. Neither does a value that this handler wrote, because no earlier
@@ -37,7 +47,7 @@ class Draft {
     if (!needsDraft(value) || this.#written?.has(key)) return value
     const known = this.#children?.get(key)
     if (known !== undefined) return known.proxy
-    const child = new Draft(value)
+    const child = new Draft(value, this.#sharesTables)
     this.#children ??= new Map()
     this.#children.set(key, child)
     return child.proxy
@@ -78,10 +88,15 @@ class Draft {
   }
 
   #copied(): Container {
-    // Browsers copy an object with hundreds of keys about 100 times faster with `assign` than with a spread.
-    this.copy ??= (Array.isArray(this.base) ? this.base.slice() : Object.assign({}, this.base)) as Container
+    this.copy ??= shallowCopy(this.base, this.#sharesTables)
     return this.copy
   }
+}
+
+function shallowCopy(value: Container, sharesTables: boolean): Container {
+  if (Array.isArray(value)) return value.slice() as unknown as Container
+  // Browsers copy an object with hundreds of keys about 100 times faster with `assign` than with a spread.
+  return sharesTables ? copyAsSharedTable(value) : Object.assign({}, value)
 }
 
 /** Whether a value is a mutable object that may be shared. Frozen objects need no draft. */
@@ -128,6 +143,15 @@ export function isStateDraftProxy(value: unknown): boolean {
 }
 
 /**
+ * Returns the same data without its draft proxy where possible, so that a handler can scan a long list or table quickly.
+ * Earlier states share the result. So use it at once, and never modify it or keep its nested objects.
+ */
+export function forReading<V extends object>(value: V): Readonly<V> {
+  const draft = draftOf(value)
+  return draft?.isUntouched ? (draft.base as V) : value
+}
+
+/**
  * A handler may put draft proxies inside a new array or object. This replaces each such proxy, at any depth, with its
  * final plain value.
  */
@@ -151,8 +175,10 @@ function withoutDrafts(value: Container): Container {
  *
  * The top level is copied, which is cheaper than a proxy for a few fields. Nested arrays and objects become
  * copy-on-write drafts. Frozen values are passed to the handler directly.
+ *
+ * @param tableFields The state fields whose large records become shared tables (`Protocol.tableFields`).
  */
-export function produceNextState<S>(state: S, handler: (draft: S) => void): S {
+export function produceNextState<S>(state: S, handler: (draft: S) => void, tableFields?: readonly string[]): S {
   const before = state as Container
   const after: Container = { ...before }
   let fields = 0
@@ -162,7 +188,7 @@ export function produceNextState<S>(state: S, handler: (draft: S) => void): S {
     const value = after[field]
     if (!needsDraft(value)) continue
     hasDrafts = true
-    after[field] = new Draft(value).proxy
+    after[field] = new Draft(value, tableFields?.includes(field) === true).proxy
   }
   handler(after as S)
   let isChanged = false

@@ -70,7 +70,7 @@ export class Recorder<S, M, T, C> {
     this.#protocol = protocol
     this.#scenario = scenario
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#explainer = new HandlerRerunExplainer(protocol.behavior(scenario))
+    this.#explainer = new HandlerRerunExplainer(protocol.behavior(scenario), protocol.tableFields)
     const { kernel } = this.#run
     if (fork === undefined) {
       this.recording = new Recording(protocol.display?.bookkeeping)
@@ -136,7 +136,7 @@ export class Recorder<S, M, T, C> {
         this.#step = new RecordedStep(event, current(), kernel.now_us, this.#causeOf(event), this.#explainer)
       },
       handle: (node, state, handler) => {
-        const next = produceNextState(state, handler)
+        const next = produceNextState(state, handler, this.#protocol.tableFields)
         this.#touched = node
         step().before = state
         step().after = next

@@ -11,11 +11,13 @@ const NO_NOTES: readonly StepNote[] = []
  */
 export class HandlerRerunExplainer<S, M, T, C> implements StepExplainer<S> {
   readonly #behavior: Behavior<S, M, T, C>
+  readonly #tableFields: readonly string[] | undefined
   /** Caches the most recently requested step, because views request its notes repeatedly. */
   #last: { readonly step: RecordedStep<S>; readonly notes: readonly StepNote[] } | undefined
 
-  constructor(behavior: Behavior<S, M, T, C>) {
+  constructor(behavior: Behavior<S, M, T, C>, tableFields?: readonly string[]) {
     this.#behavior = behavior
+    this.#tableFields = tableFields
   }
 
   notesOf(step: RecordedStep<S>): readonly StepNote[] {
@@ -26,9 +28,10 @@ export class HandlerRerunExplainer<S, M, T, C> implements StepExplainer<S> {
 
   #repeat(step: RecordedStep<S>, before: S): readonly StepNote[] {
     let notes = NO_NOTES
-    produceNextState(before, (draft) => {
+    const rerun = (draft: S) => {
       notes = rerunHandler(this.#behavior, step, draft)
-    })
+    }
+    produceNextState(before, rerun, this.#tableFields)
     return step.remark === undefined ? notes : appendRemarkToNotes(notes, step.remark)
   }
 }

@@ -71,6 +71,12 @@ export interface Protocol<S, M, T, C> {
   readonly checking?: ProtocolChecking<S, M, T>
   readonly narration?: ProtocolNarration<S, M>
   readonly display?: ProtocolDisplay
+  /**
+   * The state fields that hold records which grow with the run, such as a table of tasks. A recording stores only the
+   * changed entries of such a record (see `sharedTable.ts`). The recorded record is a proxy, so `structuredClone` rejects
+   * it, and reading all its entries is slower.
+   */
+  readonly tableFields?: readonly string[]
 }
 
 /** Optional hooks that control how the scenario's actions are executed. Without these hooks, no action is rejected. */

@@ -139,6 +139,7 @@ export const mesosProtocol: MesosProtocol = {
     isLossRoutine: (message) => message.kind === 'newMaster' || isMaintenance(message),
   },
   display: { fieldLabels: mesosFieldLabels, parameters: describeMesosParameters },
+  tableFields: ['tasks', 'started'],
 }
 
 function isMaintenance(message: MesosMessage): boolean {

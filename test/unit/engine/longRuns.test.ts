@@ -54,6 +54,30 @@ describe('the cost of a step does not grow with the length of the run', () => {
     },
   )
 
+  test('Mesos: a recorded step does not copy the tables of tasks', SLOW, () => {
+    const countCopiedEntries = (tasks) => {
+      const { assign } = Object
+      let entries = 0
+      Object.assign = (target, ...sources) => {
+        entries += Object.keys(sources[0] ?? {}).length
+        return assign(target, ...sources)
+      }
+      try {
+        record(scenarioOf('Mesos', tasks))
+      } finally {
+        Object.assign = assign
+      }
+      return entries
+    }
+    expect(countCopiedEntries(800) / countCopiedEntries(200)).toBeLessThan(5)
+  })
+
+  test('Mesos: a recording stores the queue again only when it changes', SLOW, () => {
+    const steps = record(scenarioOf('Mesos', 100)).steps.filter(({ before, after }) => before?.queue !== after?.queue)
+    expect(steps.length).toBeGreaterThan(0)
+    expect(steps.filter(({ before, after }) => before.queue.length === after.queue.length).length).toBe(0)
+  })
+
   test('Raft: servers with equal logs share one list', SLOW, () => {
     const { steps } = record(scenarioOf('Raft', 200))
     expect(new Set(steps.map(({ after }) => after?.log).filter((log) => log?.length === 190)).size).toBe(1)

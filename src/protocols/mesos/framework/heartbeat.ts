@@ -1,4 +1,6 @@
 import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { forReading } from '../../../engine/record/draft.ts'
+import { tableEntries } from '../../../engine/record/sharedTable.ts'
 import type { MesosContext, MesosMessage, OfferPayload, TaskAssumedActive } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
@@ -53,9 +55,9 @@ const copyOffer = ({ offer, parts, tasks, again }: OfferPayload): OfferPayload =
 
 /** Returns the tasks that the framework considers staging or running. */
 export function tasksAssumedActive(f: FrameworkState, framework: string): TaskAssumedActive[] {
-  return Object.entries(f.tasks).flatMap(([task, { state, attempt, agent, offer }]) =>
-    state === 'staging' || state === 'running'
-      ? [{ framework, task, attempt, agent: agent ?? '', offer: offer ?? 0, runs: state === 'running' }]
-      : [],
-  )
+  return tableEntries(forReading(f.tasks))
+    .filter(([, { state }]) => state === 'staging' || state === 'running')
+    .map(([task, { state, attempt, agent, offer }]) => {
+      return { framework, task, attempt, agent: agent ?? '', offer: offer ?? 0, runs: state === 'running' }
+    })
 }

@@ -1,3 +1,4 @@
+import { forReading } from '../../../engine/record/draft.ts'
 import { type AgentResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkState, FrameworkTask } from '../state.ts'
 
@@ -33,12 +34,13 @@ export type TaskLaunchPlanInput = Pick<FrameworkState, 'policy' | 'tasksPerOffer
  * Tasks that can run anywhere are spread over the agents in round-robin order.
  */
 export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly AgentResources[]): TaskLaunchPlan {
-  const { policy, tasksPerOffer, tasks } = planner
+  const { policy, tasksPerOffer } = planner
+  const tasks = forReading(planner.tasks)
   const offer = new RemainingOffer(parts)
   const launches: TaskLaunchPlan['launches'][number][] = []
   const waiting: string[] = []
   const limit = tasksPerOffer ?? Number.POSITIVE_INFINITY
-  for (const [job, names] of waitingTasksByJob(planner)) {
+  for (const [job, names] of waitingTasksByJob(forReading(planner.queue), tasks)) {
     const elsewhere: string[] = []
     for (const name of names) {
       if (launches.length >= limit) return { launches, waiting, atLimit: true }
@@ -63,7 +65,7 @@ export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly A
 }
 
 /** Groups the waiting tasks by job, in queue order. */
-function waitingTasksByJob({ queue, tasks }: TaskLaunchPlanInput): Map<string, string[]> {
+function waitingTasksByJob(queue: readonly string[], tasks: Readonly<FrameworkState['tasks']>): Map<string, string[]> {
   const jobs = new Map<string, string[]>()
   for (const name of queue) {
     const job = jobNameOfTask(tasks[name] as FrameworkTask)

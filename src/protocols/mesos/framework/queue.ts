@@ -1,4 +1,5 @@
 import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { forReading } from '../../../engine/record/draft.ts'
 import { formatMesosTask, formatShortList, formatTaskLaunches, type MesosContext } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { copyResources } from '../resources.ts'
@@ -20,9 +21,20 @@ export function markTaskLaunched(
   task.agent = agent
   task.offer = offer
   task.attempt++
-  f.queue = f.queue.filter((item) => item !== name)
+  removeTaskFromQueue(f, name)
   const { job, attempt, duration_us } = task
   return { framework: String(ctx.self), task: name, job, attempt, agent, ...copyResources(task), duration_us }
+}
+
+/** Leaves the queue untouched if the task is not in it, so that a recording need not store the queue again. */
+export function removeTaskFromQueue(f: FrameworkState, name: string): void {
+  const queue = forReading(f.queue)
+  const position = queue.indexOf(name)
+  if (position < 0) return
+  // Native copying is much faster than `filter`, which is needed only if the task is queued twice.
+  f.queue = queue.includes(name, position + 1)
+    ? queue.filter((item) => item !== name)
+    : queue.slice(0, position).concat(queue.slice(position + 1))
 }
 
 /** Narrates the launches. `willSuppress` means that the framework suppresses offers later in the same step. */

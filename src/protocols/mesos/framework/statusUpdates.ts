@@ -2,7 +2,7 @@ import { changedValueInSentence, nodeInSentence, say } from '../../../engine/ker
 import { formatMesosTask, formatTaskWithJob, type MesosContext, type MesosMessage } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { type FrameworkState, type FrameworkTask, MAX_LAUNCH_ATTEMPTS } from '../state.ts'
-import { requeueTask, reviveOffersIfSuppressed } from './queue.ts'
+import { removeTaskFromQueue, requeueTask, reviveOffersIfSuppressed } from './queue.ts'
 
 type StatusUpdate = Extract<MesosMessage, { kind: 'statusUpdate' }>
 
@@ -57,7 +57,7 @@ function applyStatusUpdate(
   }
   if (update.state !== 'lost') {
     task.state = update.state
-    f.queue = f.queue.filter((item) => item !== name)
+    removeTaskFromQueue(f, name)
     ctx.explain?.({
       line: 'update.state',
       value: update.state,

@@ -1,4 +1,5 @@
 import type { RunningWorld } from '../../../engine/kernel/world.ts'
+import { changedTableKeys } from '../../../engine/record/sharedTable.ts'
 import { leadingMasterState } from '../leader.ts'
 import { NO_RESOURCES, type Resources } from '../resources.ts'
 import type { FrameworkState, MesosMasterState, MesosNodeState } from '../state.ts'
@@ -30,8 +31,8 @@ export class MesosViolationTracker implements MesosViolations {
   #steps: number
   #master: MesosMasterState
   #offered: ReadonlyMap<string, Resources>
-  /** For each framework, the task that was most recently found to have never run. */
-  readonly #unstartedTask = new Map<string, string>()
+  /** For each framework, its tasks at the last check and the names of those that had never run. */
+  readonly #unstartedTasks = new Map<string, { tasks: FrameworkState['tasks']; names: Set<string> }>()
 
   constructor(world: RunningWorld<MesosNodeState>) {
     this.#world = world
@@ -100,20 +101,14 @@ export class MesosViolationTracker implements MesosViolations {
     setMembership(this.outOfSync, name, checks?.isInSync === false)
   }
 
-  /**
-   * Returns whether a framework has a task that has never run. To save time, it first checks the task that it found in
-   * the previous call.
-   */
+  /** Returns whether a framework has a task that has never run. It reads only the tasks that have changed. */
   #hasUnstartedTask(framework: string, tasks: FrameworkState['tasks']): boolean {
-    const known = this.#unstartedTask.get(framework)
-    if (known !== undefined && isTaskUnstartedOrFailed(tasks[known]?.state)) return true
-    for (const name in tasks) {
-      if (!isTaskUnstartedOrFailed(tasks[name]?.state)) continue
-      this.#unstartedTask.set(framework, name)
-      return true
-    }
-    this.#unstartedTask.delete(framework)
-    return false
+    const known = this.#unstartedTasks.get(framework)
+    const names = known?.names ?? new Set<string>()
+    for (const name of changedTableKeys(known?.tasks ?? {}, tasks))
+      setMembership(names, name, isTaskUnstartedOrFailed(tasks[name]?.state))
+    this.#unstartedTasks.set(framework, { tasks, names })
+    return names.size > 0
   }
 }
 

@@ -1,0 +1,167 @@
+/**
+ * A shared table behaves like a plain record, but a copy takes constant time and shares its entries with the original.
+ * The values are the leaves of a persistent tree: a write copies only the path from the root to one leaf.
+ */
+
+type Table<V = unknown> = Record<string, V>
+type TreeNode = readonly unknown[]
+
+/** A smaller record stays plain, because copying it is cheaper than reading it through a proxy. */
+const MIN_SHARED_TABLE_SIZE = 32
+
+const BITS_PER_LEVEL = 4
+const LEVEL_MASK = (1 << BITS_PER_LEVEL) - 1
+/** The leaf of a deleted key. */
+const DELETED = Symbol('deleted')
+
+/** The contents of one shared table. */
+class TableVersion {
+  /** The keys in insertion order. Copies share this list and only append to it; this version uses the first `size`. */
+  keys: string[] = []
+  positions = new Map<string, number>()
+  size = 0
+  deletedCount = 0
+  root: TreeNode = []
+  /** The number of position bits that the levels below the root use. */
+  shift = 0
+
+  /** Returns the position of a key, or -1 if this version does not contain the key. */
+  find(key: string): number {
+    const position = this.positions.get(key)
+    if (position === undefined || position >= this.size) return -1
+    return this.deletedCount > 0 && this.at(position) === DELETED ? -1 : position
+  }
+
+  at(position: number): unknown {
+    let node = this.root
+    for (let shift = this.shift; shift > 0; shift -= BITS_PER_LEVEL)
+      node = node[(position >> shift) & LEVEL_MASK] as TreeNode
+    return node[position & LEVEL_MASK]
+  }
+
+  set(key: string, value: unknown): void {
+    const position = this.find(key)
+    this.#store(position < 0 ? this.#append(key) : position, value)
+  }
+
+  delete(key: string): void {
+    const position = this.find(key)
+    if (position < 0) return
+    this.#store(position, DELETED)
+    if (++this.deletedCount > this.size / 2) this.#rebuild()
+  }
+
+  entries(): [string, unknown][] {
+    const entries: [string, unknown][] = []
+    let hasNumericKey = false
+    for (let position = 0; position < this.size; position++) {
+      const key = this.keys[position] as string
+      const value = this.at(position)
+      if (value !== DELETED) entries.push([key, value])
+      hasNumericKey ||= key.charCodeAt(0) <= '9'.charCodeAt(0)
+    }
+    // A plain record lists integer keys first, and run hashes depend on the order.
+    return hasNumericKey ? Object.entries(Object.fromEntries(entries)) : entries
+  }
+
+  #append(key: string): number {
+    // The shared list cannot be used if another copy appended a different key, or if the key has an older position.
+    if (this.keys[this.size] !== key) {
+      if (this.keys.length > this.size || this.positions.has(key)) this.#rebuild()
+      this.positions.set(key, this.size)
+      this.keys.push(key)
+    }
+    if (this.size >> this.shift > LEVEL_MASK) {
+      this.root = [this.root]
+      this.shift += BITS_PER_LEVEL
+    }
+    return this.size++
+  }
+
+  #store(position: number, value: unknown): void {
+    this.root = withLeaf(this.root, this.shift, position, value)
+  }
+
+  /** Gives this version its own list of keys, without the deleted keys. */
+  #rebuild(): void {
+    const entries = this.entries()
+    Object.assign(this, new TableVersion())
+    for (const [key, value] of entries) this.set(key, value)
+  }
+}
+
+function withLeaf(node: TreeNode | undefined, shift: number, position: number, value: unknown): TreeNode {
+  const copy = node === undefined ? [] : node.slice()
+  const slot = (position >> shift) & LEVEL_MASK
+  copy[slot] =
+    shift === 0 ? value : withLeaf(copy[slot] as TreeNode | undefined, shift - BITS_PER_LEVEL, position, value)
+  return copy
+}
+
+const tableProxyHandler: ProxyHandler<TableVersion> = {
+  get(version, key) {
+    const position = version.find(key as string)
+    return position < 0 ? Reflect.get(Object.prototype, key, {}) : version.at(position)
+  },
+  set(version, key, value) {
+    version.set(key as string, value)
+    return true
+  },
+  deleteProperty(version, key) {
+    version.delete(key as string)
+    return true
+  },
+  has: (version, key) => version.find(key as string) >= 0 || key in Object.prototype,
+  ownKeys: (version) => version.entries().map(([key]) => key),
+  getOwnPropertyDescriptor(version, key) {
+    const position = version.find(key as string)
+    if (position < 0) return undefined
+    return { value: version.at(position), writable: true, enumerable: true, configurable: true }
+  },
+  getPrototypeOf: () => Object.prototype,
+}
+
+const versionsByTable = new WeakMap<object, TableVersion>()
+const versionOf = (table: object) => versionsByTable.get(table)
+
+/** Returns a shallow copy of a record. The copy of a large record is a shared table. */
+export function copyAsSharedTable(table: Table): Table {
+  const original = versionOf(table)
+  if (original === undefined && Object.keys(table).length < MIN_SHARED_TABLE_SIZE) return Object.assign({}, table)
+  const version = Object.assign(new TableVersion(), original)
+  if (original === undefined) for (const key in table) version.set(key, table[key])
+  const copy = new Proxy(version, tableProxyHandler) as unknown as Table
+  versionsByTable.set(copy, version)
+  return copy
+}
+
+/** The same as `Object.entries`, but much faster for a shared table. */
+export function tableEntries<V>(table: Readonly<Table<V>>): [string, V][] {
+  return (versionOf(table)?.entries() as [string, V][] | undefined) ?? Object.entries(table)
+}
+
+/**
+ * Returns the keys that were added, deleted or given another value between two versions of a record. For copies of one
+ * shared table, it skips the subtrees that both versions share.
+ */
+export function changedTableKeys(before: Readonly<Table>, after: Readonly<Table>): string[] {
+  if (before === after) return []
+  const [old, now] = [versionOf(before), versionOf(after)]
+  if (old === undefined || now === undefined || old.keys !== now.keys || old.shift !== now.shift) {
+    const changed = Object.keys(after).filter((key) => before[key] !== after[key])
+    return changed.concat(Object.keys(before).filter((key) => before[key] !== undefined && !Object.hasOwn(after, key)))
+  }
+  const changed: string[] = []
+  const compare = (a: TreeNode, b: TreeNode, shift: number, start: number): void => {
+    for (let slot = 0; slot < Math.max(a.length, b.length); slot++) {
+      if (a[slot] === b[slot]) continue
+      const position = start + (slot << shift)
+      if (shift > 0) compare((a[slot] ?? []) as TreeNode, (b[slot] ?? []) as TreeNode, shift - BITS_PER_LEVEL, position)
+      else if (valueOfLeaf(a[slot]) !== valueOfLeaf(b[slot])) changed.push(now.keys[position] as string)
+    }
+  }
+  compare(old.root, now.root, now.shift, 0)
+  return changed
+}
+
+const valueOfLeaf = (leaf: unknown) => (leaf === DELETED ? undefined : leaf)
