@@ -78,13 +78,15 @@ test('a task that fits on no agent is a violation, unless the search must limit 
 test('a search that reached its bounds continues with the states that it has already visited', {
   tags: ['slow'],
 }, () => {
-  const request = { scenario: newThenOld, step: 0, property: 'Linearizable', bounds: { states: 4000 } }
+  const unlimited = searchResult(newThenOld, 'Linearizable')
+  const states = Math.ceil(unlimited.states / 2)
+  const request = { scenario: newThenOld, step: 0, property: 'Linearizable', bounds: { states } }
   const search = new CounterexampleSearch(getLoadedProtocol('quorum'), request)
   expect(search.runFor(Number.POSITIVE_INFINITY).outcome).toBe('bounded')
   search.raiseBounds()
   expect(search.runFor(Number.POSITIVE_INFINITY)).toMatchObject({
-    ...searchResult(newThenOld, 'Linearizable'),
-    bounds: { values: { states: 16_000 } },
+    ...unlimited,
+    bounds: { values: { states: 4 * states } },
   })
 })
 
