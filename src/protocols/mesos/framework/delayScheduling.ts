@@ -10,6 +10,7 @@ import { reviveOffers } from './queue.ts'
 
 /** Returns whether a task of the framework is waiting for an agent that stores its input. */
 export const isWaitingForLocality = ({ queue, tasks, waits }: FrameworkState): boolean =>
+  Object.values(waits).some(({ timer }) => timer !== null) &&
   queue.some((name) => (waits[jobNameOfTask(tasks[name] as FrameworkTask)]?.timer ?? null) !== null)
 
 /** Resets the wait of each job that launched a local task, and starts the wait of each job that was skipped. */

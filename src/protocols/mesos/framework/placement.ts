@@ -52,6 +52,7 @@ export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly A
     const takesAny = policy !== 'delay' || (hasWaited(planner, job) && !hasLocal)
     for (const name of elsewhere) {
       if (launches.length >= limit) return { launches, waiting, atLimit: true }
+      if (offer.isUsedUp) return { launches, waiting, atLimit: false }
       const task = tasks[name] as FrameworkTask
       if (task.prefers.length > 0 && !takesAny) {
         if (offer.canFit(task)) waiting.push(name)
@@ -88,11 +89,16 @@ class RemainingOffer {
     this.#left = new Map(parts.map((part) => [part.agent, part]))
   }
 
+  get isUsedUp(): boolean {
+    return this.#left.size === 0
+  }
+
   /**
    * Reserves resources for a task and returns the chosen agent. Returns undefined if the task fits on no eligible
    * agent.
    */
   take(task: FrameworkTask, which: 'preferred' | 'any'): string | undefined {
+    if (which === 'preferred' && task.prefers.length === 0) return undefined
     const agent = which === 'preferred' ? task.prefers.find((prefer) => this.#fits(task, prefer)) : this.#next(task)
     if (agent === undefined) return undefined
     const left = subtractResources(this.#left.get(agent) as Resources, task)
