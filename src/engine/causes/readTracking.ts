@@ -32,6 +32,23 @@ const MAX_READS = 300_000
 
 const nothingRead = (): TrackedFieldReads => ({ parts: new Map(), listed: false })
 
+/** Access to a list in a read-tracking copy, without recording a read of each item. */
+interface TrackedList<T> {
+  /** The items that the list had before the handler ran. Reading them is not recorded. */
+  readonly items: readonly T[]
+  /** Returns a longer list. Reading one of its items counts as reading the same position of the original list. */
+  concat(added: readonly T[]): readonly T[]
+}
+
+const trackedLists = new WeakMap<object, TrackedList<unknown>>()
+
+/**
+ * Lets a handler search or extend a long list that it never modifies in place. Returns undefined if the list is not part
+ * of a read-tracking copy.
+ */
+export const asTrackedList = <T>(list: readonly T[]): TrackedList<T> | undefined =>
+  trackedLists.get(list) as TrackedList<T> | undefined
+
 /**
  * Returns a copy of the state for a handler to run on, and the record of the fields that the handler reads. A field is
  * not recorded if the handler writes it first. The original state is not modified.
@@ -45,14 +62,14 @@ export function createReadTrackingCopy(state: unknown): { readonly copy: unknown
       if (--readsLeft < 0)
         throw new RangeError('The causes of this step cannot be traced, because its code reads too many state fields')
       if (typeof name === 'string' && !accessed.has(name)) {
-        const part = nothingRead()
+        const part = reads.parts.get(name) ?? nothingRead()
         accessed.add(name)
         reads.parts.set(name, part)
         if (Object.hasOwn(copy, name)) copy[name] = watch(copy[name], part)
       }
       return copy
     }
-    return new Proxy((Array.isArray(value) ? [...value] : { ...value }) as Compound, {
+    const proxy = new Proxy((Array.isArray(value) ? [...value] : { ...value }) as Compound, {
       get: (copy, name) => Reflect.get(recordAccess(copy, name), name),
       has: (copy, name) => name in recordAccess(copy, name),
       getOwnPropertyDescriptor: (copy, name) => Reflect.getOwnPropertyDescriptor(recordAccess(copy, name), name),
@@ -65,6 +82,9 @@ export function createReadTrackingCopy(state: unknown): { readonly copy: unknown
         return Reflect.ownKeys(copy)
       },
     })
+    if (Array.isArray(value))
+      trackedLists.set(proxy, { items: value, concat: (added) => watch([...value, ...added], reads) as unknown[] })
+    return proxy
   }
   const reads = nothingRead()
   return { copy: watch(state, reads), reads }
@@ -101,6 +121,14 @@ export function revertChange(current: unknown, before: unknown, after: unknown):
   if (current === after) return before
   if (!isArrayOrPlainObject(current) || !isArrayOrPlainObject(after)) return current
   if (!isArrayOrPlainObject(before)) return before
+  if (Array.isArray(current) && Array.isArray(before)) {
+    const items: unknown[] = []
+    for (let i = 0; i < Math.max(current.length, before.length); i++) {
+      const item = revertChange(current[i], before[i], after[i])
+      if (item !== undefined) items.push(item)
+    }
+    return items
+  }
   const entries = Object.keys({ ...before, ...current })
     .map((name) => [name, revertChange(current[name], before[name], after[name])] as const)
     .filter(([, value]) => value !== undefined)

@@ -1,4 +1,5 @@
 import type { Address } from '../kernel/role.ts'
+import { isSameData } from '../record/difference.ts'
 import { lastIndexAtMost, type Recording } from '../record/recording.ts'
 import type { Step } from '../record/step.ts'
 import { isArrayOrPlainObject, type StatePath, type TrackedFieldReads } from './readTracking.ts'
@@ -15,11 +16,13 @@ interface PartWrites {
 }
 
 /** Indexing costs a pass over the enclosing part's steps, which is not worthwhile for deep or numerous parts. */
-const MAX_INDEXED_DEPTH = 3
+const MAX_INDEXED_DEPTH = 5
 const MAX_INDEXED_PARTS = 32
 
 /** No state has this field, so it counts as changed only if the enclosing value is not an array or object. */
 const ABSENT_FIELD = '\0'
+/** Stands for the list of an object's keys, which a handler reads when it enumerates the object. */
+const KEY_LIST = '\0keys'
 
 /**
  * Finds the steps that wrote to parts of a node's state, without searching the whole run for each question. A part is
@@ -46,9 +49,10 @@ function lastWrite(writes: PartWrites, reads: TrackedFieldReads | undefined, unt
   const { steps, path } = writes
   const last = steps[lastIndexAtMost(steps, until - 1, ({ index }) => index)]
   if (last === undefined || reads === undefined) return last
-  if (reads.listed || reads.parts.size > MAX_INDEXED_PARTS || path.length >= MAX_INDEXED_DEPTH) return last
+  if (reads.parts.size > MAX_INDEXED_PARTS || path.length >= MAX_INDEXED_DEPTH) return last
   let latest: AnyStep | undefined
-  for (const name of reads.parts.size > 0 ? reads.parts.keys() : [ABSENT_FIELD]) {
+  const names = [...reads.parts.keys(), ...(reads.listed ? [KEY_LIST] : [])]
+  for (const name of names.length > 0 ? names : [ABSENT_FIELD]) {
     const found = lastWrite(writesToPart(writes, name), reads.parts.get(name), until)
     if (found === last) return last
     if (found !== undefined && found.index > (latest?.index ?? 0)) latest = found
@@ -70,6 +74,7 @@ function writesToPart({ path, steps, parts }: PartWrites, name: string): PartWri
 function changesPath({ before, after }: AnyStep, path: StatePath): boolean {
   for (const name of path) {
     if (!isArrayOrPlainObject(before) || !isArrayOrPlainObject(after)) break
+    if (name === KEY_LIST) return !isSameData(Object.keys(before), Object.keys(after))
     before = before[name]
     after = after[name]
   }

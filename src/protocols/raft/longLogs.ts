@@ -2,6 +2,7 @@
  * Logs are immutable lists, so every append creates a new list. To avoid reading a long log again after each append,
  * this module remembers which lists are prefixes of the same sequence. No result depends on what it remembers.
  */
+import { asTrackedList } from '../../engine/causes/readTracking.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import type { RaftAppliedEntry, RaftLogEntry } from './state.ts'
 
@@ -34,6 +35,15 @@ const entryOf = (item: LogItem | undefined): RaftLogEntry | undefined => (item &
 /** A list that is not frozen may still change, so nothing is remembered about it. */
 const isLong = (list: readonly LogItem[]) => list.length >= MIN_LONG_LOG_LENGTH && Object.isFrozen(list)
 
+/**
+ * "Why?" reruns a handler and records every entry that it reads. Passing over the entries of a long log would make each
+ * of them a possible cause, so such a pass records only a read of the log's length.
+ */
+const trackedLongLog = <T extends LogItem>(list: readonly T[]) =>
+  list.length >= MIN_LONG_LOG_LENGTH ? asTrackedList(list) : undefined
+
+const withoutTracking = <T extends LogItem>(list: readonly T[]): readonly T[] => trackedLongLog(list)?.items ?? list
+
 /** Whether the sequence has these items from position `start` on, or ends before it differs from them. */
 const agreesWith = ({ items }: Sequence, start: number, added: readonly LogItem[]) =>
   added.every((item, i) => start + i >= items.length || isSameData(items[start + i], item))
@@ -62,6 +72,8 @@ function sequenceOf(list: readonly LogItem[]): Sequence {
 
 /** Returns a frozen list of the items of `list`, followed by `added`. */
 export function concatLogs<T extends LogItem>(list: readonly T[], added: readonly T[]): readonly T[] {
+  const tracked = trackedLongLog(list)
+  if (tracked !== undefined) return tracked.concat(added)
   const sequence = isLong(list) ? sequenceOf(list) : undefined
   if (sequence === undefined || !agreesWith(sequence, list.length, added)) return Object.freeze([...list, ...added])
   const length = list.length + added.length
@@ -83,7 +95,8 @@ export function sliceLog<T extends LogItem>(list: readonly T[], start: number, e
 }
 
 /** Returns the number of leading entries that are equal in both lists. */
-export function commonLogPrefixLength(a: readonly LogItem[], b: readonly LogItem[]): number {
+export function commonLogPrefixLength(oneLog: readonly LogItem[], otherLog: readonly LogItem[]): number {
+  const [a, b] = [withoutTracking(oneLog), withoutTracking(otherLog)]
   const shorter = Math.min(a.length, b.length)
   const [first, second] = isLong(a) && isLong(b) ? [sequenceOf(a), sequenceOf(b)] : []
   if (first !== undefined && first === second) return shorter
@@ -94,7 +107,8 @@ export function commonLogPrefixLength(a: readonly LogItem[], b: readonly LogItem
 }
 
 /** Returns the position of the last configuration entry among the first `length` entries, or -1. */
-export function lastConfigurationPosition(log: readonly RaftLogEntry[], length: number): number {
+export function lastConfigurationPosition(entries: readonly RaftLogEntry[], length: number): number {
+  const log = withoutTracking(entries)
   if (isLong(log))
     return sequenceOf(log).configurations.findLast((position) => position < Math.min(length, log.length)) ?? -1
   let position = length - 1
