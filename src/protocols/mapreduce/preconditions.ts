@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
-import { allHdfsFileNames } from '../hdfs/namenode/writeLeases.ts'
+import { findLeasedFile } from '../hdfs/namenode/writeLeases.ts'
 import { describeTooManyBlocksForPage, isLargeFileWrite } from '../hdfs/validateLargeFiles.ts'
 import { mapReduceClusterOf } from './cluster.ts'
 import type { MapReduceConfig } from './config.ts'
@@ -29,7 +29,7 @@ export function mapReducePreconditionErrors(action: ScenarioAction, world: World
     if (world.status(client) !== 'up')
       return errorWith(`${client === MAPREDUCE_CLIENT ? 'The client' : client} is down.`)
     const { namenode } = mapReduceClusterOf(world)
-    const fileExists = allHdfsFileNames(namenode).includes(file)
+    const fileExists = Object.hasOwn(namenode.files, file) || findLeasedFile(namenode, file) !== undefined
     // Allow a second writer on an open file, so that the user can see the namenode refuse the write.
     if (action.do === 'write' && Object.hasOwn(namenode.files, file))
       return errorWith(`A file named ${file} already exists in HDFS.`)

@@ -1,6 +1,8 @@
 import {
   createPropertySuite,
+  type IncrementalChecker,
   nothingToCheckVerdict,
+  type Property,
   type PropertyVerdict,
   undecidedVerdict,
   VERDICT_HOLDS,
@@ -11,8 +13,11 @@ import type { World } from '../../engine/kernel/world.ts'
 import {
   checkAppendedAtLeastOnce,
   checkBlocksReplicated,
+  createCachedUnderReplicationSearch,
   findFilesReadIncorrectly,
+  findUnderReplicatedBlocks,
   isFileDataSentViaNamenode,
+  type UnderReplicationSearch,
 } from '../hdfs/checks/invariants.ts'
 import type { BlockInfo } from '../hdfs/state.ts'
 import { lastJobWithInput } from './chain/directRun.ts'
@@ -247,11 +252,12 @@ interface Survey {
   readonly cluster: MapReduceCluster
   /** Undefined in a recorded job, whose commands cannot be run sequentially. */
   readonly output: OutputCheck | undefined
+  readonly search: UnderReplicationSearch
 }
 
-function survey(world: World<MapReduceState>): Survey {
+function survey(world: World<MapReduceState>, search = findUnderReplicatedBlocks): Survey {
   const cluster = mapReduceClusterOf(world)
-  return { world, cluster, output: cluster.client.recordedOutput ? undefined : checkOutput(cluster) }
+  return { world, cluster, search, output: cluster.client.recordedOutput ? undefined : checkOutput(cluster) }
 }
 
 const repeated = new WeakMap<readonly number[], { readonly length: number; readonly where: readonly string[] }>()
@@ -285,8 +291,7 @@ function checkTotal(output: OutputCheck): PropertyVerdict {
   return verdict.holds && output.expected.hasNoTotal ? nothingToCheckVerdict('no output value is a number') : verdict
 }
 
-/** The safety and liveness properties of MapReduce and HDFS. */
-export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(survey, [
+const PROPERTIES: readonly (Property & { readonly check: (survey: Survey) => PropertyVerdict })[] = [
   {
     name: 'EachSplitCountedOnce',
     label: 'Each input split is counted once',
@@ -326,7 +331,7 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     meaning:
       'Once a file is completely written, each of its blocks is on as many live datanodes as the replication factor requires (GFS, SOSP 2003).',
     kind: 'eventually',
-    check: ({ world, cluster }) => checkBlocksReplicated(world, cluster),
+    check: ({ world, cluster, search }) => checkBlocksReplicated(world, cluster, search),
   },
   {
     name: 'NoDataThroughNamenode',
@@ -353,4 +358,20 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     check: ({ world, cluster }) => checkAppendedAtLeastOnce(world, cluster),
   },
   { ...RECORDED_OUTPUT_PROPERTY, check: ({ cluster }) => checkRecordedOutput(cluster) },
-])
+]
+
+/** Most steps do not change the namenode's file table, so this checker does not read all files after every step. */
+function createIncrementalChecker(world: World<MapReduceState>): IncrementalChecker {
+  const search = createCachedUnderReplicationSearch()
+  return {
+    sent() {},
+    ended() {},
+    verdicts() {
+      const view = survey(world, search)
+      return PROPERTIES.map(({ check }) => check(view))
+    },
+  }
+}
+
+/** The safety and liveness properties of MapReduce and HDFS. */
+export const mapReduceProperties = createPropertySuite(survey, PROPERTIES, createIncrementalChecker)

@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
+import { createReadTrackingCopy } from '../../../src/engine/causes/readTracking.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { isRoutineStep } from '../../../src/engine/record/step.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
+import { hasUnreportedBlockChanges } from '../../../src/protocols/hdfs/namenode/blockReports.ts'
+import { mapReduceClusterOf } from '../../../src/protocols/mapreduce/cluster.ts'
 import { commonLogPrefixLength, concatLogs, lastConfigurationPosition } from '../../../src/protocols/raft/longLogs.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { LONG_RUN_WORKLOADS } from '../../support/longRuns.ts'
@@ -96,19 +99,51 @@ describe('the cost of a step does not grow with the length of the run', () => {
     expect([...appendAndCompare(), counter.reads]).toEqual([202, -1, 0])
   })
 
-  test('"Why?" does not read old steps again', SLOW, () => {
-    const scenario = scenarioOf('Quorums', 400)
+  test('Raft: "Why?" records only the log entries that a handler uses, also after an append', () => {
+    const entry = (verb = 'noop') => ({ term: 1, command: { do: verb } })
+    const log = concatLogs(
+      [entry('configure')],
+      Array.from({ length: 199 }, () => entry()),
+    )
+    const { copy, reads } = createReadTrackingCopy({ log })
+    const longer = concatLogs(copy.log, [entry()])
+    expect([lastConfigurationPosition(longer, 201), commonLogPrefixLength(copy.log, longer), longer[150].term]).toEqual(
+      [0, 200, 1],
+    )
+    expect([...reads.parts.get('log').parts.keys()]).toEqual(['length', '150'])
+  })
+
+  test('HDFS: the checks of a recorded step read the files only if the file table has changed', SLOW, () => {
+    const recording = record(scenarioOf('HDFS', 40))
+    const frame = recording.frame(recording.length)
+    const checker = getLoadedProtocol('mapreduce').suite.createIncrementalChecker(frame)
+    const counter = { reads: 0 }
+    countReads(counter, frame.state('namenode').files, 'f3')
+    for (let i = 0; i < 10; i++) checker.verdicts()
+    expect(counter.reads).toBe(1)
+  })
+
+  test('HDFS: comparing the disks with the metadata reads each file once', SLOW, () => {
+    const recording = record(scenarioOf('HDFS', 40))
+    const cluster = mapReduceClusterOf(recording.frame(recording.length))
+    const counter = { reads: 0 }
+    countReads(counter, cluster.namenode.files, 'f3')
+    expect([hasUnreportedBlockChanges(cluster), counter.reads]).toEqual([false, 1])
+  })
+
+  test.each(['Quorums', 'Raft'])('%s: "Why?" does not read old steps again', SLOW, (name) => {
+    const scenario = scenarioOf(name, 400)
     const recording = record(scenario)
-    const causes = new CauseAnalyzer(recording, getLoadedProtocol('quorum').behavior(scenario))
-    const step = recording.steps.findLast((one) => one.kind === 'message' && !isRoutineStep(one))
-    const ask = () => [causes.missed(step), causes.writers(step)]
+    const causes = new CauseAnalyzer(recording, getLoadedProtocol(scenario.lab).behavior(scenario))
+    const steps = recording.steps.filter((step) => step.kind === 'message' && !isRoutineStep(step)).slice(-10)
+    const ask = () => steps.map((step) => [causes.missed(step), causes.writers(step)])
     ask()
     const counter = { reads: 0 }
     for (const old of recording.steps.slice(0, 1000))
       for (const field of ['node', 'before']) countReads(counter, old, field)
     for (const message of recording.messages.slice(0, 1000)) countReads(counter, message, 'to')
     ask()
-    expect(counter.reads).toBeLessThan(100)
+    expect(counter.reads / steps.length).toBeLessThan(50)
   })
 })
 

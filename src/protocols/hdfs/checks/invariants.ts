@@ -32,20 +32,45 @@ interface ReplicationCacheEntry {
 
 const replicationCache = new WeakMap<readonly BlockInfo[], ReplicationCacheEntry>()
 
-/** Returns the blocks of complete files that have too few live replicas. */
-function underReplicated({ namenode, workers }: MapReduceCluster): readonly string[] {
-  const isDown = new Set(workers.flatMap(({ name, isUp }) => (isUp ? [] : [name])))
+/** Returns the blocks of complete files that have too few live replicas, or undefined if no file is complete. */
+export type UnderReplicationSearch = (cluster: MapReduceCluster) => readonly string[] | undefined
+
+const crashedWorkerNames = ({ workers }: MapReduceCluster) => workers.flatMap(({ name, isUp }) => (isUp ? [] : [name]))
+
+export const findUnderReplicatedBlocks: UnderReplicationSearch = (cluster) => {
+  const { namenode, workers } = cluster
+  const isDown = new Set(crashedWorkerNames(cluster))
   const down = [...isDown].join(' ')
   const wanted = Math.min(namenode.replication, workers.length)
-  return Object.values(namenode.files).flatMap((blocks) => {
-    const known = replicationCache.get(blocks)
-    if (known?.down === down) return known.where
-    const where = blocks.flatMap(({ id, replicas }) =>
-      replicas.filter((name) => !isDown.has(name)).length < wanted ? [id] : [],
-    )
-    replicationCache.set(blocks, { down, where })
-    return where
-  })
+  let found: string[] | undefined
+  for (const file in namenode.files) {
+    const blocks = namenode.files[file] as readonly BlockInfo[]
+    let known = replicationCache.get(blocks)
+    if (known?.down !== down) {
+      const where = blocks.flatMap(({ id, replicas }) =>
+        replicas.filter((name) => !isDown.has(name)).length < wanted ? [id] : [],
+      )
+      known = { down, where }
+      replicationCache.set(blocks, known)
+    }
+    found ??= []
+    for (const id of known.where) found.push(id)
+  }
+  return found
+}
+
+/**
+ * Returns a search that reads the files again only if the file table or the set of crashed workers has changed. The
+ * file table must not be modified in place while the search is in use.
+ */
+export function createCachedUnderReplicationSearch(): UnderReplicationSearch {
+  let last: { readonly files: object; readonly down: string; readonly found: readonly string[] | undefined } | undefined
+  return (cluster) => {
+    const { files } = cluster.namenode
+    const down = crashedWorkerNames(cluster).join(' ')
+    if (last?.files !== files || last.down !== down) last = { files, down, found: findUnderReplicatedBlocks(cluster) }
+    return last.found
+  }
 }
 
 function isRepairComing(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
@@ -54,9 +79,13 @@ function isRepairComing(world: World<MapReduceState>, cluster: MapReduceCluster)
 }
 
 /** Checks that every block is fully replicated. The verdict is undecided while re-replication is pending. */
-export function checkBlocksReplicated(world: World<MapReduceState>, cluster: MapReduceCluster): PropertyVerdict {
-  if (Object.keys(cluster.namenode.files).length === 0) return nothingToCheckVerdict('no complete file yet')
-  const where = underReplicated(cluster)
+export function checkBlocksReplicated(
+  world: World<MapReduceState>,
+  cluster: MapReduceCluster,
+  search: UnderReplicationSearch,
+): PropertyVerdict {
+  const where = search(cluster)
+  if (where === undefined) return nothingToCheckVerdict('no complete file yet')
   if (where.length > 0 && isRepairComing(world, cluster)) {
     return { ...undecidedVerdict('awaiting re-replication'), where }
   }
@@ -103,9 +132,11 @@ function dataOfRead({ result }: UserOperation): FileData | undefined {
  */
 export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: MapReduceCluster): readonly string[] {
   const { client, workers } = cluster
-  // Return early if no user has read a file, because a job has thousands of operations.
   const users = [client, ...workers.map(({ state }) => state)]
-  if (users.every(({ reads }) => reads === undefined || Object.keys(reads).length === 0)) return []
+  // Listing the reads is slow if there are many, so it is done only to skip the many operations of a job, or to confirm
+  // a violation.
+  const hasNoReads = () => users.every(({ reads }) => reads === undefined || Object.keys(reads).length === 0)
+  if (client.input.length > 0 && hasNoReads()) return []
   const summary = summarizeFileOperations(world.operations)
   summary.suspectReads = summary.suspectReads.filter((read) => {
     const isRight =
@@ -114,7 +145,7 @@ export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: 
     readCheckCache.set(read.result as object, isRight)
     return !isRight
   })
-  return summary.suspectReads.map(fileOf)
+  return summary.suspectReads.length === 0 || hasNoReads() ? [] : summary.suspectReads.map(fileOf)
 }
 
 function isWhatWasWritten(

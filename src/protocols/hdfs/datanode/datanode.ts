@@ -3,7 +3,7 @@ import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settin
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import { formatDataSizeLabel, hasFileContents, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage } from '../messages.ts'
-import type { BlockId } from '../state.ts'
+import type { BlockId, StoredBlock } from '../state.ts'
 import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 
 /** The part of a worker's state that belongs to its datanode. */
@@ -127,12 +127,14 @@ export function sendDatanodeHeartbeat(
     return
   }
   const blocks = Object.keys(d.blocks)
-  if (Object.values(d.blocks).some(({ index, data }) => index >= RARE_REPORTS.blocks && !hasFileContents(data))) {
+  const stored = blocks.map((block) => d.blocks[block] as StoredBlock)
+  if (stored.some(({ index, data }) => index >= RARE_REPORTS.blocks && !hasFileContents(data))) {
     d.heartbeatsUntilReport = RARE_REPORTS.heartbeats - 1
   }
-  const appended = Object.entries(d.blocks).flatMap(([block, { data, stamp }]) =>
-    stamp === undefined ? [] : [[block, { bytes: data.length, stamp }] as const],
-  )
+  const appended: [BlockId, { bytes: number; stamp: number }][] = []
+  for (const [i, { data, stamp }] of stored.entries()) {
+    if (stamp !== undefined) appended.push([blocks[i] as BlockId, { bytes: data.length, stamp }])
+  }
   const grown = appended.length > 0 ? { grown: Object.fromEntries(appended) } : {}
   ctx.send(NAMENODE, { kind: 'heartbeat', blocks, ...(isBack ? { isBack } : {}), ...grown })
   ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')

@@ -1,12 +1,11 @@
 import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
-import type { MapReduceWorkerState } from '../../mapreduce/state.ts'
 import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '../state.ts'
 import { REPLICA_DELETION_REASON_TEXTS } from '../text/reasonTexts.ts'
-import { findBlockById, indexOfBlockList } from './blockIndex.ts'
+import { hasBlockWhere, indexOfBlockList } from './blockIndex.ts'
 import {
   blockLeaseHolder,
   liveDatanodesOfBlock,
@@ -99,19 +98,18 @@ export function processBlockReport(
 
 /**
  * Whether a report lists exactly the replicas that the namenode knows on this datanode, and no surplus replica. The
- * time depends only on the report's length, so the frequent reports of an empty datanode do not scan a large file.
+ * frequent reports of an empty datanode do not scan a large file.
  */
 function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly BlockId[], wanted: number): boolean {
-  const knownCount = Object.values(n.files)
-    .flatMap((infos) => [...indexOfBlockList(infos).groups.values()])
-    .reduce((sum, { replicas, count }) => sum + (replicas.includes(from) ? count : 0), 0)
-  return (
-    knownCount === blocks.length &&
-    blocks.every((block) => {
-      const replicas = findBlockById(n, block)?.info.replicas ?? []
-      return replicas.includes(from) && replicas.length <= wanted
-    })
-  )
+  const unmatched = new Set(blocks)
+  for (const infos of Object.values(n.files)) {
+    if (infos.length > blocks.length && !hasBlockWhere(infos, ({ replicas }) => replicas.includes(from))) continue
+    for (const { id, replicas } of infos) {
+      if (!replicas.includes(from)) continue
+      if (replicas.length > wanted || !unmatched.delete(id)) return false
+    }
+  }
+  return unmatched.size === 0
 }
 
 /** Returns the reported replicas that the namenode no longer counts, because they missed appends or were moved. */
@@ -169,15 +167,18 @@ export function hasUnreportedBlockChanges({
   workers,
 }: Pick<MapReduceCluster, 'namenode' | 'workers'>): boolean {
   const disks = new Map(workers.flatMap(({ name, state }) => (n.datanodes[name]?.alive ? [[name, state.blocks]] : [])))
-  const isUnknown = (name: string, blocks: MapReduceWorkerState['blocks']) =>
-    Object.keys(blocks).some((id) => findBlockById(n, id)?.info.replicas.includes(name) !== true)
+  const files = Object.values(n.files)
+  const groups = files.flatMap((infos) => [...indexOfBlockList(infos).groups.values()])
+  const knownCountOn = (name: string) =>
+    groups.reduce((sum, { replicas, count }) => sum + (replicas.includes(name) ? count : 0), 0)
   const isOutdated = (info: BlockInfo) =>
     liveDatanodesOfBlock(n, info).some((name) => {
       const stored = disks.get(name)?.[info.id]
       return stored === undefined || (stored.stamp !== undefined && stored.data.length > info.bytes)
     })
+  // A disk with the expected number of blocks holds an unknown block only if it also lacks a known block.
   return (
-    [...disks].some(([name, blocks]) => isUnknown(name, blocks)) ||
-    Object.values(n.files).some((infos) => infos.some(isOutdated))
+    [...disks].some(([name, blocks]) => Object.keys(blocks).length !== knownCountOn(name)) ||
+    files.some((infos) => infos.some(isOutdated))
   )
 }
