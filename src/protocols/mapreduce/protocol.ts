@@ -178,6 +178,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
   checking: { monitors: mapReduceMonitors, modelCheckSpec: mapReduceModelCheckSpec },
   narration: { lessonStartsAt: 'inputWritten', outline: outlineChainedJobs },
   display: { fieldLabels: mapReduceFieldLabels, parameters: describeMapReduceParameters },
+  tableFields: ['files', 'blocks', 'reads', 'writes', 'appends'],
 }
 
 /**

@@ -181,3 +181,23 @@ test.each([
       )
   },
 )
+
+test(
+  'HDFS: incremental verdicts equal the verdicts of a full check while a datanode crashes and recovers',
+  SLOW,
+  () => {
+    const write = (from, count) =>
+      Array.from({ length: count }, (_, i) => ({ do: 'write', file: `f${from + i}`, bytes: 40 }))
+    const actions = [
+      ...[...write(0, 1), { do: 'delete', file: 'f0' }, ...write(1, 36)],
+      ...[{ do: 'crash', node: 'w1' }, ...write(40, 2), { do: 'delete', file: 'f3' }, { do: 'recover', node: 'w1' }],
+    ]
+    const config = { workers: 3, block_bytes: 32 }
+    const recording = record(read({ schema: 'clusterscope/1', lab: 'mapreduce', title: 'crash', config, actions }))
+    const { suite } = getLoadedProtocol('mapreduce')
+    const position = suite.properties.findIndex(({ name }) => name === 'BlocksReplicated')
+    const recorded = recording.steps.map(({ verdicts }) => verdicts[position])
+    expect(recorded.some(({ where }) => where?.length > 32)).toBe(true)
+    expect(recorded).toEqual(recording.steps.map(({ index }) => suite.check(recording.frame(index))[position]))
+  },
+)

@@ -7,6 +7,7 @@ import {
 } from '../../../engine/checker/property.ts'
 import { createOperationSummarizer, putInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
 import { idKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
+import { changedTableKeys } from '../../../engine/record/sharedTable.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
@@ -14,10 +15,10 @@ import { fileDataBytesInMessage } from '../../mapreduce/settings.ts'
 import { type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
 import { generateSampleFileData, generateSampleRecordText } from '../client/userOperations.ts'
 import { createDataWithoutContents, type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
-import { findBlockById } from '../namenode/blockIndex.ts'
+import { completeHdfsFiles, findBlockById } from '../namenode/blockIndex.ts'
 import { isMaintenancePending, needsBlockMaintenance } from '../namenode/onDemandMaintenance.ts'
 import { isBlockMaintenanceActive } from '../namenode/reReplication.ts'
-import type { BlockInfo, BlockSegment } from '../state.ts'
+import type { BlockInfo, BlockSegment, NamenodeState } from '../state.ts'
 import { type AppendedRecord, consistsOfWholeRecords } from './appendedRecords.ts'
 import { lengthsOfFilesWritten } from './writeOutcomes.ts'
 
@@ -43,8 +44,7 @@ export const findUnderReplicatedBlocks: UnderReplicationSearch = (cluster) => {
   const down = [...isDown].join(' ')
   const wanted = Math.min(namenode.replication, workers.length)
   let found: string[] | undefined
-  for (const file in namenode.files) {
-    const blocks = namenode.files[file] as readonly BlockInfo[]
+  for (const [, blocks] of completeHdfsFiles(namenode)) {
     let known = replicationCache.get(blocks)
     if (known?.down !== down) {
       const where = blocks.flatMap(({ id, replicas }) =>
@@ -60,15 +60,25 @@ export const findUnderReplicatedBlocks: UnderReplicationSearch = (cluster) => {
 }
 
 /**
- * Returns a search that reads the files again only if the file table or the set of crashed workers has changed. The
- * file table must not be modified in place while the search is in use.
+ * Returns a search that reads only the changed files while all blocks are fully replicated and the same workers are
+ * down. The file table must not be modified in place while the search is in use.
  */
 export function createCachedUnderReplicationSearch(): UnderReplicationSearch {
-  let last: { readonly files: object; readonly down: string; readonly found: readonly string[] | undefined } | undefined
+  let last:
+    | { readonly files: NamenodeState['files']; readonly down: string; readonly found: readonly string[] | undefined }
+    | undefined
   return (cluster) => {
     const { files } = cluster.namenode
     const down = crashedWorkerNames(cluster).join(' ')
-    if (last?.files !== files || last.down !== down) last = { files, down, found: findUnderReplicatedBlocks(cluster) }
+    if (last?.files === files && last.down === down) return last.found
+    const changed = last?.down === down && last.found?.length === 0 ? changedTableKeys(last.files, files) : []
+    const remaining = changed.filter((file) => Object.hasOwn(files, file))
+    const changedFiles = Object.fromEntries(remaining.map((file) => [file, files[file] as readonly BlockInfo[]]))
+    const inChangedFiles = findUnderReplicatedBlocks({
+      ...cluster,
+      namenode: { ...cluster.namenode, files: changedFiles },
+    })
+    last = { files, down, found: inChangedFiles?.length === 0 ? inChangedFiles : findUnderReplicatedBlocks(cluster) }
     return last.found
   }
 }

@@ -1,9 +1,11 @@
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { forReading } from '../../../engine/record/draft.ts'
+import { tableEntries } from '../../../engine/record/sharedTable.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import { formatDataSizeLabel, hasFileContents, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage } from '../messages.ts'
-import type { BlockId, StoredBlock } from '../state.ts'
+import type { BlockId } from '../state.ts'
 import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 
 /** The part of a worker's state that belongs to its datanode. */
@@ -126,14 +128,14 @@ export function sendDatanodeHeartbeat(
     })
     return
   }
-  const blocks = Object.keys(d.blocks)
-  const stored = blocks.map((block) => d.blocks[block] as StoredBlock)
-  if (stored.some(({ index, data }) => index >= RARE_REPORTS.blocks && !hasFileContents(data))) {
+  const stored = tableEntries(forReading(d.blocks))
+  const blocks = stored.map(([block]) => block)
+  if (stored.some(([, { index, data }]) => index >= RARE_REPORTS.blocks && !hasFileContents(data))) {
     d.heartbeatsUntilReport = RARE_REPORTS.heartbeats - 1
   }
   const appended: [BlockId, { bytes: number; stamp: number }][] = []
-  for (const [i, { data, stamp }] of stored.entries()) {
-    if (stamp !== undefined) appended.push([blocks[i] as BlockId, { bytes: data.length, stamp }])
+  for (const [block, { data, stamp }] of stored) {
+    if (stamp !== undefined) appended.push([block, { bytes: data.length, stamp }])
   }
   const grown = appended.length > 0 ? { grown: Object.fromEntries(appended) } : {}
   ctx.send(NAMENODE, { kind: 'heartbeat', blocks, ...(isBack ? { isBack } : {}), ...grown })

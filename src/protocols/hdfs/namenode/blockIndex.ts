@@ -1,5 +1,7 @@
 // A file of 1 TB has thousands of blocks, too many to scan at every step. A file's block list is frozen and only ever
 // replaced, so an index of the list can be cached.
+import { forReading } from '../../../engine/record/draft.ts'
+import { tableEntries } from '../../../engine/record/sharedTable.ts'
 import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
 
 /** The blocks of a file that have the same size and the same replicas. */
@@ -60,6 +62,28 @@ export function hasBlockWhere(
 ): boolean {
   for (const group of indexOfBlockList(blocks).groups.values()) if (test(group)) return true
   return false
+}
+
+/** Returns the name and the blocks of each complete file. */
+export const completeHdfsFiles = (n: Pick<NamenodeState, 'files'>) => tableEntries(forReading(n.files))
+
+/** Returns the files with a block that passes a test. The test may depend only on the block's size and replicas. */
+export function filesWithBlockWhere(
+  n: NamenodeState,
+  test: (block: Pick<BlockInfo, 'bytes' | 'replicas'>) => boolean,
+): [string, readonly BlockInfo[]][] {
+  // Many blocks share one list of replicas (see `freezeBlockInfo`), so most files need no new test.
+  const results = new Map<readonly string[], { readonly bytes: number; readonly passes: boolean }>()
+  const cachedTest = (block: Pick<BlockInfo, 'bytes' | 'replicas'>) => {
+    const known = results.get(block.replicas)
+    if (known?.bytes === block.bytes) return known.passes
+    const passes = test(block)
+    results.set(block.replicas, { bytes: block.bytes, passes })
+    return passes
+  }
+  return completeHdfsFiles(n).filter(([, blocks]) =>
+    blocks.length === 1 ? cachedTest(blocks[0] as BlockInfo) : hasBlockWhere(blocks, cachedTest),
+  )
 }
 
 /** Searching fewer files is cheaper than remembering where a block was found. */

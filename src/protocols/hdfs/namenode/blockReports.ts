@@ -5,7 +5,7 @@ import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '../state.ts'
 import { REPLICA_DELETION_REASON_TEXTS } from '../text/reasonTexts.ts'
-import { hasBlockWhere, indexOfBlockList } from './blockIndex.ts'
+import { completeHdfsFiles, hasBlockWhere } from './blockIndex.ts'
 import {
   blockLeaseHolder,
   liveDatanodesOfBlock,
@@ -102,7 +102,7 @@ export function processBlockReport(
  */
 function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly BlockId[], wanted: number): boolean {
   const unmatched = new Set(blocks)
-  for (const infos of Object.values(n.files)) {
+  for (const [, infos] of completeHdfsFiles(n)) {
     if (infos.length > blocks.length && !hasBlockWhere(infos, ({ replicas }) => replicas.includes(from))) continue
     for (const { id, replicas } of infos) {
       if (!replicas.includes(from)) continue
@@ -167,18 +167,17 @@ export function hasUnreportedBlockChanges({
   workers,
 }: Pick<MapReduceCluster, 'namenode' | 'workers'>): boolean {
   const disks = new Map(workers.flatMap(({ name, state }) => (n.datanodes[name]?.alive ? [[name, state.blocks]] : [])))
-  const files = Object.values(n.files)
-  const groups = files.flatMap((infos) => [...indexOfBlockList(infos).groups.values()])
-  const knownCountOn = (name: string) =>
-    groups.reduce((sum, { replicas, count }) => sum + (replicas.includes(name) ? count : 0), 0)
-  const isOutdated = (info: BlockInfo) =>
-    liveDatanodesOfBlock(n, info).some((name) => {
-      const stored = disks.get(name)?.[info.id]
-      return stored === undefined || (stored.stamp !== undefined && stored.data.length > info.bytes)
-    })
-  // A disk with the expected number of blocks holds an unknown block only if it also lacks a known block.
-  return (
-    [...disks].some(([name, blocks]) => Object.keys(blocks).length !== knownCountOn(name)) ||
-    files.some((infos) => infos.some(isOutdated))
-  )
+  const knownCounts = new Map<string, number>()
+  for (const [, infos] of completeHdfsFiles(n)) {
+    for (const { id, bytes, replicas } of infos) {
+      for (const name of replicas) {
+        if (!n.datanodes[name]?.alive) continue
+        const stored = disks.get(name)?.[id]
+        if (stored === undefined || (stored.stamp !== undefined && stored.data.length > bytes)) return true
+        knownCounts.set(name, (knownCounts.get(name) ?? 0) + 1)
+      }
+    }
+  }
+  // Every known replica is on its disk, so any further block is unknown to the namenode.
+  return [...disks].some(([name, blocks]) => Object.keys(blocks).length > (knownCounts.get(name) ?? 0))
 }

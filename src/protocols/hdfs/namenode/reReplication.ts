@@ -7,7 +7,7 @@ import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, UnderReplicatedBlock } from '../state.ts'
 import { completeBlockMove } from './balancer.ts'
-import { findBlockById, hasBlockWhere } from './blockIndex.ts'
+import { filesWithBlockWhere, findBlockById } from './blockIndex.ts'
 import { blockLeaseHolder, liveDatanodesOfBlock, setReplicasOfBlock } from './blockMetadata.ts'
 import { hasUnreportedBlockChanges } from './blockReports.ts'
 import { chooseReplicaTargets, datanodeHasRoom } from './replicaPlacement.ts'
@@ -76,8 +76,7 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
   const wanted = targetReplicaCount(n)
   const isUnderReplicated = createUnderReplicationTest(n)
   const found: UnderReplicatedBlock[] = []
-  for (const [file, blocks] of Object.entries(n.files)) {
-    if (!hasBlockWhere(blocks, isUnderReplicated)) continue
+  for (const [file, blocks] of filesWithBlockWhere(n, isUnderReplicated)) {
     // Many blocks share one list of replicas (see `freezeBlockInfo`). The value is null for a healthy list.
     const liveByReplicas = new Map<readonly string[], readonly string[] | null>()
     for (let index = 0; index < blocks.length; index++) {
@@ -233,9 +232,8 @@ export function hasPendingBlockWork({ namenode: n, workers }: MapReduceCluster):
     Object.values(n.open).some(({ until }) => until !== undefined) ||
     n.balancing?.phase === 'running' ||
     workers.some(({ name, isUp }) => !isUp && n.datanodes[name]?.alive) ||
-    Object.values(n.files).some((infos) =>
-      hasBlockWhere(infos, (info) => liveDatanodesOfBlock(n, info).length > wanted || canAddReplica(n, info, live)),
-    ) ||
+    filesWithBlockWhere(n, (info) => liveDatanodesOfBlock(n, info).length > wanted || canAddReplica(n, info, live))
+      .length > 0 ||
     hasUnreportedBlockChanges({ namenode: n, workers })
   )
 }
