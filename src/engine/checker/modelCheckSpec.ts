@@ -65,7 +65,7 @@ export interface ModelCheckSpec<S, M, T> {
    */
   findLivenessLimit?(world: World<S>): LivenessLimitKind | undefined
   /** Returns the part of a completed operation that matters to the property. By default, the whole result matters. */
-  relevantResult?(operation: UserOperation): unknown
+  relevantResult?(operation: UserOperation, history: readonly UserOperation[]): unknown
   /** Whether the property depends only on node states, so the history of user operations is not tracked. */
   readonly ignoresOperations?: boolean
   /** Interchangeable nodes. Two states count as one if they differ only by a permutation of these nodes. */

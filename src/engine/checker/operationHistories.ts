@@ -35,14 +35,17 @@ export class OperationHistoryTable {
   readonly #known: ValueInterningTable<OperationHistorySnapshot>
   readonly start: number
 
-  readonly #relevantResult: (operation: UserOperation) => unknown
+  readonly #relevantResult: (operation: UserOperation, history: readonly UserOperation[]) => unknown
   readonly #isOrderRelevant: ((earlier: UserOperation, later: UserOperation) => boolean) | undefined
 
   /** @param relevantResult Returns the part of an operation's result that matters later. */
   constructor(
     operations: readonly UserOperation[],
     memory: MemoryBudget,
-    relevantResult: (operation: UserOperation) => unknown = ({ result, judgement }) => [result, judgement],
+    relevantResult: (operation: UserOperation, history: readonly UserOperation[]) => unknown = ({
+      result,
+      judgement,
+    }) => [result, judgement],
     isOrderRelevant?: (earlier: UserOperation, later: UserOperation) => boolean,
   ) {
     this.#isOrderRelevant = isOrderRelevant
@@ -103,15 +106,16 @@ export class OperationHistoryTable {
   numberOf(entries: readonly Entry[]): number {
     const isRelevant = (earlier: OperationId, later: UserOperation): boolean =>
       this.#isOrderRelevant?.((entries.find(({ name }) => name === earlier) as Entry).operation, later) !== false
+    const snapshot = createSnapshot(entries)
     const key = entries
       .map(({ name, after, operation }) => [
         name,
         after.filter((earlier) => isRelevant(earlier, operation)).sort((a, b) => a - b),
         operation.description,
-        operation.returned_us === undefined ? null : this.#relevantResult(operation),
+        operation.returned_us === undefined ? null : this.#relevantResult(operation, snapshot.operations),
       ])
       .sort(([a], [b]) => (a as number) - (b as number))
-    return this.#known.numberOf(createSnapshot(entries), key)
+    return this.#known.numberOf(snapshot, key)
   }
 }
 

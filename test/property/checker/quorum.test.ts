@@ -92,6 +92,42 @@ describe('the reduced search of the quorum lab', () => {
     expect([...outcomes]).toEqual(expect.arrayContaining(['holds', 'violated']))
   })
 
+  it('gives the verdict of the plain search when each get or put is checked alone', { tags: ['slow'] }, () => {
+    const level = rarely(['ONE', 'ALL'], undefined)
+    const puts = fc.record({ client: rarely(['carol'], 'alice'), w: level })
+    const gets = fc.record({ client: rarely(['alice'], 'bob'), r: level, from: rarely([['N1'], ['N2']], undefined) })
+    const withoutGaps = (fields: Document): Document => JSON.parse(JSON.stringify(fields))
+    const cases = fc.record({
+      config: fc.record({
+        w: fc.integer({ min: 1, max: 2 }),
+        r: fc.integer({ min: 1, max: 2 }),
+        read: rarely(['writeBack', 'blockingRepair'], 'none'),
+        versions: rarely(['vectorClock'], 'timestamp'),
+        unreachable: rarely(['answerLocal'], 'refuse'),
+      }),
+      writes: fc.array(puts, { minLength: 1, maxLength: 2 }),
+      reads: fc.array(gets, { minLength: 1, maxLength: 2 }),
+      faults: fc.constantFrom(...FAULTS),
+      code: rarely<Document>([{ instead: { 'put.wait': 'oneLess' } }], {}),
+      property: fc.constantFrom('SetsOverlap', 'SetsOverlap', 'EveryPutOnWReplicas', 'FreshReads', 'NoInventedValues'),
+      step: rarely([1, 2, 3, 5], 0),
+    })
+    const outcomes = new Set<string>()
+    fc.assert(
+      fc.property(cases, ({ config, writes, reads, faults, code, property, step }) => {
+        const operations = [0, 1].flatMap((i) => [
+          ...(writes[i] ? [put('alice', `${i}`, withoutGaps(i === 0 ? { w: writes[i].w } : writes[i]))] : []),
+          ...(reads[i] ? [get('bob', withoutGaps(reads[i]))] : []),
+        ])
+        const scenario = scenarioOf(2, config, [...faults.slice(0, 1), ...operations, ...faults.slice(1)], code)
+        const options = { property, step, bounds: { states: 5000 } }
+        outcomes.add(compareSearches(quorumProtocol, scenario, options).plain.outcome)
+      }),
+      { numRuns: 60 },
+    )
+    expect([...outcomes]).toEqual(expect.arrayContaining(['holds', 'violated']))
+  })
+
   const ONE_PUT = [put('alice', '1'), get('alice')]
   const TWO_PUTS = [put('alice', '1'), put('alice', '2'), get('alice')]
   const TWO_WRITERS = [put('bob', '1'), put('alice', '2'), get('alice')]
@@ -101,11 +137,18 @@ describe('the reduced search of the quorum lab', () => {
   const PARTITION = { do: 'partition', groups: [['alice', 'N1'], ['N2']] }
   const LOCAL = { w: 2, r: 2, unreachable: 'answerLocal' }
   const NO_CHECK = { without: ['write.if'] }
+  const WEAK_PUT = put('alice', '1', { w: 'ONE' })
+  const readFrom = (replica: string): Document[] => [WEAK_PUT, put('alice', '2'), get('bob', { from: [replica] })]
 
   // Each violation is hidden if a rule is applied outside its conditions.
   it.for<[string, string, Document, Document[], Document?, number?]>([
     ['W + R = N', 'SetsOverlap', { w: 1, r: 1 }, ONE_PUT],
     ['a get with its own R', 'SetsOverlap', { w: 1, r: 2 }, [put('alice', '1'), get('alice', { r: 'ONE' })]],
+    ['an earlier put that misses N1', 'SetsOverlap', { w: 2, r: 1 }, readFrom('N1')],
+    ['an earlier put that misses N2', 'SetsOverlap', { w: 2, r: 1 }, readFrom('N2')],
+    ['a weak first get', 'SetsOverlap', { w: 1, r: 2 }, [WEAK_PUT, get('bob', { r: 'ONE' }), get('bob')]],
+    ['two equal gets', 'FreshReads', { w: 1, r: 1 }, TWO_GETS],
+    ['equal gets of a writer', 'FreshReads', { w: 2, r: 1 }, [WEAK_PUT, get('alice'), put('alice', '2'), get('alice')]],
     ['a lost disk', 'EveryPutOnWReplicas', { w: 2, r: 1 }, [...ONE_PUT, WIPE]],
     ['local answers', 'EveryPutOnWReplicas', LOCAL, [...ONE_PUT, PARTITION]],
     ['one ack too few', 'EveryPutOnWReplicas', { w: 2, r: 1 }, ONE_PUT, { instead: { 'put.wait': 'oneLess' } }],

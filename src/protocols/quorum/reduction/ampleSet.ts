@@ -1,18 +1,21 @@
 import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
 import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
+import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
-import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
+import type { QuorumMessage, QuorumNodeState, QuorumRequest, QuorumTimer } from '../messages.ts'
 import { hasNewerVersion } from '../versions.ts'
 import { isWriteObsolete } from './equivalentStates.ts'
 import { isGetCertainlyFresh } from './freshGets.ts'
+import { findReadsOfOneGet } from './readQuorums.ts'
 import { areGetResultsUnused, type QuorumSearchTraits } from './scenarioTraits.ts'
+import { areVersionsInStartOrder, dependsOnlyOnQuorums } from './unreadValues.ts'
 
 type Context = AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>
 type Write = Extract<QuorumMessage, { kind: 'write' | 'repair' }>
 
 /**
- * Returns a function that finds one message to deliver at once. Such a message is a left mover (Lipton, 1975): if some
+ * Returns a function that looks for one message to deliver at once. Such a message is a left mover (Lipton, 1975): if some
  * run violates the property, then so does a run that delivers this message first.
  */
 export function createQuorumAmpleSet(
@@ -40,13 +43,21 @@ export function createQuorumAmpleSet(
     !traits.takesFirstResponse
   // Replicas that keep the newest version end in the same state, no matter in which order the writes arrive.
   const deliversWrites = checks('ReplicasAgree') && areGetResultsUnused(traits) && traits.isMonotonic
+  // A replica that keeps the newest version can lack a put only at the moment when that put returns.
+  const checksOnlyReturningPuts =
+    checks('EveryPutOnWReplicas') &&
+    areGetResultsUnused(traits) &&
+    traits.isMonotonic &&
+    traits.areRefusalsOptional &&
+    !(traits.hasAction('antiEntropy') && traits.canLoseMessages)
+  const crashingNodes = traits.actions.filter((action) => ['crash', 'fail'].includes(action.do)).map(({ node }) => node)
 
   function isLeftMover(pending: PendingMessage<QuorumMessage>, context: Context): boolean {
     const { message, from, to } = pending
     switch (message.kind) {
       case 'ack':
       case 'refused':
-        return deliversAcks
+        return deliversAcks || canWriteWaitInstead(pending, message.operation, context)
       case 'answer':
         // A get that started before the search may have several responses in flight, and their reads are in the past.
         return deliversReads || (deliversResponses && isModelCheckerOperationId(message.operation))
@@ -55,14 +66,53 @@ export function createQuorumAmpleSet(
       case 'write':
       case 'repair':
         if (deliversAcks && isWriteObsolete(message, context.world.state(to), traits)) return true
+        if (isWriteUnobserved(message, to, context)) return true
         return (
           deliversWrites &&
           isWriteUndisturbed(pending, context) &&
           leavesReplicasInDisagreement(message, to, context.world)
         )
+      case 'tree':
+      case 'copies':
+      case 'inSync':
+        // Anti-entropy only adds values here, so each violation also has a run in which anti-entropy never starts.
+        return checksOnlyReturningPuts && !pending.isInitial
       default:
         return false
     }
+  }
+
+  /**
+   * Whether the order of the writes alone can select every write quorum. If stored values do not matter, a write can
+   * arrive as late as its reply would, unless its replica crashes in between.
+   */
+  function canWriteWaitInstead(
+    { from }: PendingMessage<QuorumMessage>,
+    operation: OperationId,
+    { world }: Context,
+  ): boolean {
+    if (!isModelCheckerOperationId(operation) || crashingNodes.includes(from)) return false
+    // With several writers, a delayed write could miss a refusal that was set before the search.
+    if (traits.hasAction('refuse') && !traits.hasOneWriter) return false
+    return dependsOnlyOnQuorums(world.operations, traits)
+  }
+
+  /** Whether no operation counts the reply to this write, and the property cannot depend on the value that it stores. */
+  function isWriteUnobserved(write: Write, to: Address, { world }: Context): boolean {
+    const receiver = world.state(to)
+    if (receiver?.role !== 'replica' || receiver.refusing > 0) return false
+    const { operations } = world
+    const pendingPuts = operations.filter(
+      ({ description, returned_us }) => returned_us === undefined && (description as QuorumRequest).do === 'put',
+    )
+    if (dependsOnlyOnQuorums(operations, traits))
+      return !pendingPuts.some(({ id, idInNodeStates = id }) => idInNodeStates === write.operation)
+    // The value is older than every put that is still to start, so it counts for none of them.
+    return (
+      checksOnlyReturningPuts &&
+      !pendingPuts.some(({ description }) => (description as QuorumRequest).key === write.key) &&
+      areVersionsInStartOrder(operations, traits)
+    )
   }
 
   /** Whether the write is certain to be stored, and no other replica can observe when that happens. */
@@ -89,6 +139,7 @@ export function createQuorumAmpleSet(
 
   return (context) => {
     const found = context.messages.find((pending) => isLeftMover(pending, context))
-    return found && [found]
+    if (found !== undefined) return [found]
+    return deliversResponses ? findReadsOfOneGet(context, traits) : undefined
   }
 }

@@ -13,6 +13,7 @@ import type {
 } from '../messages.ts'
 import { hasNewerVersion, mergeNewestVersions } from '../versions.ts'
 import { areGetResultsUnused, type QuorumSearchTraits } from './scenarioTraits.ts'
+import { dependsOnlyOnQuorums } from './unreadValues.ts'
 
 /**
  * Removes the data that only the narration reads, and sorts the lists that a strict quorum uses as sets. A returned
@@ -41,7 +42,9 @@ function canonicalGet(op: QuorumGetState, traits: QuorumSearchTraits): QuorumGet
   // These two modes repair only the replicas that responded with an old value.
   if (read === 'asyncRepair' || read === 'blockingRepair') return { ...op, repair, answers: sorted }
   // Otherwise, the get uses only the newest value, no matter which replica sent it.
-  const copy = areGetResultsUnused(traits) ? null : mergeNewestVersions(sorted.map((answer) => answer.copy))
+  const isUnused =
+    areGetResultsUnused(traits) || (!traits.hasRepair && traits.hasOneWriter && dependsOnlyOnQuorums([], traits))
+  const copy = isUnused ? null : mergeNewestVersions(sorted.map((answer) => answer.copy))
   return { ...op, answers: sorted.map(({ from }) => ({ from, copy })) }
 }
 
@@ -65,7 +68,8 @@ export function canQuorumMessageHaveEffect(
       return !isDone(message.operation)
     case 'write':
     case 'repair':
-      return !isDone(message.operation) || !isWriteObsolete(message, receiver, traits)
+      if (!isDone(message.operation)) return true
+      return !(isWriteObsolete(message, receiver, traits) || isLateWriteObsolete(message, receiver, traits))
     default:
       return true
   }
@@ -84,17 +88,51 @@ export function isWriteObsolete(
   return !hasNewerVersion(copy, receiver.copies[key])
 }
 
+/** Whether the write of a returned operation could only use up a refusal that the search may also leave out. */
+function isLateWriteObsolete(
+  { key, copy }: Extract<QuorumMessage, { kind: 'write' | 'repair' }>,
+  receiver: QuorumNodeState,
+  { isMonotonic, areRefusalsOptional }: QuorumSearchTraits,
+): boolean {
+  if (!isMonotonic || !areRefusalsOptional || receiver.role !== 'replica' || receiver.refusing > 0) return false
+  return !hasNewerVersion(copy, receiver.copies[key])
+}
+
 /** Returns the parts of a returned operation that the checked properties read. */
-export function relevantQuorumResult(operation: UserOperation, { checks }: QuorumSearchTraits): unknown {
+export function relevantQuorumResult(
+  operation: UserOperation,
+  history: readonly UserOperation[],
+  traits: QuorumSearchTraits,
+): unknown {
+  const { checks } = traits
   if (!didOperationSucceed(operation)) return false
-  if (isPut(operation)) return [checks('SetsOverlap') && (operation.result as QuorumPutResult).acks.toSorted()]
+  if (isPut(operation)) {
+    if (!checks('SetsOverlap')) return checks('EveryPutOnWReplicas', 'FreshReads', 'Linearizable', 'ReplicasAgree')
+    if (dependsOnlyOnQuorums(history, traits) && isPutSupersededForAllGets(operation, history)) return false
+    return (operation.result as QuorumPutResult).acks.toSorted()
+  }
   const { overlaps, fresh, known } = (operation.judgement as QuorumOperationVerdict).get ?? {}
-  return [
-    checks('SetsOverlap') && overlaps,
-    checks('FreshReads') && fresh,
-    checks('NoInventedValues') && known,
-    checks('Linearizable') && (operation.result as QuorumGetResult).copy,
+  const failed = [
+    checks('SetsOverlap') && !overlaps,
+    checks('FreshReads') && !fresh,
+    checks('NoInventedValues') && !known,
   ]
+  if (checks('Linearizable')) return [failed, (operation.result as QuorumGetResult).copy]
+  // The other properties check a get only once, so a get that passed counts like a get that returned no value.
+  return failed.includes(true) && failed
+}
+
+/** Whether a later put to the same key succeeded before each pending get started. No get is compared with `put` then. */
+function isPutSupersededForAllGets(put: UserOperation, history: readonly UserOperation[]): boolean {
+  const sameKey = history.filter((other) => requestOf(other).key === requestOf(put).key)
+  const pendingGets = sameKey.filter((other) => !isPut(other) && other.returned_us === undefined)
+  return sameKey.some(
+    (later) =>
+      later.id > put.id &&
+      isPut(later) &&
+      didOperationSucceed(later) &&
+      pendingGets.every((get) => (later.judgement as QuorumOperationVerdict).invoked < get.id),
+  )
 }
 
 /**

@@ -8,6 +8,7 @@ import {
   isQuorumOrderRelevant,
   relevantQuorumResult,
 } from './equivalentStates.ts'
+import { findRedundantGets } from './redundantGets.ts'
 import { haveAllGetsReturned } from './returnedGets.ts'
 import type { QuorumSearchTraits } from './scenarioTraits.ts'
 import { findReplicaSymmetryClasses } from './symmetricReplicas.ts'
@@ -26,21 +27,26 @@ export function createQuorumReduction(
   const hasOptionalActions = (scenario.may ?? []).length > 0
   const getCount = scenario.actions.filter((action) => action.do === 'get').length
   const checksOnlyReads = !traits.checks('EveryPutOnWReplicas', 'ReplicasAgree')
+  const isFaultFree = bounds.duplicates + bounds.timeouts === 0 && !hasOptionalActions
+  const redundantGets = isFaultFree && traits.isStrict ? findRedundantGets(traits) : new Set()
+  const canCountGets = checksOnlyReads && !hasOptionalActions && redundantGets.size === 0
   const common: QuorumReduction = {
     triesRandomRuns: true,
-    hasNoEffect: (action) => IGNORED_ACTIONS.includes(action.do),
-    ...(checksOnlyReads && !hasOptionalActions && { isDecided: (world) => haveAllGetsReturned(world, getCount) }),
+    hasNoEffect: (action) => IGNORED_ACTIONS.includes(action.do) || redundantGets.has(action),
+    ...(canCountGets && { isDecided: (world) => haveAllGetsReturned(world, getCount) }),
   }
   // Leaders, fallback nodes and hints depend on the order of the replicas and of their acks.
   if (!traits.isStrict) return common
   return {
     ...common,
     ...(!hasOptionalActions && canDeliverEarly(bounds, traits) && { ampleSet: createQuorumAmpleSet(traits) }),
+    // A late write can hide that a put returned too early, so each state before it must be checked.
+    hasVisibleAmpleEvents: traits.checks('EveryPutOnWReplicas'),
     symmetryClasses: findReplicaSymmetryClasses(traits),
     canonicalState: (state) => canonicalQuorumState(state, traits),
     isMessageRelevant: (message, _sender, receiver, isDone) =>
       canQuorumMessageHaveEffect(message, receiver, isDone, traits),
-    relevantResult: (operation) => relevantQuorumResult(operation, traits),
+    relevantResult: (operation, history) => relevantQuorumResult(operation, history, traits),
     isOrderRelevant: (earlier, later) => isQuorumOrderRelevant(earlier, later, traits),
   }
 }

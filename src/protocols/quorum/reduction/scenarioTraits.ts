@@ -19,6 +19,14 @@ export interface QuorumSearchTraits {
   /** Whether a get returns its first response instead of the newest. */
   readonly takesFirstResponse: boolean
   readonly hasEqualVotes: boolean
+  /** Whether versions are timestamps from clocks without skew. */
+  readonly hasExactTimestamps: boolean
+  readonly hasOneWriter: boolean
+  /**
+   * Whether each `refuse` action affects one write and is the only action of its replica. For a safety property, a run
+   * that spends the refusal on a returned operation then equals a run without the action.
+   */
+  readonly areRefusalsOptional: boolean
   /** Whether a message can be lost, for example in a network partition or in a crash of its receiver. */
   readonly canLoseMessages: boolean
   /** Whether the scenario has an action with one of these verbs. */
@@ -37,6 +45,8 @@ export function findQuorumSearchTraits(
   const actions = [...scenario.actions, ...(scenario.may ?? [])]
   const verbs = new Set(actions.map((action) => action.do))
   const hasAction = (...wanted: readonly string[]): boolean => wanted.some((verb) => verbs.has(verb))
+  const isOnlyActionOfNode = (action: ScenarioAction): boolean =>
+    actions.every((other) => other === action || other.node !== action.node)
   return {
     quorum,
     actions,
@@ -45,6 +55,11 @@ export function findQuorumSearchTraits(
     hasRepair: quorum.read !== 'none' && code.has('get.repair'),
     takesFirstResponse: scheme === 'everyone' || code.formOf('get.return') === 'first',
     hasEqualVotes: new Set(nodes.map((name) => countVotes([name], votes))).size === 1,
+    hasExactTimestamps: quorum.versions === 'timestamp' && !hasAction('clockSkew'),
+    hasOneWriter: new Set(actions.filter((action) => action.do === 'put').map(({ client }) => client)).size <= 1,
+    areRefusalsOptional:
+      property !== 'ReplicasAgree' &&
+      actions.every((action) => action.do !== 'refuse' || ((action.count ?? 1) === 1 && isOnlyActionOfNode(action))),
     canLoseMessages: losses + crashes > 0 || hasAction('crash', 'fail', 'partition'),
     hasAction,
     // Without a named property, the search checks all safety properties.

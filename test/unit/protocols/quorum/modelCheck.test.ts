@@ -8,7 +8,7 @@ import { type Document, read } from '../../../support/scenarios.ts'
 
 const check = (scenario: Scenario, property: string) =>
   new ModelChecker(
-    createModelCheckQuery(quorumProtocol, scenario, 0, { property, bounds: { states: 50_000 } }),
+    createModelCheckQuery(quorumProtocol, scenario, 0, { property, bounds: { states: 60_000 } }),
   ).search()
 
 test.for<[string, Document[], number]>([
@@ -45,7 +45,7 @@ const PROPERTIES = [
 
 // The verdicts are in the order of `PROPERTIES`. `too-large` marks a search that is too slow for the page.
 test.for<[string, string]>([
-  ['quorum-cap-stock', 'too-large too-large too-large violated too-large violated'],
+  ['quorum-cap-stock', 'holds too-large too-large violated too-large violated'],
   ['quorum-cap-views', 'violated violated violated violated too-large violated'],
   ['quorum-challenge-new-then-old', 'holds holds holds violated holds holds'],
   ['quorum-challenge-old-value', 'holds holds holds holds holds holds'],
@@ -55,21 +55,21 @@ test.for<[string, string]>([
   ['quorum-lost-copy-overlap', 'violated holds holds violated holds violated'],
   ['quorum-lost-copy', 'violated holds violated violated holds violated'],
   ['quorum-lost-update', 'holds holds violated violated holds holds'],
-  ['quorum-merkle', 'too-large too-large too-large holds too-large violated'],
+  ['quorum-merkle', 'too-large holds holds holds holds violated'],
   ['quorum-n3-alone-nil', 'holds violated violated violated holds violated'],
   ['quorum-new-then-old', 'holds holds holds violated holds holds'],
   ['quorum-new', 'holds holds holds holds holds holds'],
   ['quorum-order-kept', 'holds holds holds violated holds holds'],
   ['quorum-order-lost', 'violated holds holds violated holds violated'],
-  ['quorum-overlap', 'too-large too-large too-large violated too-large violated'],
-  ['quorum-put-at-3-get-at-3', 'too-large too-large holds holds too-large violated'],
+  ['quorum-overlap', 'holds holds holds violated holds violated'],
+  ['quorum-put-at-3-get-at-3', 'holds holds holds holds holds violated'],
   ['quorum-put-k14', 'holds holds holds violated holds violated'],
   ['quorum-read-repair', 'holds holds holds violated holds violated'],
-  ['quorum-siblings', 'too-large too-large too-large too-large too-large holds'],
+  ['quorum-siblings', 'holds too-large holds too-large holds holds'],
   ['quorum-sliders', 'holds holds holds holds holds holds'],
   ['quorum-sloppy', 'violated violated violated violated too-large violated'],
   ['quorum-stale-read', 'holds violated violated violated holds holds'],
-  ['quorum-write-back', 'too-large too-large holds holds too-large holds'],
+  ['quorum-write-back', 'holds holds holds holds holds holds'],
 ])('every invariant of %s has its known verdict', { tags: ['slow'] }, ([lesson, verdicts]) => {
   const scenario = read(JSON.parse(readFileSync(`public/scenarios/${lesson}.json`, 'utf8')))
   for (const [i, expected] of verdicts.split(' ').entries()) {

@@ -1,0 +1,33 @@
+import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
+import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
+import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
+import type { QuorumSearchTraits } from './scenarioTraits.ts'
+import { dependsOnlyOnQuorums } from './unreadValues.ts'
+
+/**
+ * Returns the reads of one get as an ample set. If stored values do not matter, a get that has started is independent
+ * of all other operations, so it can choose its read quorum first.
+ */
+export function findReadsOfOneGet(
+  context: AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>,
+  traits: QuorumSearchTraits,
+): readonly PendingMessage<QuorumMessage>[] | undefined {
+  if (traits.hasRepair || !dependsOnlyOnQuorums(context.world.operations, traits)) return undefined
+  const first = context.messages.find(
+    ({ message }) => message.kind === 'read' && isModelCheckerOperationId(message.operation),
+  )
+  const client = first && context.world.state(first.from)
+  const get = client?.role === 'client' && client.operations.length === 1 ? client.operations[0] : undefined
+  if (get?.do !== 'get') return undefined
+  const reads = context.messages.filter(({ message }) => message.kind === 'read' && message.operation === get.id)
+  // After a lost read, a get can still succeed with other replicas: it asks the remaining replicas or answers locally.
+  const hasSecondChance = get.asked.length < get.replicas.length || traits.quorum.unreachable === 'answerLocal'
+  const canLoseRead =
+    context.faultsLeft.losses > 0 ||
+    context.actions.some(
+      (action) =>
+        action.do === 'partition' ||
+        (['crash', 'fail'].includes(action.do) && reads.some(({ to }) => to === action.node)),
+    )
+  return hasSecondChance && canLoseRead ? undefined : reads
+}

@@ -1,0 +1,29 @@
+import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
+import type { QuorumRequest } from '../messages.ts'
+import type { QuorumSearchTraits } from './scenarioTraits.ts'
+
+/**
+ * Whether a put that starts later always has a newer timestamp. The search's clock advances after each put, but a put
+ * from before the search can have the same timestamp as another client's put.
+ */
+export function areVersionsInStartOrder(operations: readonly UserOperation[], traits: QuorumSearchTraits): boolean {
+  if (!traits.hasExactTimestamps) return false
+  return (
+    traits.hasOneWriter ||
+    operations.every(
+      ({ description, idInNodeStates }) =>
+        (description as QuorumRequest).do !== 'put' || isModelCheckerOperationId(idInNodeStates),
+    )
+  )
+}
+
+/**
+ * Whether the search checks only `SetsOverlap`, and stored values cannot affect it. Each get is then compared with the
+ * last put that completed before it, whatever value it returns. A repair must be unable to make the get fail.
+ */
+export function dependsOnlyOnQuorums(operations: readonly UserOperation[], traits: QuorumSearchTraits): boolean {
+  const { checks, hasRepair, canLoseMessages, hasAction } = traits
+  if (!checks('SetsOverlap') || checks('FreshReads') || !traits.areRefusalsOptional) return false
+  return !(hasRepair && (canLoseMessages || hasAction('refuse'))) && areVersionsInStartOrder(operations, traits)
+}
