@@ -137,7 +137,9 @@ export function copyAsSharedTable(table: Table): Table {
 
 /** The same as `Object.entries`, but much faster for a shared table. */
 export function tableEntries<V>(table: Readonly<Table<V>>): [string, V][] {
-  return (versionOf(table)?.entries() as [string, V][] | undefined) ?? Object.entries(table)
+  const entries = versionOf(table)?.entries() as [string, V][] | undefined
+  // In V8, `Object.entries` is slower than this for a record with hundreds of keys.
+  return entries ?? Object.keys(table).map((key) => [key, table[key] as V])
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
-import { findBlockById, withBlockReplaced } from './blockIndex.ts'
+import { completeHdfsFiles, findBlockById, withBlockReplaced } from './blockIndex.ts'
 
 /** Returns the live datanodes that have a block. */
 export const liveDatanodesOfBlock = (n: NamenodeState, { replicas }: Pick<BlockInfo, 'replicas'>) =>
@@ -54,7 +54,7 @@ export function setReplicasOfBlock(n: NamenodeState, block: BlockId, replicas: r
 /** Records that a datanode has replicas of these blocks. */
 export function registerReplicasOnDatanode(n: NamenodeState, datanode: string, blocks: ReadonlySet<BlockId>): void {
   const isNew = ({ id, replicas }: BlockInfo) => blocks.has(id) && !replicas.includes(datanode)
-  for (const [file, infos] of Object.entries(n.files)) {
+  for (const [file, infos] of completeHdfsFiles(n)) {
     if (!infos.some(isNew)) continue
     updateBlockInfos(n, file, (info) => (isNew(info) ? { replicas: [...info.replicas, datanode] } : undefined))
   }

@@ -42,7 +42,7 @@ export function processBlockReport(
   rememberReplicasOfOpenFiles(n, from, onDisk)
   const used = new Set(Object.values(n.open).flatMap((open) => open.blocks))
   const surplus = new Map<BlockId, ReplicaDeletionReason>()
-  for (const [file, infos] of Object.entries(n.files)) {
+  for (const [file, infos] of completeHdfsFiles(n)) {
     const tooMany = infos.filter((info) => {
       used.add(info.id)
       if (!onDisk.has(info.id) || info.replicas.length <= wanted) return false
@@ -101,15 +101,22 @@ export function processBlockReport(
  * frequent reports of an empty datanode do not scan a large file.
  */
 function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly BlockId[], wanted: number): boolean {
-  const unmatched = new Set(blocks)
+  // A datanode usually lists its blocks in the order of the files. The set is needed only after the first difference.
+  let inOrder = 0
+  let unmatched: Set<BlockId> | undefined
   for (const [, infos] of completeHdfsFiles(n)) {
     if (infos.length > blocks.length && !hasBlockWhere(infos, ({ replicas }) => replicas.includes(from))) continue
     for (const { id, replicas } of infos) {
       if (!replicas.includes(from)) continue
-      if (replicas.length > wanted || !unmatched.delete(id)) return false
+      if (replicas.length > wanted) return false
+      if (unmatched === undefined && blocks[inOrder] === id) inOrder++
+      else {
+        unmatched ??= new Set(blocks.slice(inOrder))
+        if (!unmatched.delete(id)) return false
+      }
     }
   }
-  return unmatched.size === 0
+  return unmatched === undefined ? inOrder === blocks.length : unmatched.size === 0
 }
 
 /** Returns the reported replicas that the namenode no longer counts, because they missed appends or were moved. */
@@ -146,7 +153,7 @@ function reconcileReplicas(
     replicas.includes(from) && !onDisk.has(id) && blockLeaseHolder(n, id) === undefined
   const lengthOf = ({ id, bytes, replicas }: BlockInfo) =>
     replicas.includes(from) ? Math.max(bytes, grown[id]?.bytes ?? 0) : bytes
-  for (const [file, infos] of Object.entries(n.files)) {
+  for (const [file, infos] of completeHdfsFiles(n)) {
     if (!infos.some((info) => isMissing(info) || lengthOf(info) !== info.bytes)) continue
     updateBlockInfos(n, file, (info) => {
       if (isMissing(info)) return { replicas: info.replicas.filter((datanode) => datanode !== from) }
