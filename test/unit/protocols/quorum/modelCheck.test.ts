@@ -43,7 +43,7 @@ const PROPERTIES = [
   'ReplicasAgree',
 ]
 
-// The verdicts are in the order of `PROPERTIES`. `too-large` marks a search that is too slow for the page.
+// The verdicts are in the order of `PROPERTIES`. `too-large` means no verdict within this test's state limit.
 test.for<[string, string]>([
   ['quorum-cap-stock', 'holds too-large too-large violated too-large violated'],
   ['quorum-cap-views', 'violated violated violated violated too-large violated'],
@@ -55,7 +55,7 @@ test.for<[string, string]>([
   ['quorum-lost-copy-overlap', 'violated holds holds violated holds violated'],
   ['quorum-lost-copy', 'violated holds violated violated holds violated'],
   ['quorum-lost-update', 'holds holds violated violated holds holds'],
-  ['quorum-merkle', 'too-large holds holds holds holds violated'],
+  ['quorum-merkle', 'holds holds holds holds holds violated'],
   ['quorum-n3-alone-nil', 'holds violated violated violated holds violated'],
   ['quorum-new-then-old', 'holds holds holds violated holds holds'],
   ['quorum-new', 'holds holds holds holds holds holds'],
@@ -65,7 +65,7 @@ test.for<[string, string]>([
   ['quorum-put-at-3-get-at-3', 'holds holds holds holds holds violated'],
   ['quorum-put-k14', 'holds holds holds violated holds violated'],
   ['quorum-read-repair', 'holds holds holds violated holds violated'],
-  ['quorum-siblings', 'holds too-large holds too-large holds holds'],
+  ['quorum-siblings', 'holds too-large holds violated holds holds'],
   ['quorum-sliders', 'holds holds holds holds holds holds'],
   ['quorum-sloppy', 'violated violated violated violated too-large violated'],
   ['quorum-stale-read', 'holds violated violated violated holds holds'],
