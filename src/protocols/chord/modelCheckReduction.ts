@@ -13,12 +13,14 @@ export function createChordReduction(
 ): ModelCheckReduction<ChordState, ChordMessage, ChordTimer> {
   const hasFingerTimer = chordSettingsOf(scenario).periods?.fixFingers !== undefined
   const areCrashesFinal = !canNodeRestart(scenario)
+  // With changed pseudocode, the scripted maintenance is kept, because a counterexample should show how it fails.
+  const isCodeChanged = (scenario.without ?? []).length > 0 || scenario.instead !== undefined
   return {
     canonicalState(n, status) {
       if (status === 'crashed' && areCrashesFinal) return withoutPointers(n)
       return hasFingerTimer ? n : withoutNextFinger(n)
     },
-    hasNoEffect: (action) => isRedundantMaintenance(action, scenario, maintenanceVerbs),
+    hasNoEffect: (action) => !isCodeChanged && isRedundantMaintenance(action, scenario, maintenanceVerbs),
   }
 }
 
