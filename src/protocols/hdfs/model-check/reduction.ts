@@ -9,6 +9,9 @@ import { findIndependentPipelineMessage } from './pipelineAmpleSet.ts'
 /** These properties read neither the results nor the order of user operations. */
 const PROPERTIES_WITHOUT_HISTORY = ['BlocksReplicated', 'NoDataThroughNamenode']
 
+/** These properties check a job, so no step of a scenario without a job can make them false. */
+const JOB_PROPERTIES = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']
+
 /** Returns the model checker's reduction rules for a scenario without a MapReduce job. */
 export function createHdfsReduction(
   scenario: Scenario,
@@ -17,7 +20,11 @@ export function createHdfsReduction(
 ): ModelCheckReduction<MapReduceState, MapReduceMessage, MapReduceTimer> {
   const isFaultFree = losses + duplicates + crashes + timeouts === 0
   const reads = countActions(scenario, 'read')
+  const hasNothingToCheck =
+    JOB_PROPERTIES.includes(property ?? '') ||
+    (property === 'AppendedAtLeastOnce' && countActions(scenario, 'append') === 0)
   return {
+    ...(hasNothingToCheck && { isDecided: () => true }),
     // Each read is checked once, when it returns.
     ...(property === 'ReadsReturnWhatWasWritten' && { isDecided: (world) => countReturnedReads(world) === reads }),
     ...(PROPERTIES_WITHOUT_HISTORY.includes(property ?? '') && {
