@@ -146,7 +146,7 @@ test('the shortest counterexamples have 3 steps without notify, and 12 steps for
     [
       "Yes, it can become permanently false in 3 steps.",
       "Yes, it can be violated in 12 steps.",
-      "The invariant can be temporarily false, but it cannot stay false (4 reachable states).",
+      "The invariant can be temporarily false, but it cannot stay false (3 reachable states).",
     ]
   `)
 })

@@ -57,8 +57,8 @@ test('a state is trapped if no path leads from it to a goal, even if it has succ
     [5, 4],
   ])
     graph.addEdge(from, to)
-  expect(graph.findTrapped(['true'])).toBe(2)
-  expect(graph.findTrapped(['true', 'waiting'])).toBe(4)
+  expect(graph.findTrapped(['true'])).toEqual([2, 3, 4, 5])
+  expect(graph.findTrapped(['true', 'waiting'])).toEqual([4, 5])
   graph.addEdge(5, 0)
-  expect(graph.findTrapped(['true', 'waiting'])).toBeUndefined()
+  expect(graph.findTrapped(['true', 'waiting'])).toEqual([])
 })

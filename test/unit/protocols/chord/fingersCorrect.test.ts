@@ -100,7 +100,7 @@ describe('FingersCorrect', () => {
 
   test('is the only property for which the model checker runs fix_fingers', () => {
     const verbs = (property: string) =>
-      chordProtocol.checking?.modelCheckSpec(afterJoin(1), property).may.map((action) => action.do)
+      chordProtocol.checking?.modelCheckSpec(afterJoin(1), property, { timeouts: 0 }).may.map((action) => action.do)
     expect(verbs('FingersCorrect')).toEqual(['stabilize', 'fixFingers'])
     expect(verbs('Ideal')).toEqual(['stabilize'])
   })
