@@ -139,7 +139,7 @@ describe('the cost of a step does not grow with the length of the run', () => {
     const ask = () => steps.map((step) => [causes.missed(step), causes.writers(step)])
     ask()
     const counter = { reads: 0 }
-    for (const old of recording.steps.slice(0, 1000))
+    for (const old of recording.steps.slice(0, -1000))
       for (const field of ['node', 'before']) countReads(counter, old, field)
     for (const message of recording.messages.slice(0, 1000)) countReads(counter, message, 'to')
     ask()
