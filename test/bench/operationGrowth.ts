@@ -1,3 +1,4 @@
+import { mean } from 'd3-array'
 import { CauseAnalyzer } from '../../src/engine/causes/causeAnalyzer.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { isRoutineStep } from '../../src/engine/record/step.ts'
@@ -5,15 +6,17 @@ import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, loadAllProtocols } from '../../src/protocols/registry.ts'
 import { LONG_RUN_WORKLOADS } from '../support/longRuns.ts'
-import { measureCpuPerEvent } from './measure.ts'
+import { measureCpuPerEvent, median } from './measure.ts'
 
 type Report = (figure: Record<string, unknown>, text: string) => void
 
 /** "Why?" is asked about this many steps at the end of a run. */
 const QUESTIONS = 20
+const ROUNDS = 3
+const TASKS = ['run', 'recorded', 'Why?'] as const
 
 /** Returns the CPU times of the tasks on one scenario, in milliseconds. */
-function measureTasks(scenario: Scenario): Record<string, number> {
+function measureTasks(scenario: Scenario): Record<(typeof TASKS)[number], number> {
   const protocol = getLoadedProtocol(scenario.lab)
   const time_ms = (work: () => void) => measureCpuPerEvent(work, 1) / 1e6
   const run = time_ms(() => simulate(protocol, scenario, { violations: true }))
@@ -40,12 +43,17 @@ export async function operationGrowth(report: Report): Promise<void> {
   console.log('\nGrowth: N and 10 N operations on the same nodes')
   await loadAllProtocols()
   for (const { name, operations, scenario } of LONG_RUN_WORKLOADS) {
-    // Compilation would make the short run slower and hide the growth, so the short run is measured last.
-    measureTasks(scenario(2 * operations))
-    const long = measureTasks(scenario(10 * operations))
-    const short = measureTasks(scenario(operations))
-    for (const [task, short_ms] of Object.entries(short)) {
-      const long_ms = long[task] as number
+    const [short, long] = [scenario(operations), scenario(10 * operations)]
+    // The first run is a warm-up and does not count. Ten short runs then allocate as much as one long run, so that both
+    // sides pay for garbage collection.
+    measureTasks(long)
+    const rounds = Array.from({ length: ROUNDS }, () => ({
+      shorts: Array.from({ length: 10 }, () => measureTasks(short)),
+      long: measureTasks(long),
+    }))
+    for (const task of TASKS) {
+      const short_ms = median(rounds.map(({ shorts }) => mean(shorts, (times) => times[task]) ?? 0))
+      const long_ms = median(rounds.map((round) => round.long[task]))
       const grown = long_ms / short_ms
       const row = [
         name.padEnd(28),
