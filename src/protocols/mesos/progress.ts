@@ -31,21 +31,29 @@ export function mesosHasPendingWork(world: World<MesosNodeState>): boolean {
   const master = leadingMasterState(world)
   const hasLeader = master.leading && world.status(mesosLeaderOf(world)) === 'up'
   const isWaiting = hasWaitingTasks(world)
+  // These two tests come first, because the test of a framework below reads all its tasks.
+  if (hasTaskThatWillEnd(world)) return true
+  if (hasLeader && isWaiting && offersMayHelp(world, master) && mayOfferAgain(master)) return true
   for (const address of world.addresses) {
     const state = world.state(address) as MesosNodeState
     const isUp = world.status(address) === 'up'
     // A node that still follows an earlier leader will learn about the current leader.
     if (hasLeader && isUp && state.role !== 'master' && willLearnOfLeader(state, String(address), world)) return true
     if (state.role === 'agent') {
-      if (isUp && state.tasks.some(({ timer }) => timer !== null)) return true
       if (hasLeader && agentIsUnsettled(String(address), state, isUp, isWaiting, world, master)) return true
     } else if (state.role === 'framework' && hasLeader) {
       if (frameworkIsUnsettled(String(address), state, isUp, isWaiting, world, master)) return true
     }
   }
   // A standby master will take over, and frameworks will then learn the status of their tasks.
-  if (!hasLeader) return hasStandbyMaster(world) && hasUnfinishedTasks(world)
-  return isWaiting && offersMayHelp(world, master) && mayOfferAgain(master)
+  return !hasLeader && hasStandbyMaster(world) && hasUnfinishedTasks(world)
+}
+
+function hasTaskThatWillEnd(world: World<MesosNodeState>): boolean {
+  return world.addresses.some((address) => {
+    const state = world.state(address)
+    return state?.role === 'agent' && world.status(address) === 'up' && state.tasks.some(({ timer }) => timer !== null)
+  })
 }
 
 /** Returns whether a node still follows an earlier leader and will be notified of the current one. */

@@ -1,4 +1,5 @@
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { forReading } from '../../../engine/record/draft.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
 import { clearTimer } from '../clearTimer.ts'
@@ -136,7 +137,10 @@ function fetchNextPartition(
 ): void {
   const localPieces: MapOutputPartition[] = []
   while (a.phase === 'copying' && a.fetching === null && a.queue.length > 0) {
-    const map = a.queue.shift() as number
+    // `shift` would move every entry through the recorder's proxy, which is slow for thousands of map tasks.
+    const queue = forReading(a.queue)
+    const map = queue[0] as number
+    a.queue = queue.slice(1)
     const { attempt, worker, bytes } = a.sources[map] as MapOutputLocation
     const piece = worker === ctx.self ? localMapOutput(w, map, attempt)?.output[a.task] : undefined
     if (worker === null) continue

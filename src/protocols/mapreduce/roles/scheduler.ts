@@ -1,4 +1,5 @@
 import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { forReading } from '../../../engine/record/draft.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   type DataLocality,
@@ -50,7 +51,7 @@ function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduce
   const free = workersWithFreeSlot(m, 'map')
   for (const locality of LOCALITIES) {
     if (job.waitingMaps.length === 0 || free.size === 0) break
-    const waiting = [...job.waitingMaps]
+    const waiting = [...forReading(job.waitingMaps)]
     const left: number[] = []
     for (const task of waiting) {
       const worker = free.size === 0 ? undefined : chooseWorkerForMap(m, job, task, locality, free)
