@@ -189,8 +189,13 @@ test(
     const write = (from, count) =>
       Array.from({ length: count }, (_, i) => ({ do: 'write', file: `f${from + i}`, bytes: 40 }))
     const actions = [
-      ...[...write(0, 1), { do: 'delete', file: 'f0' }, ...write(1, 36)],
-      ...[{ do: 'crash', node: 'w1' }, ...write(40, 2), { do: 'delete', file: 'f3' }, { do: 'recover', node: 'w1' }],
+      ...write(0, 1),
+      { do: 'delete', file: 'f0' },
+      ...write(1, 36),
+      { do: 'crash', node: 'w1' },
+      ...write(40, 2),
+      { do: 'delete', file: 'f3' },
+      { do: 'recover', node: 'w1' },
     ]
     const config = { workers: 3, block_bytes: 32 }
     const recording = record(read({ schema: 'clusterscope/1', lab: 'mapreduce', title: 'crash', config, actions }))

@@ -77,7 +77,11 @@ describe('the view model of a job', () => {
     }
     expect(keysWith('It was café')).toEqual(LETTER_RANGES)
     expect(keysWith('It was 42')).toEqual([expect.stringContaining('a–i'), ...LETTER_RANGES.slice(1)])
-    expect(keysWith('no "quotes"', 1)).toEqual([expect.stringContaining('a–z')])
+    expect(keysWith('no "quotes"', 1)).toMatchInlineSnapshot(`
+      [
+        "all keys",
+      ]
+    `)
     expect(keysWith('It was 42')[0]).toMatchInlineSnapshot(`"a–i, others"`)
   })
 

@@ -8,7 +8,7 @@ const ALL_HOLD = { NoAgentOverCapacity: 'holds', OneOfferAtATime: 'holds', Books
 /** The search does not answer offers for the user, so it cannot tell whether the user's tasks start. */
 const WAITS_FOR_USER = { ...ALL_HOLD, EveryTaskRuns: 'user' }
 
-/** The verdicts from the first offer on. The lessons without a verdict are listed at the end of this file. */
+/** The verdicts from the first offer on. docs/model-checking.md lists the lessons without a verdict. */
 const VERDICTS = {
   'mesos-two-frameworks': ALL_HOLD,
   'mesos-drf-contended': ALL_HOLD,
@@ -38,7 +38,3 @@ test.for(Object.entries(VERDICTS))(
     expect(Object.fromEntries(verdicts)).toEqual(expected)
   },
 )
-
-test.todo('mesos-blue-file: delay scheduling can start an allocation round at any time, so few events commute')
-test.todo('mesos-three-masters: the master can crash at any time, and the reduction does not apply to faults')
-test.todo('mesos-200-agents: each allocation round can shuffle the agents in too many ways')
