@@ -21,7 +21,7 @@ const MAX_INDEXED_PARTS = 32
 
 /** No state has this field, so it counts as changed only if the enclosing value is not an array or object. */
 const ABSENT_FIELD = '\0'
-/** Stands for the list of an object's keys, which a handler reads when it enumerates the object. */
+/** Represents the list of an object's keys, which a handler reads when it enumerates the object. */
 const KEY_LIST = '\0keys'
 
 /**

@@ -52,7 +52,7 @@ export interface QuorumInvariantInput {
   readonly violators: ClientsViolatingLinearizability
 }
 
-/** What the operations say about one key. `report` is cached until `latest` or a replica's value changes. */
+/** A summary of the operations on one key. `report` is cached until `latest` or a replica's value changes. */
 interface KeySummary {
   readonly key: string
   readonly replicas: readonly QuorumNodeName[]
