@@ -82,9 +82,9 @@ test('the result page shows the reducer output of a custom job, and defaults to 
   page,
 }) => {
   await open(page, '#/mapreduce/mapreduce-inverted-index/0')
-  await job.textMenu(page).click()
-  await expect(job.wordModeField(page)).toHaveCount(0)
-  await page.keyboard.press('Escape')
+  // A custom job edits its named files in the job editor, so it has no text menu with word count's settings.
+  await expect(job.functionsMenu(page)).toBeVisible()
+  await expect(job.textMenu(page)).toHaveCount(0)
   await page.locator('main').press('End')
   await job.showResult(page).click()
   await expect(result.heading(page)).toBeVisible()
