@@ -59,7 +59,6 @@ export const job = {
   textMenu: button('Edit the text'),
   textField: (scope: Scope) => scope.getByLabel('Text to count'),
   textFileField: (scope: Scope) => scope.getByLabel('Or open a text file'),
-  wordModeField: (scope: Scope) => scope.getByLabel('Case and punctuation'),
   runText: button('Run on this text'),
   functionsMenu: button('Edit the job'),
   templateField: (scope: Scope) => scope.getByLabel('Start from an example'),
