@@ -23,7 +23,7 @@ export type TimerCategory = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
 
 /**
  * Why a search cannot tell whether a liveness property stays false. `user` means that a node waits for the user's
- * decision. `approximation` means that the state's key also stands for states that may behave differently.
+ * decision. `approximation` means that the state's key also represents states that may behave differently.
  */
 export type LivenessLimitKind = 'user' | 'approximation'
 
