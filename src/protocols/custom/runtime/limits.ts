@@ -1,0 +1,24 @@
+export const PROTOCOL_LIMITS = {
+  sourceCharacters: 50_000,
+  nodes: 50,
+  nodeNameCharacters: 16,
+  /** The names of timers, commands and invariants. */
+  nameCharacters: 80,
+  commands: 20,
+  invariants: 20,
+  /** Sizes are measured as JSON. */
+  stateCharacters: 20_000,
+  messageCharacters: 10_000,
+  nestingDepth: 32,
+  sayCharacters: 500,
+  timerMs: 3_600_000,
+  effectsPerCall: 1000,
+  choicesPerCall: 50,
+  optionsPerChoice: 1000,
+  /** The size of all messages and other effects of one call. */
+  effectCharactersPerCall: 200_000,
+  memoryBytes: 16 * 2 ** 20,
+  /** In units of work: see sandbox/metering.ts. */
+  workPerCall: 10_000_000,
+  workPerRun: 300_000_000,
+} as const

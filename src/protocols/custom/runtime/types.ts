@@ -1,0 +1,74 @@
+export type ProtocolJson = null | boolean | number | string | readonly ProtocolJson[] | ProtocolNodeState
+
+/**
+ * The state of one node. The sandbox sorts the keys of every object that enters or leaves it, so two states that differ
+ * only in the order of their keys behave the same.
+ */
+export interface ProtocolNodeState {
+  readonly [field: string]: ProtocolJson
+}
+
+/** The first and last line of a function in the module. The first line of the module is line 1. */
+export interface SourceLineRange {
+  readonly from: number
+  readonly to: number
+}
+
+export type ProtocolHandlerName = 'init' | 'onStart' | 'onMessage' | 'onTimer' | 'onRecover'
+
+export interface ProtocolCommand {
+  readonly name: string
+  /** The nodes that offer the command. */
+  readonly nodes: readonly string[]
+  readonly lines: SourceLineRange
+}
+
+/** The validated description of a user's protocol. It is plain data. */
+export interface ProtocolModule {
+  readonly source: string
+  readonly nodes: readonly string[]
+  /** The results of `init`, in the order of `nodes`. */
+  readonly initialStates: readonly ProtocolNodeState[]
+  /** The fields of each initial state in the order in which `init` wrote them, for display. */
+  readonly fieldOrders: readonly (readonly string[])[]
+  readonly durable: readonly string[]
+  /** The handlers that the module defines. */
+  readonly handlers: Readonly<Partial<Record<ProtocolHandlerName, SourceLineRange>>>
+  readonly commands: readonly ProtocolCommand[]
+  readonly invariants: readonly { readonly name: string; readonly lines: SourceLineRange }[]
+}
+
+export type ProtocolHandlerInput =
+  | { readonly handler: 'onStart' | 'onRecover' }
+  | { readonly handler: 'onMessage'; readonly message: ProtocolJson; readonly from: string }
+  | { readonly handler: 'onTimer' | 'command'; readonly name: string }
+
+/** One call of a `ctx` method. A broadcast becomes one `send` for each peer. */
+export type ProtocolEffect = { readonly line: number | null } & (
+  | { readonly kind: 'send'; readonly to: string; readonly message: ProtocolJson }
+  | { readonly kind: 'setTimer'; readonly name: string; readonly ms: number }
+  | { readonly kind: 'clearTimer'; readonly name: string }
+  | { readonly kind: 'choose'; readonly options: readonly ProtocolJson[]; readonly index: number }
+  | { readonly kind: 'say'; readonly text: string }
+)
+
+/** The units of work (see sandbox/metering.ts) that all calls of one run may still use. Each call subtracts its work. */
+export interface ProtocolWorkBudget {
+  remaining: number
+}
+
+export interface ProtocolHandlerCall {
+  readonly node: string
+  readonly state: ProtocolNodeState
+  readonly input: ProtocolHandlerInput
+  /** Answers one `ctx.choose` with an index into `options`, which is never empty. */
+  choose(options: readonly ProtocolJson[]): number
+  readonly budget?: ProtocolWorkBudget
+}
+
+export interface ProtocolHandlerResult {
+  readonly state: ProtocolNodeState
+  readonly effects: readonly ProtocolEffect[]
+  /** The units of work that the call used. The number is the same on every machine. */
+  readonly work: number
+}
