@@ -5,6 +5,7 @@ import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 import { lectureOutlinesPlugin } from './scripts/lectureOutlinesPlugin.ts'
 import { manual } from './scripts/manual/plugin.ts'
+import { omitModalMenusPlugin } from './scripts/omitModalMenusPlugin.ts'
 import { thumbnailsPlugin } from './src/app/home/thumbnailsPlugin.ts'
 import { standalonePlayerPlugin } from './src/app/standalone/playerPlugin.ts'
 
@@ -69,6 +70,7 @@ export default defineConfig({
     strictContentSecurityPolicy(),
     thumbnailsPlugin(),
     lectureOutlinesPlugin(),
+    omitModalMenusPlugin(),
     manual(),
     serviceWorkerLicenses(),
     standalonePlayerPlugin(['LICENSES', 'OFL'].map((name) => readFileSync(`public/fonts/${name}.txt`, 'utf8'))),
