@@ -1,5 +1,8 @@
 import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { defineConfig, type Plugin, transformWithOxc } from 'vite'
+
+const INTERPRETER = '@jitl/quickjs-wasmfile-release-sync'
 
 /** Emits the library's type declarations. The given files must import types only from each other. */
 function emitDeclarations(files: Readonly<Record<string, string>>): Plugin {
@@ -29,7 +32,7 @@ function copyInterpreter(): Plugin {
     transform: (code, id) =>
       id.endsWith('/interpreterFile.ts') ? code.replace(/[./]+node_modules\/[^'"]+/, fileName) : undefined,
     generateBundle() {
-      const source = readFileSync(`node_modules/@jitl/quickjs-wasmfile-release-sync/dist/${fileName}`)
+      const source = readFileSync(`node_modules/${INTERPRETER}/dist/${fileName}`)
       this.emitFile({ type: 'asset', fileName, source })
     },
   }
@@ -40,6 +43,12 @@ export default defineConfig({
   publicDir: false,
   plugins: [emitDeclarations({ library: 'src/index.ts', libraryTypes: 'src/libraryTypes.ts' }), copyInterpreter()],
   ssr: { noExternal: true },
+  // The interpreter's loader for Node.js imports modules that a browser lacks. Its loader for browsers runs in both.
+  resolve: {
+    alias: {
+      [`${INTERPRETER}/emscripten-module`]: resolve(`node_modules/${INTERPRETER}/dist/emscripten-module.browser.mjs`),
+    },
+  },
   build: {
     ssr: true,
     target: 'node20.19',

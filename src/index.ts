@@ -1,5 +1,6 @@
-import { InputError, loadScenarioFromText } from './cli/input.ts'
-import { checkLinearizabilityOfText } from './cli/linearizable.ts'
+import { checkLinearizabilityOfText } from './cli/portable/checkHistoryText.ts'
+import { InputError } from './cli/portable/inputError.ts'
+import { loadScenarioFromText } from './cli/portable/loadScenario.ts'
 import { warnOfSkippedActions } from './cli/skippedActionWarnings.ts'
 import { createTraceStepFormatter } from './cli/traceStep.ts'
 import { Recorder } from './engine/record/recorder.ts'

@@ -3,8 +3,9 @@ import { describeAllowedValues, validateCliParameters } from '../experiments/par
 import { experimentNames, loadExperiment } from '../experiments/registry.ts'
 import { parameterValuesOfSweep, validateSweepParameterValues } from '../experiments/sweeps.ts'
 import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
-import { InputError, readInputText } from './input.ts'
+import { readInputText } from './input.ts'
 import { writeJsonLine } from './output.ts'
+import { InputError } from './portable/inputError.ts'
 import { CliProgressReporter } from './progress.ts'
 
 /** The option that every experiment accepts in addition to its own parameters. */

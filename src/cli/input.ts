@@ -1,37 +1,10 @@
 import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
-import { remapUserActionsByEventName } from '../engine/run/realignActions.ts'
 import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
-import type { Scenario } from '../engine/scenario/scenario.ts'
-import { formatErrorLines, type ValidationError } from '../engine/scenario/validationError.ts'
-import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 import { decodeTextFile, decodeToUtf8 } from '../engine/text/decode.ts'
-import { formatMigratedAction, migrateLegacyUserActions } from '../protocols/migrateBranch.ts'
-import { prepareScenario } from '../protocols/prepareScenario.ts'
-import { readScenario } from '../protocols/readScenario.ts'
-import { getLoadedProtocol } from '../protocols/registry.ts'
-import { findScenarioWarnings } from '../protocols/scenarioWarnings.ts'
 import { formatDidYouMean } from './arguments.ts'
-import { listBuiltInScenarioNames, resolveInputPath, resolvePublicFile } from './installation.ts'
-
-/** Limits the output, because a generated file can repeat one mistake thousands of times. */
-const MAX_PRINTED_WARNINGS = 20
-
-function printScenarioWarnings(warnings: readonly ScenarioLintWarning[]): void {
-  for (const line of formatErrorLines(warnings.slice(0, MAX_PRINTED_WARNINGS))) console.error(`Warning: ${line}`)
-  if (warnings.length > MAX_PRINTED_WARNINGS)
-    console.error(`Only the first ${MAX_PRINTED_WARNINGS} of ${warnings.length} warnings are shown.`)
-}
-
-/** Thrown for invalid input, before anything has been written to standard output. */
-export class InputError extends Error {
-  readonly faults: readonly ValidationError[]
-
-  constructor(faults: readonly ValidationError[]) {
-    super(formatErrorLines(faults).join('\n'))
-    this.faults = faults.map(({ path, text }) => ({ path, text }))
-  }
-}
+import { listBuiltInScenarioNames, resolveInputPath } from './installation.ts'
+import { InputError } from './portable/inputError.ts'
 
 /**
  * Reads the text of a file, or of standard input for `-`, and detects its encoding. Notes about the encoding go to
@@ -97,39 +70,4 @@ export function inputTooLargeError(name: string, size: number, max: number): Inp
   return new InputError([
     { path: name, text: `the input is too large (at least ${Math.round(size / 1e6)} MB); the limit is ${limit} MB` },
   ])
-}
-
-/**
- * The clock for the time limit of user functions. It measures CPU time, so a correct function does not time out just
- * because the machine is busy.
- */
-const cpuTime_ms = (): number => process.cpuUsage().user / 1000
-
-/**
- * Parses and prepares the scenario in `source`. Throws an InputError with all validation errors, and writes warnings to
- * standard error.
- *
- * With `hasTimeLimit`, each function that the user wrote (such as map or reduce) has a time limit. The limit applies to
- * the total time of all its tasks, so use it only in a process that runs one job once.
- */
-export async function loadScenarioFromText(
-  source: string,
-  { printsWarnings = true, hasTimeLimit = false } = {},
-): Promise<Scenario> {
-  const parsed = await readScenario(source)
-  if (!parsed.ok) throw new InputError(parsed.faults)
-  if (printsWarnings) printScenarioWarnings(findScenarioWarnings(parsed.scenario, source))
-  const prepared = await prepareScenario(parsed.scenario, {
-    readFile: (name) => readInputText(resolvePublicFile(name)),
-    now: hasTimeLimit ? cpuTime_ms : undefined,
-  })
-  const { scenario, migrated } = await migrateLegacyUserActions(prepared)
-  for (const action of migrated) console.error(formatMigratedAction(action))
-  const placed = remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)
-  for (const { at_step, at_event = 'its message' } of placed.strays) {
-    console.error(
-      `Could not reproduce the saved run exactly: an action was saved after the event ${at_event}, which no longer occurs. The action stays at step ${at_step}.`,
-    )
-  }
-  return placed.scenario
 }

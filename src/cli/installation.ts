@@ -1,28 +1,19 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { isInstalledPackage, packageRootUrl, publicFolderUrl } from './portable/packageFiles.ts'
 
-/**
- * True in the installed package, which runs built JavaScript. False in a checkout, which runs the TypeScript sources.
- */
-export const isInstalledPackage: boolean = !import.meta.url.endsWith('.ts')
-
-const root = new URL(isInstalledPackage ? '../' : '../../', import.meta.url)
-
-export const builtWebAppFolder: string = fileURLToPath(new URL('dist/', root))
-
-/** The folder of static files, such as scenarios and texts. The build copies these files into the built page. */
-const publicFolder: string = isInstalledPackage ? builtWebAppFolder : fileURLToPath(new URL('public/', root))
+export const builtWebAppFolder: string = fileURLToPath(new URL('dist/', packageRootUrl()))
 
 /** The command that starts the CLI in this installation, for usage messages. */
 export const cliCommandPrefix: string = isInstalledPackage ? 'npx clusterscope' : 'npm run -s cli --'
 
 export function readPackageVersion(): string {
-  return (JSON.parse(readFileSync(new URL('package.json', root), 'utf8')) as { version: string }).version
+  return (JSON.parse(readFileSync(new URL('package.json', packageRootUrl()), 'utf8')) as { version: string }).version
 }
 
 /** Returns the absolute path of a static file, such as `texts/declaration.txt`. */
-export const resolvePublicFile = (name: string): string => resolve(publicFolder, name)
+export const resolvePublicFile = (name: string): string => resolve(fileURLToPath(publicFolderUrl()), name)
 
 /** Returns the names of the built-in scenarios, in the form that `run` accepts. */
 export const listBuiltInScenarioNames = (): string[] =>

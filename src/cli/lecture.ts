@@ -5,9 +5,11 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import { checkLectureClaims } from '../experiments/checkLecture.ts'
 import { PAGE_FACT_LOADERS } from '../experiments/pageFacts.ts'
 import { readLecture } from '../protocols/readLecture.ts'
-import { InputError, loadScenarioFromText, readInputText } from './input.ts'
+import { readInputText } from './input.ts'
 import { listBuiltInScenarioNames, resolvePublicFile } from './installation.ts'
 import { writeJsonLine } from './output.ts'
+import { InputError } from './portable/inputError.ts'
+import { loadScenarioFromText } from './portable/loadScenario.ts'
 
 /** A character takes at most 4 bytes in any encoding that the reader accepts. */
 const MAX_FILE_BYTES = 4 * LECTURE_LIMITS.characters

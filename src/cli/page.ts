@@ -8,9 +8,9 @@ import type { AddressInfo } from 'node:net'
 import { basename, extname, join, relative, sep } from 'node:path'
 import { validationError } from '../engine/scenario/validationError.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
-import { InputError } from './input.ts'
 import { builtWebAppFolder } from './installation.ts'
 import { writeStdout } from './output.ts'
+import { InputError } from './portable/inputError.ts'
 
 /** The server is reachable only from this machine. */
 const HOST = '127.0.0.1'

@@ -10,8 +10,8 @@ import {
 } from '../experiments/problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../experiments/problems/problemTypes.ts'
 import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
-import { InputError } from './input.ts'
 import { writeJsonLine, writeOutputFile, writeStdout } from './output.ts'
+import { InputError } from './portable/inputError.ts'
 import { CliProgressReporter } from './progress.ts'
 
 const ALL_TYPES = 'all'

@@ -1,9 +1,9 @@
 import { simulate } from '../engine/run/simulation.ts'
 import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
-import { loadScenarioFromText } from './input.ts'
 import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { printRunResult } from './output.ts'
+import { loadScenarioFromText } from './portable/loadScenario.ts'
 import { CliProgressReporter, formatRunProgress, withNodeCreationProgress } from './progress.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 

@@ -5,10 +5,11 @@ import type { MapReduceConfig, Partitioner } from '../protocols/mapreduce/config
 import { countInputSplits } from '../protocols/mapreduce/data/inputSplits.ts'
 import type { TextSource } from '../protocols/mapreduce/data/parallelWordCount.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
-import { InputError, inputTooLargeError, readInputAsUtf8 } from './input.ts'
+import { inputTooLargeError, readInputAsUtf8 } from './input.ts'
 import { resolveInputPath } from './installation.ts'
 import { writeJsonLine } from './output.ts'
 import { countWordsInParallel } from './parallelWordCount.ts'
+import { InputError } from './portable/inputError.ts'
 import { CliProgressReporter } from './progress.ts'
 
 /** The maximum file size. It keeps the count of any word within 32 bits. */

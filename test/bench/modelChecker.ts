@@ -1,4 +1,4 @@
-import { loadScenarioFromText } from '../../src/cli/input.ts'
+import { loadScenarioFromText } from '../../src/cli/portable/loadScenario.ts'
 import { createModelCheckQuery } from '../../src/engine/checker/createQuery.ts'
 import { ModelChecker } from '../../src/engine/checker/modelChecker.ts'
 import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'

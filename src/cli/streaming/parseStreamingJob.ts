@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { InputError } from '../input.ts'
+import { InputError } from '../portable/inputError.ts'
 import { parseAssignments, parseJobSettings, type StreamingDiagnostics } from './jobSettings.ts'
 import type { StreamingFlag, StreamingFlagValues } from './streamingFlags.ts'
 import type { ShippedFile, StreamingCommand, StreamingJob } from './streamingJob.ts'

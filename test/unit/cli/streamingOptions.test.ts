@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { InputError } from '../../../src/cli/input.ts'
+import { InputError } from '../../../src/cli/portable/inputError.ts'
 import { formatHadoopCommandParts } from '../../../src/cli/streaming/hadoopCommand.ts'
 import { parseStreamingJob } from '../../../src/cli/streaming/parseStreamingJob.ts'
 import { parseStreamingFlags } from '../../../src/cli/streaming/streamingFlags.ts'

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join, parse, resolve, sep } from 'node:path'
-import { InputError } from '../../input.ts'
+import { InputError } from '../../portable/inputError.ts'
 
 export interface StreamingInputFile {
   readonly path: string

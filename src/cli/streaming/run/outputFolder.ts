@@ -1,6 +1,6 @@
 import { lstatSync, mkdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { InputError } from '../../input.ts'
+import { InputError } from '../../portable/inputError.ts'
 import { reportingWriteErrors } from './byteBuffer.ts'
 
 export const formatStreamingPartName = (task: number): string => `part-${String(task).padStart(5, '0')}`

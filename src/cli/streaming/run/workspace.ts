@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, isAbsolute, join, normalize, resolve, sep } from 'node:path'
-import { InputError } from '../../input.ts'
+import { InputError } from '../../portable/inputError.ts'
 import type { ShippedFile, StreamingCommand, StreamingJob } from '../streamingJob.ts'
 import { reportingWriteErrors } from './byteBuffer.ts'
 import { findTaskProgram, isRegularFile } from './findProgram.ts'

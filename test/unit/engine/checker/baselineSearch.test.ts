@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadScenarioFromText } from '../../../../src/cli/input.ts'
+import { loadScenarioFromText } from '../../../../src/cli/portable/loadScenario.ts'
 import { runBaselineSearch } from '../../../bench/baselineSearch.ts'
 import { formatQuorumScenario } from '../../../bench/quorumModel.ts'
 

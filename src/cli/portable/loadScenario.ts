@@ -1,0 +1,55 @@
+import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
+import { formatMigratedAction, migrateLegacyUserActions } from '../../protocols/migrateBranch.ts'
+import { prepareScenario } from '../../protocols/prepareScenario.ts'
+import { readScenario } from '../../protocols/readScenario.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { findScenarioWarnings } from '../../protocols/scenarioWarnings.ts'
+import { InputError } from './inputError.ts'
+import { readBuiltInText } from './packageFiles.ts'
+
+/** Limits the output, because a generated file can repeat one mistake thousands of times. */
+const MAX_PRINTED_WARNINGS = 20
+
+function printScenarioWarnings(warnings: readonly ScenarioLintWarning[]): void {
+  for (const line of formatErrorLines(warnings.slice(0, MAX_PRINTED_WARNINGS))) console.error(`Warning: ${line}`)
+  if (warnings.length > MAX_PRINTED_WARNINGS)
+    console.error(`Only the first ${MAX_PRINTED_WARNINGS} of ${warnings.length} warnings are shown.`)
+}
+
+/**
+ * The clock for the time limit of user functions. It measures CPU time, so a correct function does not time out just
+ * because the machine is busy.
+ */
+const cpuTime_ms = (): number => process.cpuUsage().user / 1000
+
+/**
+ * Parses and prepares the scenario in `source`. Throws an InputError with all validation errors, and writes warnings to
+ * standard error.
+ *
+ * With `hasTimeLimit`, each function that the user wrote (such as map or reduce) has a time limit. The limit applies to
+ * the total time of all its tasks, so use it only in a process that runs one job once.
+ */
+export async function loadScenarioFromText(
+  source: string,
+  { printsWarnings = true, hasTimeLimit = false } = {},
+): Promise<Scenario> {
+  const parsed = await readScenario(source)
+  if (!parsed.ok) throw new InputError(parsed.faults)
+  if (printsWarnings) printScenarioWarnings(findScenarioWarnings(parsed.scenario, source))
+  const prepared = await prepareScenario(parsed.scenario, {
+    readFile: readBuiltInText,
+    now: hasTimeLimit ? cpuTime_ms : undefined,
+  })
+  const { scenario, migrated } = await migrateLegacyUserActions(prepared)
+  for (const action of migrated) console.error(formatMigratedAction(action))
+  const placed = remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)
+  for (const { at_step, at_event = 'its message' } of placed.strays) {
+    console.error(
+      `Could not reproduce the saved run exactly: an action was saved after the event ${at_event}, which no longer occurs. The action stays at step ${at_step}.`,
+    )
+  }
+  return placed.scenario
+}

@@ -1,0 +1,30 @@
+import { InputError } from './inputError.ts'
+
+// The command line and the library share this folder. The library also runs in browsers, so no file here may import a
+// Node.js module.
+
+/** A variable, because bundlers treat `new URL(…, import.meta.url)` as a file that they must copy. */
+const moduleUrl = import.meta.url
+
+/**
+ * True in the installed package, which runs built JavaScript. False in a checkout, which runs the TypeScript sources.
+ */
+export const isInstalledPackage: boolean = !moduleUrl.endsWith('.ts')
+
+export const packageRootUrl = (): URL => new URL(isInstalledPackage ? '../' : '../../../', moduleUrl)
+
+/** The folder of static files, such as scenarios and texts. The build copies these files into the built page. */
+export const publicFolderUrl = (): URL => new URL(isInstalledPackage ? 'dist/' : 'public/', packageRootUrl())
+
+/** Reads a text that ships with the package, such as `texts/sonnets.txt`. Throws an InputError if that fails. */
+export async function readBuiltInText(path: string): Promise<string> {
+  const fs = globalThis.process?.getBuiltinModule?.('fs')
+  if (fs === undefined) {
+    throw new InputError([
+      { path, text: 'the library cannot read files in a browser. Put the text into the scenario.' },
+    ])
+  }
+  return fs.promises.readFile(new URL(path, publicFolderUrl()), 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
+    throw new InputError([{ path, text: code === 'ENOENT' ? 'file not found' : `the file cannot be read (${code})` }])
+  })
+}
