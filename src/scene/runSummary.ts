@@ -2,6 +2,7 @@ import { isPropertyViolated, type Property } from '../engine/checker/property.ts
 import { sentenceToText } from '../engine/kernel/role.ts'
 import { findPseudocodeLine } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
+import { propertySuiteOf } from '../engine/run/protocol.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../engine/text/plural.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
@@ -31,7 +32,11 @@ export function summarizeRun(
     ...(failure === undefined ? [] : [sentenceToText(failure.says).replace(/[.]?$/, '.')]),
     ...(causes.length > 0 ? causes : ['No node crashed and no message was lost.']),
     ...(options.hasOpenEndedOperations ? [] : formatOperations(recording)),
-    formatInvariants(recording, protocol.suite.properties, options.hiddenProperties?.(scenario.config) ?? []),
+    formatInvariants(
+      recording,
+      propertySuiteOf(protocol, scenario).properties,
+      options.hiddenProperties?.(scenario.config) ?? [],
+    ),
   ].join(' ')
 }
 

@@ -1,6 +1,7 @@
 import { isPropertyViolated, VERDICT_NOT_APPLICABLE } from '../../engine/checker/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { FieldLabels } from '../../scene/fieldNames.ts'
 import { type DifferingValue, diffValues } from './diffValues.ts'
 import { type BothSides, type ComparedRun, mapBothSides } from './runPairing.ts'
@@ -68,7 +69,9 @@ function* diffNode(
 
 function diffInvariants(runs: BothSides<ComparedRun>, frames: BothSides<Frame<unknown>>): FrameDifferences['checks'] {
   const labels = new Map(
-    runs.flatMap(({ protocol }) => protocol.suite.properties.map(({ name, label }) => [name, label])),
+    runs.flatMap(({ protocol, scenario }) =>
+      propertySuiteOf(protocol, scenario).properties.map(({ name, label }) => [name, label]),
+    ),
   )
   return [...labels].flatMap(([name, label]) => {
     const [a, b] = mapBothSides(runs, (run, side) => getInvariantStatus(name, run, frames[side]))
@@ -81,8 +84,9 @@ function getInvariantStatus(
   { protocol, scenario }: ComparedRun,
   frame: Frame<unknown>,
 ): ComparedInvariantStatus | undefined {
-  const index = protocol.suite.properties.findIndex((property) => property.name === name)
-  const [property, verdict] = [protocol.suite.properties[index], frame.verdicts[index]]
+  const { properties } = propertySuiteOf(protocol, scenario)
+  const index = properties.findIndex((property) => property.name === name)
+  const [property, verdict] = [properties[index], frame.verdicts[index]]
   if (property === undefined || verdict === undefined || verdict === VERDICT_NOT_APPLICABLE) return undefined
   if (verdict.holds) return { state: 'holds', words: 'holds' }
   if (isPropertyViolated(property, verdict, scenario.config)) return { state: 'violated', words: 'violated' }

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { sentenceToText } from '../../engine/kernel/role.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { findFirstViolations } from '../../scene/firstViolations.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
@@ -73,7 +74,7 @@ function useViolationMessage(
 ): { says: string; isBroken: boolean } | undefined {
   const canCheck = recording.complete && describeViolation !== undefined
   const violations = useMemo(
-    () => (canCheck ? findFirstViolations(recording, protocol.suite.properties) : []),
+    () => (canCheck ? findFirstViolations(recording, propertySuiteOf(protocol, recording).properties) : []),
     [canCheck, recording, protocol],
   )
   if (!canCheck) return undefined

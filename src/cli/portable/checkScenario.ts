@@ -5,6 +5,7 @@ import {
   type ModelCheckReport,
   runModelCheck,
 } from '../../engine/checker/runModelCheck.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
@@ -44,7 +45,7 @@ export function checkScenario(
   const errors = [
     ...validatePropertyName(
       property,
-      protocol.suite.properties.map(({ name }) => name),
+      propertySuiteOf(protocol, scenario).properties.map(({ name }) => name),
     ),
     ...validateLimits(limits, limitPrefix),
   ]

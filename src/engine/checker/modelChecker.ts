@@ -1,5 +1,6 @@
 import type { Address } from '../kernel/role.ts'
 import type { World } from '../kernel/world.ts'
+import { propertySuiteOf } from '../run/protocol.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import { EnabledTransitions, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
 import { LivenessGraph } from './livenessGraph.ts'
@@ -143,7 +144,7 @@ export class ModelChecker<S, M, T, C> {
    */
   constructor(query: ModelCheckQuery<S, M, T, C>, onWork?: () => void) {
     const { protocol, scenario, property, bounds } = query
-    const properties = protocol.suite.properties.filter(({ name, kind }) =>
+    const properties = propertySuiteOf(protocol, scenario).properties.filter(({ name, kind }) =>
       property === undefined ? kind === 'always' : name === property,
     )
     if (properties.length === 0) throw new Error(`Unknown invariant: ${property}`)

@@ -130,6 +130,15 @@ export class NodeTransitionCache<S, M, T, C> {
     return this.snapshots.numberOf(snapshot, snapshot, earlier)
   }
 
+  /** Returns the id of the snapshot that a node has after a crash. */
+  numberAfterCrash(snapshot: NodeSnapshot<S>, index: number): number {
+    const self = this.addresses[index] as Address
+    const role = this.#behavior.role(self)
+    const state = role.onCrash === undefined ? snapshot.state : copyData(snapshot.state)
+    role.onCrash?.(state as S, { self })
+    return this.numberOf({ ...snapshot, state, status: 'crashed', timers: [] })
+  }
+
   #neverFires(timer: number): boolean {
     const input = this.inputs.get(timer) as TimerHandlerInput<T>
     return this.#spec.classifyTimer?.(input.timer) === 'never'
@@ -202,6 +211,13 @@ export class NodeTransitionCache<S, M, T, C> {
           (timer) => timer + FIRST_TIMER_ID === handle || this.#handleOf(timer) === handle,
         )
         if (index >= 0) pendingTimers.splice(index, 1)
+      },
+      replaceTimer: (timer, delay_us) => {
+        const index = pendingTimers.findIndex((id) =>
+          isEqualData((this.inputs.get(id) as TimerHandlerInput<T>).timer, timer),
+        )
+        if (index >= 0) pendingTimers.splice(index, 1)
+        if (delay_us !== undefined) context.setTimer(timer, delay_us, 'foreground')
       },
       choose: (count) => {
         const choice = given[choices.length] ?? 0

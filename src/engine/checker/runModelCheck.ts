@@ -1,4 +1,5 @@
 import { isSameData } from '../record/difference.ts'
+import { propertySuiteOf } from '../run/protocol.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../scenario/scenario.ts'
 import { formatCountWithSeparators } from '../text/plural.ts'
 import { formatNoViolationMessage, MAY_NOT_BE_SHORTEST_TEXT } from './formatResult.ts'
@@ -88,7 +89,7 @@ function buildCounterexample<S, M, T, C>(
     beats: _beats,
     ...scenario
   } = convertTraceToScenario(query, checker.counterexampleTrace()).scenario
-  const found = query.protocol.suite.properties.find(({ name }) => name === property)
+  const found = propertySuiteOf(query.protocol, query.scenario).properties.find(({ name }) => name === property)
   const method = query.settles
     ? 'ran the operations one at a time, in every possible order'
     : 'tried every order of events'

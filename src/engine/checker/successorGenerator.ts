@@ -291,7 +291,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
     const { nodeTransitions, nodesAt } = this.#stateCodec
     const cell = this.#stateCodec.node(vector, index)
     if (cell.status !== 'up') return undefined
-    const crashed = nodeTransitions.numberOf({ ...cell, status: 'crashed', timers: [] })
+    const crashed = nodeTransitions.numberAfterCrash(cell, index)
     return this.#stateCodec.withoutIrrelevantMessages(vector.with(nodesAt + index, crashed))
   }
 

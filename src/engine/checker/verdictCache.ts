@@ -1,3 +1,4 @@
+import { propertySuiteOf } from '../run/protocol.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 import { isPropertyViolated, type Property } from './property.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
@@ -58,7 +59,11 @@ export class VerdictCache<S, M, T, C> {
     const world = this.#stateCodec.worldOf(vector)
     const verdict =
       this.#properties.find((property) =>
-        isPropertyViolated(property, protocol.suite.checkProperty(world, property.name), scenario.config),
+        isPropertyViolated(
+          property,
+          propertySuiteOf(protocol, scenario).checkProperty(world, property.name),
+          scenario.config,
+        ),
       )?.name ?? null
     if (world.wereMessagesRead) return verdict
     if (world.wereNodesRead) this.#byNodes[index] = verdict

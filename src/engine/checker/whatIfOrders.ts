@@ -3,7 +3,7 @@ import type { Milestone } from '../kernel/milestone.ts'
 import { noopObserver } from '../kernel/observer.ts'
 import { type Address, type StepNote, sentenceToText } from '../kernel/role.ts'
 import { kindOfHandlerInput } from '../run/eventNames.ts'
-import type { Protocol } from '../run/protocol.ts'
+import { type Protocol, propertySuiteOf } from '../run/protocol.ts'
 import { ScenarioRun } from '../run/run.ts'
 import { actionsBeforeStep, type Scenario } from '../scenario/scenario.ts'
 import { permutationsOf } from './nodePermutation.ts'
@@ -114,7 +114,7 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
     kernel.attach({ ...noopObserver<S>(), announce })
     const end = kernel.steps + MAX_STEPS
     while (!run.isSettled && kernel.steps < end && run.step());
-    const { suite } = this.#protocol
+    const suite = propertySuiteOf(this.#protocol, kernel)
     const verdicts = suite.check(kernel)
     const broken = suite.properties.filter((property, i) => {
       const verdict = verdicts[i]

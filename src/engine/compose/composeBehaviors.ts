@@ -58,6 +58,7 @@ function contextOf(
     handOver: (other, to, body) =>
       ctx.send(other.toGlobal(to), { kind: body.do, part: other.name, body, isHandover: true }),
     setTimer: (timer, delay_us, kind) => ctx.setTimer(timer, delay_us, kind),
+    replaceTimer: (timer, delay_us) => ctx.replaceTimer(timer, delay_us),
     cancelTimer: (id) => ctx.cancelTimer(id),
     choose: (count) => ctx.choose(count),
     begin: (description) => ctx.begin(description),

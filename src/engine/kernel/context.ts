@@ -6,6 +6,7 @@ export interface KernelEffects<M, T> {
   send(from: number, to: Address, message: M): void
   setTimer(at: number, timer: T, delay_us: Microseconds, kind: 'foreground' | 'background'): TimerId
   cancelTimer(id: TimerId): void
+  replaceTimer(at: number, timer: T, delay_us: Microseconds | undefined): void
   choose(count: number): number
   begin(at: number, description: unknown): OperationId
   reply(id: OperationId, result: unknown): void
@@ -32,6 +33,9 @@ export class KernelContext<M, T> implements HandlerContext<M, T> {
   }
   cancelTimer(id: TimerId): void {
     this.#kernel.cancelTimer(id)
+  }
+  replaceTimer(timer: T, delay_us: Microseconds | undefined): void {
+    this.#kernel.replaceTimer(this.index, timer, delay_us)
   }
   choose(count: number): number {
     return this.#kernel.choose(count)

@@ -32,6 +32,8 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
   readonly #evaluateResult: OperationEvaluator<S> | undefined
   readonly #queue = new EventQueue()
   readonly #timers = new TimerIndex(this.#queue)
+  /** The timers that `replaceTimer` has set, by node index and value. Some of them may have fired already. */
+  readonly #replaceableTimers = new Map<string, TimerId>()
   readonly #streams: RandomStreams
   readonly #network: SimulatedNetwork
   readonly #context: KernelContext<M, T>
@@ -328,6 +330,7 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
       this.#touched.add(this.steps + 1, index)
       this.#setStatus(index, 'crashed')
       this.#cancelTimersOf(index)
+      this.#loseVolatileState(index, address)
     } else {
       this.#setStatus(index, 'up')
       const context = this.#enter(index, address)
@@ -337,6 +340,14 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     }
     this.#endStep()
     return true
+  }
+
+  #loseVolatileState(index: number, address: Address): void {
+    const role = this.#behavior.role(address)
+    if (role.onCrash === undefined) return
+    const context = this.#enter(index, address)
+    if (this.#observer === undefined) role.onCrash(this.#states[index] as S, context)
+    else this.#record(index, (draft) => role.onCrash?.(draft, context))
   }
 
   #applyMessageInstruction(instruction: Extract<KernelInstruction<C>, { message: MessageId }>): boolean {
@@ -462,6 +473,14 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     if (cancelled === undefined) return
     if (cancelled.from === FOREGROUND) this.#foreground--
     this.#observer?.timerCancelled(cancelled.seq)
+  }
+
+  replaceTimer(at: number, timer: T, delay_us: Microseconds | undefined): void {
+    const key = `${at} ${toCanonicalJson(timer)}`
+    const earlier = this.#replaceableTimers.get(key)
+    if (earlier !== undefined) this.cancelTimer(earlier)
+    if (delay_us === undefined) this.#replaceableTimers.delete(key)
+    else this.#replaceableTimers.set(key, this.setTimer(at, timer, delay_us, 'foreground'))
   }
 
   choose(count: number): number {

@@ -70,6 +70,11 @@ export interface HandlerContext<M, T> {
   setTimer(timer: T, delay_us: Microseconds, kind: 'foreground' | 'background'): TimerId
   /** Cancels a timer. Does nothing if the timer has already fired. */
   cancelTimer(id: TimerId): void
+  /**
+   * Sets a foreground timer that is identified by its value, so the node needs to store no id. It replaces the equal
+   * timer of an earlier call. If `delay_us` is undefined, that timer is only canceled.
+   */
+  replaceTimer(timer: T, delay_us: Microseconds | undefined): void
   /** Returns a random integer in [0, count), drawn from the run's seeded stream of choices. */
   choose(count: number): number
   /** Starts a user operation. The operation is pending until `reply` is called. */
@@ -98,7 +103,9 @@ export interface Role<S, M, T, C> {
   onMessage(state: S, message: M, from: Address, ctx: HandlerContext<M, T>): void
   onTimer(state: S, timer: T, ctx: HandlerContext<M, T>): void
   onCommand(state: S, command: C, ctx: HandlerContext<M, T>): void
-  /** Runs when the node recovers from a crash. The node keeps its state, but its timers were canceled. */
+  /** Resets the parts of the state that a crash loses. By default, a crashed node keeps its whole state. */
+  onCrash?(state: S, ctx: Pick<HandlerContext<M, T>, 'self' | 'explain'>): void
+  /** Runs when the node recovers from a crash. Its timers were canceled. */
   onRecover?(state: S, ctx: HandlerContext<M, T>): void
 }
 

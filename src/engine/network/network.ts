@@ -12,6 +12,8 @@ export interface NetworkConfig {
   readonly loss: number
   /** Probability that a message arrives a second time, 0..1. */
   readonly duplication: number
+  /** Whether the messages from one node to another arrive in the order in which they were sent. */
+  readonly fifo?: boolean
 }
 
 export const DEFAULT_NETWORK: NetworkConfig = { latency_ms: 10, loss: 0, duplication: 0 }

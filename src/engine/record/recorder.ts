@@ -1,10 +1,15 @@
-import { type IncrementalChecker, type PropertyVerdict, VERDICT_DURING_CRASHES } from '../checker/property.ts'
+import {
+  type IncrementalChecker,
+  type PropertySuite,
+  type PropertyVerdict,
+  VERDICT_DURING_CRASHES,
+} from '../checker/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
 import type { Address, StepNote } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { UserOperation } from '../kernel/world.ts'
-import type { Protocol } from '../run/protocol.ts'
+import { type Protocol, propertySuiteOf } from '../run/protocol.ts'
 import { buildRunResult, type SimulationResult } from '../run/result.ts'
 import { ScenarioRun } from '../run/run.ts'
 import type { SkippedAction } from '../run/skippedActions.ts'
@@ -42,6 +47,7 @@ export class Recorder<S, M, T, C> {
   readonly recording: Recording<S>
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
+  readonly #suite: PropertySuite<S>
   readonly #run: ScenarioRun<S, M, T, C>
   readonly #explainer: StepExplainer<S>
   /** The step that is being recorded. */
@@ -69,6 +75,7 @@ export class Recorder<S, M, T, C> {
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, fork?: RecordingBranchPoint<S>) {
     this.#protocol = protocol
     this.#scenario = scenario
+    this.#suite = propertySuiteOf(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
     this.#explainer = new HandlerRerunExplainer(protocol.behavior(scenario), protocol.tableFields)
     const { kernel } = this.#run
@@ -79,8 +86,8 @@ export class Recorder<S, M, T, C> {
         this.recording.addNode(address, kernel.state(address) as S, 0)
       })
       kernel.attach(this.#createObserver())
-      this.recording.initialVerdicts = protocol.suite.check(kernel)
-      if (protocol.suite.createIncrementalChecker !== undefined) this.recording.check = protocol.suite.check
+      this.recording.initialVerdicts = this.#suite.check(kernel)
+      if (this.#suite.createIncrementalChecker !== undefined) this.recording.check = this.#suite.check
     } else {
       this.recording = fork.recording.prefix(fork.cursor)
       this.#run.toEnd(fork.cursor)
@@ -89,8 +96,8 @@ export class Recorder<S, M, T, C> {
       const past = this.recording.frame(fork.cursor)
       kernel.attach(this.#createObserver(), (index) => past.state(kernel.addresses[index] as Address) as S)
     }
-    this.#incrementalChecker = protocol.suite.createIncrementalChecker?.(kernel)
-    this.#verdictsDuringCrashes = protocol.suite.properties.map(() => VERDICT_DURING_CRASHES)
+    this.#incrementalChecker = this.#suite.createIncrementalChecker?.(kernel)
+    this.#verdictsDuringCrashes = this.#suite.properties.map(() => VERDICT_DURING_CRASHES)
     this.#verdicts = this.recording.steps.at(-1)?.verdicts ?? this.recording.initialVerdicts
     this.#lastChecked = lastCheckedVerdicts(this.recording)
     this.#topologyChange = this.recording.steps.findLast(changesTopology)
@@ -120,7 +127,7 @@ export class Recorder<S, M, T, C> {
 
   #violations(): InvariantViolation[] {
     const { initialVerdicts, steps } = this.recording
-    return listViolations(this.#protocol.suite.properties, (_, i) =>
+    return listViolations(this.#suite.properties, (_, i) =>
       isViolation(initialVerdicts[i]) ? 0 : steps.find(({ verdicts }) => isViolation(verdicts[i]))?.index,
     )
   }
@@ -245,7 +252,7 @@ export class Recorder<S, M, T, C> {
     if (changesTopology(step)) this.#topologyChange = step
     const milestone =
       mark ??
-      milestoneOfStep(this.#protocol.suite.properties, {
+      milestoneOfStep(this.#suite.properties, {
         event: step,
         topologyChange: this.#topologyChange,
         config: this.#scenario.config,
@@ -273,8 +280,7 @@ export class Recorder<S, M, T, C> {
   }
 
   #checkProperties(): void {
-    const { suite } = this.#protocol
-    const verdicts = this.#incrementalChecker?.verdicts() ?? suite.check(this.#run.kernel)
+    const verdicts = this.#incrementalChecker?.verdicts() ?? this.#suite.check(this.#run.kernel)
     if (!sameVerdicts(verdicts, this.#lastChecked)) this.#lastChecked = verdicts
     this.#verdicts = this.#lastChecked
   }

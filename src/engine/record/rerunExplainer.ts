@@ -53,6 +53,7 @@ export function rerunHandler<S, M, T, C>(
   const ctx = { ...noteCollectingContext<M, T>(node as Address, notes, answers ?? []), ...(send && { send }) }
   if (kind === 'timer') role.onTimer(state, input as T, ctx)
   else if (kind === 'command') role.onCommand(state, input as C, ctx)
+  else if (kind === 'crash') role.onCrash?.(state, ctx)
   else if (kind === 'recover') role.onRecover?.(state, ctx)
   else role.onMessage(state, input as M, from as Address, ctx)
   return notes
@@ -73,6 +74,7 @@ function noteCollectingContext<M, T>(
     send: ignore,
     setTimer: () => 0,
     cancelTimer: ignore,
+    replaceTimer: ignore,
     choose: answer,
     begin: answer,
     reply: ignore,

@@ -1,10 +1,10 @@
-import type { IncrementalChecker, PropertyVerdict } from '../checker/property.ts'
+import type { IncrementalChecker, PropertySuite, PropertyVerdict } from '../checker/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
 import type { StepNote } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus, UserOperation } from '../kernel/world.ts'
-import type { Protocol } from '../run/protocol.ts'
+import { type Protocol, propertySuiteOf } from '../run/protocol.ts'
 import { buildRunResult, type SimulationResult } from '../run/result.ts'
 import { ScenarioRun } from '../run/run.ts'
 import { findDelayedArrivalTimes } from '../run/runTrace.ts'
@@ -38,6 +38,7 @@ export interface StreamedStep<S> {
 export class StepStream<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
+  readonly #suite: PropertySuite<S>
   readonly #run: ScenarioRun<S, M, T, C>
   readonly #hash = new TraceHash()
   /** The final arrival times of the messages that the scenario delays. */
@@ -71,14 +72,15 @@ export class StepStream<S, M, T, C> {
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, options: ViolationTrackingOptions = {}) {
     this.#protocol = protocol
     this.#scenario = scenario
+    this.#suite = propertySuiteOf(protocol, scenario)
     this.#delays = findDelayedArrivalTimes(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#hasRestorable = protocol.suite.properties.some(({ restored }) => restored !== undefined)
+    this.#hasRestorable = this.#suite.properties.some(({ restored }) => restored !== undefined)
     this.#tracker = createViolationTracker(protocol, scenario, this.#run, options)
     this.#run.kernel.attach(this.#tracker.observe(this.#createObserver()))
-    this.#verdicts = protocol.suite.check(this.#run.kernel)
+    this.#verdicts = this.#suite.check(this.#run.kernel)
     this.#incrementalChecker = this.#hasRestorable
-      ? protocol.suite.createIncrementalChecker?.(this.#run.kernel)
+      ? this.#suite.createIncrementalChecker?.(this.#run.kernel)
       : undefined
   }
 
@@ -183,7 +185,7 @@ export class StepStream<S, M, T, C> {
       causedBy: this.#causedBy,
       milestone:
         mark ??
-        milestoneOfStep(this.#protocol.suite.properties, {
+        milestoneOfStep(this.#suite.properties, {
           event,
           topologyChange: this.#topologyChange,
           config: this.#scenario.config,
@@ -199,8 +201,7 @@ export class StepStream<S, M, T, C> {
   }
 
   #checkProperties(): void {
-    const { suite } = this.#protocol
-    this.#verdicts = this.#incrementalChecker?.verdicts() ?? suite.check(this.#run.kernel)
+    this.#verdicts = this.#incrementalChecker?.verdicts() ?? this.#suite.check(this.#run.kernel)
   }
 
   /** Returns the step's notes, with the protocol's remark appended if the step completed an operation. */

@@ -1,6 +1,6 @@
 import { noopObserver, type StepEvent } from '../kernel/observer.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Protocol } from './protocol.ts'
+import { type Protocol, propertySuiteOf } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
 import { doAllResultChecksPass, resultSnapshotOfWorld } from './runFacts.ts'
 
@@ -33,7 +33,7 @@ export function evaluateChallengeGoal<S, M, T, C>(
       last = event
     },
   })
-  const facts = () => resultSnapshotOfWorld(protocol, kernel, protocol.suite.check(kernel), last)
+  const facts = () => resultSnapshotOfWorld(protocol, kernel, propertySuiteOf(protocol, scenario).check(kernel), last)
   const unmetEverParts = new Set(goal.parts.filter(({ ever }) => ever))
   while (kernel.steps < maxSteps && run.step()) {
     if (unmetEverParts.size === 0) continue

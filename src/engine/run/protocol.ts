@@ -48,8 +48,11 @@ export interface StuckWork {
 export interface Protocol<S, M, T, C> {
   /** The name that a scenario file gives in its `lab` field. */
   readonly lab: string
-  /** The invariants and eventual properties of the protocol. */
-  readonly suite: PropertySuite<S>
+  /**
+   * The invariants and eventual properties of the protocol, or a function that returns them for a scenario's `config`.
+   * Read them with `propertySuiteOf`.
+   */
+  readonly suite: PropertySuite<S> | ((config: unknown) => PropertySuite<S>)
   /** Returns the code that the nodes run. */
   behavior(scenario: Scenario): Behavior<S, M, T, C>
   /** Returns the nodes that exist at the start, in creation order. */
@@ -77,6 +80,14 @@ export interface Protocol<S, M, T, C> {
    * it, and reading all its entries is slower.
    */
   readonly tableFields?: readonly string[]
+}
+
+/** Returns the properties that a protocol has in a scenario. A world or a recording can take the scenario's place. */
+export function propertySuiteOf<S>(
+  { suite }: Pick<Protocol<S, never, never, never>, 'suite'>,
+  { config }: { readonly config?: unknown },
+): PropertySuite<S> {
+  return typeof suite === 'function' ? suite(config) : suite
 }
 
 /** Optional hooks that control how the scenario's actions are executed. Without these hooks, no action is rejected. */
@@ -130,7 +141,9 @@ interface ProtocolProgress<S, C> {
    * Whether to stop waiting for a run that may never become idle. If true, the next action starts, or the run ends.
    * `waited_us` is the time since the scenario's last action.
    */
-  shouldStopWaiting?(world: World<S>, waited_us: number, scenario: Scenario): boolean
+  shouldStopWaiting?(world: RunningWorld<S>, waited_us: number, scenario: Scenario): boolean
+  /** The run ends after this many steps, even if the scenario waits for a later time. */
+  readonly maxSteps?: number
   /** Returns the unfinished work at the end of a run, most important first. The list is empty if all work is done. */
   stuck?(world: World<S>, scenario: Scenario): readonly StuckWork[]
   /**

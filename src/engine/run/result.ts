@@ -3,7 +3,7 @@ import { sentenceToText } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { type ChallengeGoalVerdict, evaluateChallengeGoal } from './goal.ts'
-import type { Protocol } from './protocol.ts'
+import { type Protocol, propertySuiteOf } from './protocol.ts'
 import type { ScenarioRun } from './run.ts'
 import { propertyOutcomesByName } from './runFacts.ts'
 import type { InvariantViolation } from './violations.ts'
@@ -38,7 +38,7 @@ export function buildRunResult<S, M, T, C>(
   findViolations: (verdicts: readonly PropertyVerdict[]) => SimulationResult['violations'],
 ): SimulationResult {
   const { kernel } = run
-  const { suite } = protocol
+  const suite = propertySuiteOf(protocol, scenario)
   const verdicts = suite.check(kernel)
   const outcomes = propertyOutcomesByName(suite, verdicts)
   const isVacuous = (property: string) =>

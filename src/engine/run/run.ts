@@ -60,6 +60,7 @@ export class ScenarioRun<S, M, T, C> {
   readonly #planned: readonly IndexedAction[]
   readonly #userActionsByStep: Map<number, IndexedAction[]>
   readonly #until_us: Microseconds
+  readonly #maxSteps: number
   /** The milestone of the action whose first step is being executed. */
   mark: Milestone | undefined
   /**
@@ -85,6 +86,7 @@ export class ScenarioRun<S, M, T, C> {
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario) {
     this.#protocol = protocol
     this.#scenario = scenario
+    this.#maxSteps = protocol.progress?.maxSteps ?? Number.POSITIVE_INFINITY
     this.kernel = new Kernel(
       protocol.behavior(scenario),
       scenario.network,
@@ -154,6 +156,7 @@ export class ScenarioRun<S, M, T, C> {
 
   /** Executes one step. Returns false if the run has ended. */
   step(): boolean {
+    if (this.kernel.steps >= this.#maxSteps) return false
     return this.#runUserActions() || this.#startOnDemand() || this.#runScriptedActions() || this.#continue()
   }
 

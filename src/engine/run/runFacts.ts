@@ -8,7 +8,7 @@ import {
 import type { StepEvent } from '../kernel/observer.ts'
 import type { World } from '../kernel/world.ts'
 import type { ExpectedResultValue, ScenarioKeyStep } from '../scenario/scenario.ts'
-import type { Protocol } from './protocol.ts'
+import { type Protocol, propertySuiteOf } from './protocol.ts'
 
 /**
  * The result of a run up to one step: the fields that the `run` command prints, plus the step's `event`. The
@@ -34,7 +34,7 @@ export function resultSnapshotOfWorld<S>(
   last: EventFacts | undefined,
 ): RunResultSnapshot {
   const { kind, node, from } = last ?? {}
-  const properties = propertyOutcomesByName(protocol.suite, verdicts)
+  const properties = propertyOutcomesByName(propertySuiteOf(protocol, world), verdicts)
   return { time_us: world.now_us, ...protocol.result(world), properties, event: { kind, node, from } }
 }
 

@@ -4,7 +4,7 @@ import type { UserOperation, World } from '../kernel/world.ts'
 import { produceNextState } from '../record/draft.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { InvariantMonitor } from './invariantMonitor.ts'
-import type { Protocol } from './protocol.ts'
+import { type Protocol, propertySuiteOf } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
 import {
   type InvariantViolation,
@@ -43,7 +43,7 @@ export function createViolationTracker<S, M, T, C>(
   const { kernel } = run
   if (!shouldTrackViolations(options, kernel.addresses.length))
     return { observe: (observer) => observer, violations: () => null }
-  const { suite } = protocol
+  const suite = propertySuiteOf(protocol, scenario)
   const firstSteps = new Map<string, number>()
   const monitors = new Map<string, InvariantMonitor>()
   /** The invariants without a monitor, with their positions in the suite. */
@@ -156,7 +156,7 @@ function locatePermanentViolation<S, M, T, C>(
     const stride = Math.ceil((violated - clean) / CHECKS_PER_REPLAY)
     for (let step = clean + stride; step < violated; step += stride) {
       replay.toEnd(step)
-      if (isViolation(protocol.suite.checkProperty(replay.kernel, property))) violated = step
+      if (isViolation(propertySuiteOf(protocol, scenario).checkProperty(replay.kernel, property))) violated = step
       else clean = step
     }
   }

@@ -305,6 +305,10 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
       probability,
       DEFAULT_NETWORK.duplication,
     ),
+    fifo: optionalField(
+      'If true, the messages from one node to another arrive in the order in which they were sent. By default, a message may overtake an earlier message.',
+      v.boolean(),
+    ),
   })
   const expectation = strictObjectSchema({
     property: withDescription('The name of one of the lab’s invariants.', textSchema(60)),
@@ -332,7 +336,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
       integerSchema(0, Number.MAX_SAFE_INTEGER),
       1,
     ),
-    network: optionalField('The latency, loss and duplication of messages.', network, {}),
+    network: optionalField('The latency, loss, duplication and order of messages.', network, {}),
     config: withDescription('The initial configuration of the system.', config),
     actions: withDescription(
       'The actions to perform, in order. An action without a time starts when the previous one has finished.',

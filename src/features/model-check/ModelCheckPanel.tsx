@@ -2,6 +2,7 @@ import { Play } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import type { Property } from '../../engine/checker/property.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -63,7 +64,8 @@ export function ModelCheckPanel() {
   const numberOf = useStepNumberFormatter()
   const { target, report, faultBudget, setFaultBudget, startCheck, stop, continueSearch } = useModelCheckStore()
   const opened = useSession((session) => session.opened)
-  const property = opened?.protocol.suite.properties.find(({ name }) => name === target?.property)
+  const property =
+    opened && propertySuiteOf(opened.protocol, opened.scenario).properties.find(({ name }) => name === target?.property)
   if (opened === undefined || target === undefined || property === undefined) return null
   const found = report?.kind === 'failed' ? undefined : report?.found
   const isWorking = report === undefined || report.kind === 'working'

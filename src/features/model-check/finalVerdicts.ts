@@ -1,4 +1,5 @@
 import type { PropertyVerdict } from '../../engine/checker/property.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
@@ -24,7 +25,7 @@ export function compareVerdictsForCodeChange(
   const checkAtEnd = (scenario: Scenario) => {
     const run = new ScenarioRun(protocol, scenario)
     run.toEnd(MAX_STEPS)
-    return protocol.suite.check(run.kernel)
+    return propertySuiteOf(protocol, scenario).check(run.kernel)
   }
   return { written: checkAtEnd(remapUserActionsByEventName(protocol, whole).scenario), changed: checkAtEnd(mutated) }
 }

@@ -1,4 +1,5 @@
 import { ListX, Search } from 'lucide-react'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { searchFramesFromCursor, suggestLineToDisable, suggestStepForFault } from '../../scene/startingPoints.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -54,8 +55,8 @@ function planModelCheck({
   const step = suggestStepForFault(recording, cursor)
   const { verdicts } = recording.frame(step)
   const hidden = views.hiddenProperties?.(scenario.config) ?? []
-  const relevant = protocol.suite.properties
-    .map((property, i) => ({ ...property, holds: verdicts[i]?.holds }))
+  const relevant = propertySuiteOf(protocol, scenario)
+    .properties.map((property, i) => ({ ...property, holds: verdicts[i]?.holds }))
     .filter(({ name }) => !hidden.includes(name))
   const property = relevant.find(({ holds }) => holds) ?? relevant[0]
   if (property === undefined) return undefined

@@ -1,5 +1,6 @@
 import { use, useEffect, useMemo, useRef } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -30,7 +31,8 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
   const { reordering, results, state } = simulation
   const lab = use(TimelineLaneProviderContext)
   const outcomes = useMemo(
-    () => groupByOutcome(results, protocol.suite.properties, lab?.hiddenProperties?.(scenario.config)),
+    () =>
+      groupByOutcome(results, propertySuiteOf(protocol, scenario).properties, lab?.hiddenProperties?.(scenario.config)),
     [results, protocol, lab, scenario],
   )
   useOutcomeNarration(state === 'done' ? reordering : undefined, outcomes)

@@ -6,6 +6,7 @@ export function createDelegatingContext<M, T>(ctx: HandlerContext<M, T>): Handle
     self: ctx.self,
     send: (to, message) => ctx.send(to, message),
     setTimer: (timer, delay_us, kind) => ctx.setTimer(timer, delay_us, kind),
+    replaceTimer: (timer, delay_us) => ctx.replaceTimer(timer, delay_us),
     cancelTimer: (id) => ctx.cancelTimer(id),
     choose: (count) => ctx.choose(count),
     begin: (description) => ctx.begin(description),

@@ -47,6 +47,7 @@ export function contextWithoutNarration(ctx: OverlayContext): OverlayContext {
     self: ctx.self,
     send: (to, message) => ctx.send(to, message),
     setTimer: (timer, delay_us, kind) => ctx.setTimer(timer, delay_us, kind),
+    replaceTimer: (timer, delay_us) => ctx.replaceTimer(timer, delay_us),
     cancelTimer: (timer) => ctx.cancelTimer(timer),
     choose: (count) => ctx.choose(count),
     begin: (description) => ctx.begin(description),

@@ -7,6 +7,7 @@ import {
 } from '../../engine/checker/property.ts'
 import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import { sequentialJobResult } from '../mapreduce/properties.ts'
@@ -28,7 +29,7 @@ function propertyOfPart(
   part: SubprotocolName,
   name: string,
 ): Property & { check(world: World<unknown>): PropertyVerdict } {
-  const { suite } = PROTOCOLS_OF_LAYERS[part]
+  const suite = propertySuiteOf(PROTOCOLS_OF_LAYERS[part], {})
   const { label, meaning, kind, isViolationPermanent } = suite.properties.find(
     (property) => property.name === name,
   ) as Property

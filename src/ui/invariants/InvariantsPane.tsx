@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { PropertyVerdict } from '../../engine/checker/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { invariantStatus } from '../../scene/invariantStatus.ts'
 import { findPropertyStatusChanges } from '../../scene/timeline/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
@@ -30,7 +31,7 @@ export function InvariantsPane({ hidden, formatViolation, explainedBy = {} }: In
   const opened = useSession((session) => session.opened)
   const recording = opened?.recording
   const length = opened?.length ?? 0
-  const suite = opened?.protocol.suite
+  const suite = opened && propertySuiteOf(opened.protocol, opened.scenario)
   const properties = suite?.properties ?? []
   // Search for status changes only when the recording grows, not on every cursor move.
   const turns = useMemo(

@@ -1,4 +1,5 @@
 import { useId, useMemo, useRef, useState } from 'react'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { findForkPoints } from '../../scene/timeline/forks.ts'
 import { layOutGanttBars } from '../../scene/timeline/gantt.ts'
@@ -85,7 +86,13 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
   const milestones = useTimelineMarkers(opened, axis, { labels: !phone, dotGap: MIN_DOT_GAP, fonts: fontsLoaded })
   const violations = useMemo(() => {
     const steps = { first: axis.first, last: lastOnAxis }
-    return findViolationRanges(recording, protocol.suite.properties, steps, config, lab.hiddenProperties?.(config))
+    return findViolationRanges(
+      recording,
+      propertySuiteOf(protocol, { config }).properties,
+      steps,
+      config,
+      lab.hiddenProperties?.(config),
+    )
   }, [recording, protocol, axis.first, lastOnAxis, lab, config])
   const forks = useMemo(() => findForkPoints(tree.branches, branch), [tree, branch])
   const shownForks = forks.filter(({ step }) => step >= axis.first && step <= axis.last)

@@ -1,6 +1,7 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
 import { findStepNumbersOfKeySteps } from '../../../engine/record/keySteps.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
+import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { remapUserActionsByEventName } from '../../../engine/run/realignActions.ts'
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import type { ExpectedResultValue, Scenario } from '../../../engine/scenario/scenario.ts'
@@ -85,6 +86,6 @@ export async function analyzeStop(stop: LectureStop, signal: AbortSignal): Promi
     const hasMessage = event !== undefined && (event.messageId != null || event.sent.length > 0)
     keySteps.set(at, { result: resultAtStep(run, step), proposedChecks: proposeChecksAtStep(run, step), hasMessage })
   }
-  const invariantLabels = new Map(protocol.suite.properties.map(({ name, label }) => [name, label]))
+  const invariantLabels = new Map(propertySuiteOf(protocol, loaded).properties.map(({ name, label }) => [name, label]))
   return { keySteps, layers, invariantLabels }
 }

@@ -1,4 +1,5 @@
 import { use, useMemo } from 'react'
+import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
@@ -63,7 +64,13 @@ function Stage({ opened }: { opened: LoadedRun }) {
   )
   // Recomputed when the recording grows, not at every step.
   const hasViolation = useMemo(
-    () => findViolationRanges(recording, protocol.suite.properties, { first: 0, last: length }, config).length > 0,
+    () =>
+      findViolationRanges(
+        recording,
+        propertySuiteOf(protocol, { config }).properties,
+        { first: 0, last: length },
+        config,
+      ).length > 0,
     [recording, length, protocol, config],
   )
   // The scenario of the current branch includes the user's actions.

@@ -39,6 +39,7 @@ function taggingContext(ctx: MapReduceContext, tag: ChainTag | undefined): MapRe
   return {
     self: ctx.self,
     setTimer: ctx.setTimer.bind(ctx),
+    replaceTimer: ctx.replaceTimer.bind(ctx),
     cancelTimer: ctx.cancelTimer.bind(ctx),
     choose: ctx.choose.bind(ctx),
     begin: ctx.begin.bind(ctx),
@@ -55,7 +56,7 @@ function taggingContext(ctx: MapReduceContext, tag: ChainTag | undefined): MapRe
 function roleOfCurrentJob<S>(
   roles: readonly MapReduceRole<S>[],
   currentTag: (state: S) => ChainTag | undefined,
-): Required<MapReduceRole<S>> {
+): Required<Omit<MapReduceRole<S>, 'onCrash'>> {
   const role = (state: S) => roles[(currentTag(state)?.job ?? 1) - 1] as MapReduceRole<S>
   const tagging = (state: S, ctx: MapReduceContext) => taggingContext(ctx, currentTag(state))
   return {

@@ -1,3 +1,4 @@
+import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
 import type { StepToPositionMapping } from '../../../../scene/timeline/stepAxis.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
@@ -28,7 +29,7 @@ export function VariantsTableView({ comparison, position }: { comparison: Varian
       statuses: new Map(statuses.map((status) => [status.property.name, formatStatus(status, recording)])),
     }
   })
-  const shownProperties = comparison.protocol.suite.properties.filter(({ name }) =>
+  const shownProperties = propertySuiteOf(comparison.protocol, comparison.scenario).properties.filter(({ name }) =>
     columns.some(({ statuses }) => statuses.has(name)),
   )
   return (

@@ -1,5 +1,6 @@
 import { isPropertyViolated, type Property } from '../../../../engine/checker/property.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
+import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../protocols/registry.ts'
 import type { InvariantStatus } from '../../../../scene/invariantStatus.ts'
@@ -38,7 +39,7 @@ export function compareVariants(
   runs: readonly VariantRun[],
 ): VariantComparison {
   const alignment = alignRuns(runs.map(({ parts }) => parts))
-  const { properties } = protocol.suite
+  const { properties } = propertySuiteOf(protocol, scenario)
   const columns = runs.map((run, index): ComparedVariant => {
     const { recording } = run
     const { config } = run.scenario
@@ -99,7 +100,7 @@ export function getVariantInvariantStatuses(
   frame: Frame<unknown>,
 ): readonly VariantInvariantStatus[] {
   const hidden = inapplicableChordProperties(scenario.config)
-  return protocol.suite.properties.flatMap((property, i): VariantInvariantStatus[] => {
+  return propertySuiteOf(protocol, scenario).properties.flatMap((property, i): VariantInvariantStatus[] => {
     if (hidden.includes(property.name)) return []
     const verdict = frame.verdicts[i]
     const holds = verdict?.holds ?? true

@@ -1,3 +1,4 @@
+import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
 import { raftProtocol } from '../../../../protocols/raft/protocol.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
@@ -23,7 +24,7 @@ export function Figure8Sidebar({ runs, part }: { runs: Figure8RunsByEnding; part
       <Votes runs={runs} />
       <CalculatorSection title={`Invariants in panel (${part})`}>
         <LabeledValueList
-          rows={raftProtocol.suite.properties.flatMap(({ label, kind }, i) =>
+          rows={propertySuiteOf(raftProtocol, {}).properties.flatMap(({ label, kind }, i) =>
             kind === 'always' ? [[label, verdicts[i]?.holds ? 'holds' : 'violated', !verdicts[i]?.holds] as const] : [],
           )}
         />
