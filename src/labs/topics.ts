@@ -1,4 +1,7 @@
-/** An entry of the Topics menu and the home page. Each lab is one topic, except that HDFS shares the MapReduce lab. */
+/**
+ * An entry of the Topics menu and the home page. Most labs are one topic. HDFS shares the MapReduce lab, and the lab
+ * `custom` has several topics.
+ */
 export interface Topic {
   readonly id: string
   readonly title: string
@@ -18,6 +21,9 @@ const topic = (id: string, title: string, isCore = false, path = `/${id}`, lab =
   isCore,
 })
 
+/** A topic whose lessons are written as protocols of the lab `custom`. Their names begin with `custom-ID`. */
+const exampleTopic = (id: string, title: string): Topic => topic(id, title, false, `/custom/custom-${id}`, 'custom')
+
 /** All topics, in teaching order. */
 export const TOPICS: readonly Topic[] = [
   topic('quorum', 'Quorums', true),
@@ -26,10 +32,14 @@ export const TOPICS: readonly Topic[] = [
   topic('mapreduce', 'MapReduce', true),
   topic('hdfs', 'HDFS', true, '/mapreduce/mapreduce-hdfs-write', 'mapreduce'),
   topic('overlays', 'Other DHTs', false, '/overlays/compare'),
+  exampleTopic('logical-clocks', 'Logical clocks'),
+  exampleTopic('two-phase-commit', 'Two-phase commit'),
+  exampleTopic('paxos', 'Paxos'),
   topic('raft', 'Raft'),
   topic('threads', 'Concurrency'),
   topic('tiers', 'Cloud tiers', false, '/tiers/slowest'),
   topic('stack', 'The whole stack'),
+  topic('custom', 'Write a protocol', false, '/custom/custom-new'),
 ]
 
 /** The scenarios and pages of the MapReduce lab that teach HDFS. */
@@ -41,7 +51,11 @@ const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^(scan|blocks|hdfs-e
  */
 export function findTopic(lab: string, scenarioName = ''): Topic | undefined {
   const id = lab === 'mapreduce' && HDFS_NAMES.test(scenarioName) ? 'hdfs' : lab
-  return TOPICS.find((candidate) => candidate.id === id && candidate.lab === lab)
+  const topics = TOPICS.filter((candidate) => candidate.lab === lab)
+  return (
+    topics.find((candidate) => scenarioName.startsWith(`custom-${candidate.id}`)) ??
+    topics.find((candidate) => candidate.id === id)
+  )
 }
 
 /** Returns the topic of a run. A user's own scenario in the MapReduce lab teaches HDFS if it has no job. */

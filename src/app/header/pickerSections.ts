@@ -22,7 +22,8 @@ export interface ScenarioPickerSection {
 
 /**
  * Returns the sections of the scenario picker. The lessons of the current topic come first, and its exercise pages follow
- * the first group of lessons. Comparisons and experiments come next. If the lab has a second topic, that topic comes last.
+ * the first group of lessons. Comparisons and experiments come next. MapReduce and HDFS
+ * also list each other's lessons, at the end.
  */
 export function buildScenarioPickerSections(lab: LabWithContents, topic: Topic): ScenarioPickerSection[] {
   const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))
@@ -38,7 +39,9 @@ export function buildScenarioPickerSections(lab: LabWithContents, topic: Topic):
   ].map((item) => ({ ...item, owner: findTopic(lab.id, item.entry.name) ?? topic }))
   const ordered = [
     ...all.filter(({ owner }) => owner === topic),
-    ...all.filter(({ owner }) => owner !== topic).map((item) => ({ ...item, heading: item.owner.title })),
+    ...all
+      .filter(({ owner }) => owner !== topic && owner.isCore)
+      .map((item) => ({ ...item, heading: item.owner.title })),
   ]
   const headings = ordered.map(({ heading }) => heading)
   const leading = [...headings.slice(0, 1), ...headings.filter((heading) => heading === EXERCISES_HEADING)]

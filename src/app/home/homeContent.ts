@@ -37,8 +37,12 @@ export const TOPIC_CARDS: Readonly<Record<string, TopicCardText>> = {
 /** The subtitles of the other topics, by topic id. */
 export const TOPIC_SUBTITLES: Readonly<Record<string, string>> = {
   overlays: 'CAN, Pastry, Tapestry, Kademlia',
+  'logical-clocks': 'Lamport and vector timestamps',
+  'two-phase-commit': 'All commit or all abort',
+  paxos: 'Consensus on one value',
   raft: 'Elections and replicated logs',
   threads: 'Races, locks and deadlocks',
   tiers: 'Caches and tail latency',
   stack: 'One job through every layer',
+  custom: 'Your JavaScript, or gossip and snapshots',
 }

@@ -1,0 +1,31 @@
+// A starting point. Change the code, and the protocol runs again.
+export default {
+  nodes: ['A', 'B'],
+  init: () => ({ pings: 0, pongs: 0 }), // the state of each node
+
+  onStart(state, ctx) {
+    if (ctx.self === 'A') ping(state, ctx)
+  },
+  onMessage(state, message, from, ctx) {
+    if (message.type === 'ping') {
+      ctx.send(from, { type: 'pong' })
+      ctx.say(`${ctx.self} replies to ${from} with a pong.`)
+    } else {
+      state.pongs++
+      ctx.say(`${ctx.self} counts the pong from ${from}.`)
+    }
+  },
+  commands: { ping }, // each command is a button
+
+  // An invariant must be true after every step.
+  // Break it: run the model checker with 1 duplicate message.
+  invariants: {
+    NoExtraPongs: (all) => all.every((s) => s.pongs <= s.pings),
+  },
+}
+
+function ping(state, ctx) {
+  state.pings++
+  ctx.broadcast({ type: 'ping' })
+  ctx.say(`${ctx.self} sends a ping.`)
+}

@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs'
+
+const PUBLIC_FOLDER = new URL('../../public/', import.meta.url)
+
+interface ExampleSource {
+  /** A file in `public/protocols`. */
+  readonly file: string
+  /** Solves the "Break it" exercise: this text replaces the exercise's comment and the line after it. */
+  readonly bug?: readonly [comment: string, code: string]
+}
+
+/** The source code of each built-in scenario of the lab `custom`, by scenario name. */
+export const EXAMPLE_SOURCES: Readonly<Record<string, ExampleSource>> = {
+  'custom-new': { file: 'ping-pong.js' },
+  'custom-two-phase-commit': { file: 'two-phase-commit.js' },
+  'custom-two-phase-commit-abort': { file: 'two-phase-commit.js' },
+  'custom-two-phase-commit-blocking': { file: 'two-phase-commit.js' },
+  'custom-two-phase-commit-broken': {
+    file: 'two-phase-commit.js',
+    bug: ["'vote' is missing, so a participant forgets its vote in a crash.", "durable: ['decision'],"],
+  },
+  'custom-paxos': { file: 'paxos.js' },
+  'custom-paxos-dueling': { file: 'paxos.js' },
+  'custom-paxos-broken': {
+    file: 'paxos.js',
+    bug: ['the proposer ignores the accepted value in state.highest.', 'const value = OWN_VALUE[ctx.self]'],
+  },
+  'custom-snapshot': { file: 'snapshot.js' },
+  // The code is correct. This scenario breaks it by turning off `network.fifo`.
+  'custom-snapshot-broken': { file: 'snapshot.js' },
+  'custom-gossip': { file: 'gossip.js' },
+  'custom-gossip-broken': {
+    file: 'gossip.js',
+    bug: ['!== also lets an older version replace a newer one.', 'if (version !== state.version) {'],
+  },
+  'custom-primary-backup': { file: 'primary-backup.js' },
+  'custom-primary-backup-broken': {
+    file: 'primary-backup.js',
+    bug: ["S2 should refuse the old primary if state.role === 'primary'.", 'if (false) {'],
+  },
+}
+
+const EXERCISE_AND_NEXT_LINE = /^( *)\/\/ Break it: .*\n.*/m
+
+/** Returns the JavaScript that belongs in a scenario's `config.source`. */
+export function readExampleSource({ file, bug }: ExampleSource): string {
+  const source = readFileSync(new URL(`protocols/${file}`, PUBLIC_FOLDER), 'utf8')
+  if (bug === undefined) return source
+  if (!EXERCISE_AND_NEXT_LINE.test(source)) throw new Error(`${file} has no "// Break it:" comment.`)
+  return source.replace(EXERCISE_AND_NEXT_LINE, (_, indent: string) => `${indent}// Bug: ${bug[0]}\n${indent}${bug[1]}`)
+}
+
+export const exampleScenarioUrl = (name: string): URL => new URL(`scenarios/${name}.json`, PUBLIC_FOLDER)
