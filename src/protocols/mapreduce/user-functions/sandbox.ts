@@ -1,3 +1,4 @@
+import type { SandboxInterpreter } from '../../../sandbox/interpreter.ts'
 import {
   limitForInputSize,
   MAX_EXCEPTION_MESSAGE_LENGTH,
@@ -16,7 +17,6 @@ import {
   type UserFunctionFailure,
 } from '../text/failures.ts'
 import { parseBatchResults, type SandboxInputBatch, toSandboxBatches } from './batches.ts'
-import type { SandboxInterpreter } from './interpreter.ts'
 import { BIGINT_UNSUPPORTED_MESSAGE, SANDBOX_SETUP_SCRIPT } from './prelude.ts'
 import { callsGlobalEmit, findBigIntLiteral } from './sourceChecks.ts'
 
@@ -67,7 +67,9 @@ let trialFuel = Number.POSITIVE_INFINITY
  */
 export async function loadSandbox(now?: () => number): Promise<void> {
   clock = now ?? clock
-  loading ??= import('./interpreter.ts').then(({ loadInterpreter }) => loadInterpreter(SANDBOX_SETUP_SCRIPT))
+  loading ??= import('../../../sandbox/interpreter.ts').then(({ loadInterpreter }) =>
+    loadInterpreter(SANDBOX_SETUP_SCRIPT),
+  )
   try {
     interpreter = await loading
   } catch (error) {

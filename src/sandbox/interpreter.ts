@@ -1,9 +1,8 @@
 import variant from '@jitl/quickjs-wasmfile-release-sync'
 import loadModule from '@jitl/quickjs-wasmfile-release-sync/emscripten-module'
 import { newQuickJSWASMModuleFromVariant, type QuickJSContext } from 'quickjs-emscripten-core'
-import { readQuickJsBinary } from '../../../sandbox/interpreterFile.ts'
-import { addWasmUsageCounters, type WasmUsageCounters } from '../../../sandbox/metering.ts'
-import type { SandboxLimit } from '../text/failures.ts'
+import { readQuickJsBinary } from './interpreterFile.ts'
+import { addWasmUsageCounters, type WasmUsageCounters } from './metering.ts'
 
 const PAGE_BYTES = 65_536
 /** The module declares 16 MB as its minimum. */
@@ -11,6 +10,8 @@ const INITIAL_PAGES = 256
 const MAX_PAGES = 32_768
 /** QuickJS limits the recursion of JavaScript functions by the size of the C stack. */
 const MAX_STACK_BYTES = 256 * 1024
+/** The size of the C stack, as the module was compiled. The stack lies between the static data and the heap. */
+const C_STACK_BYTES = 5 * 2 ** 20
 /** Limits recursion in C, such as JSON.stringify of a nested list, before the stack of the host overflows. */
 const MAX_FRAMES = 2500
 /**
@@ -18,6 +19,12 @@ const MAX_FRAMES = 2500
  * stack traces.
  */
 const RESERVE = { fuel: 10_000_000n, pages: 16 } as const
+
+/** A copy of the interpreter's memory between two calls. It omits the C stack, which is unused at that time. */
+export interface SandboxSnapshot {
+  readonly staticData: Uint8Array
+  readonly heap: Uint8Array
+}
 
 /** QuickJS with hard limits on work, memory and recursion. */
 export interface SandboxInterpreter {
@@ -27,15 +34,19 @@ export interface SandboxInterpreter {
    */
   readonly context: QuickJSContext
   /**
-   * Resets the interpreter's memory to its state right after the setup script ran. Also sets the fuel (the work that
-   * the code may still do) to 0.
+   * Resets the interpreter's memory to a snapshot, by default to its state right after the setup script ran. Also sets
+   * the fuel (the work that the code may still do) to 0.
    */
-  reset(memoryBytes: number): void
+  reset(memoryBytes: number, snapshot?: SandboxSnapshot): void
+  /** Like `reset`, but also erases what earlier code left in the free memory, so that the next snapshot is small. */
+  resetAndErase(memoryBytes: number, snapshot?: SandboxSnapshot): void
+  /** Copies the memory. The value handles that exist now are valid again after each reset to this snapshot. */
+  takeSnapshot(): SandboxSnapshot
   addFuel(amount: number): void
   /** Returns the remaining fuel: the units of work that the code may still do. */
   fuel(): number
   /** The limit that made a call into `context` throw this error; undefined if the error has another cause. */
-  exceededLimit(error: unknown): SandboxLimit | undefined
+  exceededLimit(error: unknown): 'memory' | 'work' | 'nesting' | undefined
   /**
    * Evaluates one of our own expressions after the user's code has failed or exceeded a limit. Returns an empty string
    * if that is not possible.
@@ -73,9 +84,14 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
   context.unwrapResult(context.evalCode(prelude, 'prelude'))
 
   const stackPointer = meters.stackPointer.value
-  const snapshot = usedPartOf(memory)
-  const restore = (pages: number) => {
-    module.HEAPU8.set(snapshot)
+  const takeSnapshot = (): SandboxSnapshot => ({
+    staticData: module.HEAPU8.slice(0, stackPointer - C_STACK_BYTES),
+    heap: module.HEAPU8.slice(stackPointer, usedBytesOf(memory, meters.pages.value)),
+  })
+  const initial = takeSnapshot()
+  const restore = (pages: number, { staticData, heap }: SandboxSnapshot) => {
+    module.HEAPU8.set(staticData)
+    module.HEAPU8.set(heap, stackPointer)
     meters.stackPointer.value = stackPointer
     refill(meters, pages)
   }
@@ -100,22 +116,29 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
   const reserve = (pages: number) => {
     const present = memory.buffer.byteLength / PAGE_BYTES
     if (present >= pages) return
-    restore(present)
+    restore(present, initial)
     mayGrow = true
     const address = module._malloc(pages * PAGE_BYTES)
     mayGrow = false
     if (address === 0) throw new Error('There is not enough memory for the JavaScript interpreter.')
   }
 
+  const reset = (memoryBytes: number, snapshot = initial) => {
+    const pages = Math.ceil((stackPointer + initial.heap.length + memoryBytes) / PAGE_BYTES)
+    reserve(pages + RESERVE.pages)
+    restore(pages, snapshot)
+    meters.fuel.value = 0n
+    isOutOfMemory = false
+  }
+
   return {
     context,
-    reset(memoryBytes) {
-      const pages = Math.ceil((snapshot.length + memoryBytes) / PAGE_BYTES)
-      reserve(pages + RESERVE.pages)
-      restore(pages)
-      meters.fuel.value = 0n
-      isOutOfMemory = false
+    reset,
+    resetAndErase(memoryBytes, snapshot = initial) {
+      reset(memoryBytes, snapshot)
+      module.HEAPU8.fill(0, stackPointer + snapshot.heap.length, meters.pages.value * PAGE_BYTES)
     },
+    takeSnapshot,
     addFuel(amount) {
       meters.fuel.value += BigInt(amount)
     },
@@ -147,12 +170,12 @@ function refill(meters: WasmUsageCounters, pages: number): void {
   meters.pages.value = pages
 }
 
-/** A copy of the memory up to its last word that is not zero. */
-function usedPartOf({ buffer }: WebAssembly.Memory): Uint8Array {
-  const words = new Uint32Array(buffer)
+/** The end of the last word that is not zero in the first `pages` pages. */
+function usedBytesOf({ buffer }: WebAssembly.Memory, pages: number): number {
+  const words = new Uint32Array(buffer, 0, (pages * PAGE_BYTES) / Uint32Array.BYTES_PER_ELEMENT)
   let length = words.length
   while (words[length - 1] === 0) length--
-  return new Uint8Array(buffer.slice(0, length * words.BYTES_PER_ELEMENT))
+  return length * words.BYTES_PER_ELEMENT
 }
 
 /**
