@@ -1,0 +1,149 @@
+import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
+import { ProtocolCodeError } from './codeError.ts'
+import { PROTOCOL_LIMITS } from './limits.ts'
+import type { ProtocolCommand, ProtocolModule, SourceLineRange } from './types.ts'
+
+/** The structure of a value in the sandbox, as `outline` in setupScript.ts reports it. */
+export type SandboxValueOutline =
+  | { readonly type: 'function'; readonly lines: SourceLineRange; readonly isPlain: boolean }
+  | { readonly type: 'string'; readonly text: string }
+  | { readonly type: 'array'; readonly items: readonly SandboxValueOutline[] }
+  | { readonly type: 'object'; readonly entries: readonly (readonly [string, SandboxValueOutline])[] }
+  | { readonly type: 'other' }
+
+type Outline = SandboxValueOutline | undefined
+type Description = Omit<ProtocolModule, 'initialStates' | 'fieldOrders'>
+
+const HANDLER_NAMES = ['init', 'onStart', 'onMessage', 'onTimer', 'onRecover'] as const
+const PROTOCOL_KEYS = ['nodes', 'durable', ...HANDLER_NAMES, 'commands', 'invariants']
+const NODE_NAME = new RegExp(`^[A-Za-z0-9][\\w-]{0,${PROTOCOL_LIMITS.nodeNameCharacters - 1}}$`)
+
+/** A mistake in the default export. `key` is the property at which the editor should mark it. */
+class DescriptionError extends Error {
+  readonly key: string
+
+  constructor(key: string, message: string) {
+    super(message)
+    this.key = key
+  }
+}
+
+/** Validates the default export of a module. Throws a `ProtocolCodeError`. */
+export function parseProtocolDescription(source: string, outline: SandboxValueOutline): Description {
+  try {
+    return { source, ...parseDefaultExport(outline) }
+  } catch (error) {
+    throw error instanceof DescriptionError ? errorAtKey(source, error.key, error.message) : error
+  }
+}
+
+/** A misspelled durable field would be lost in a crash without any sign of the cause. */
+export function assertDurableFieldsExist({ source, durable, fieldOrders }: ProtocolModule): void {
+  const fields = [...new Set(fieldOrders.flat())]
+  const unknown = durable.find((field) => !fields.includes(field))
+  if (unknown === undefined) return
+  const advice = suggest(unknown, fields) ?? 'Give the field an initial value, such as null.'
+  throw errorAtKey(source, 'durable', `durable lists "${unknown}", but init returns no such field. ${advice}`)
+}
+
+function parseDefaultExport(outline: SandboxValueOutline): Omit<Description, 'source'> {
+  if (outline.type !== 'object')
+    throw new DescriptionError('default', 'The module must export an object: export default { nodes, init, … }')
+  const fields = parseFields(outline.entries, PROTOCOL_KEYS, 'The protocol')
+  const nodes = parseNodes(fields.get('nodes'))
+  const defined = HANDLER_NAMES.filter((name) => name === 'init' || fields.has(name))
+  return {
+    nodes,
+    durable: fields.has('durable') ? parseStrings(fields.get('durable'), 'durable', "['term', 'log']") : [],
+    handlers: Object.fromEntries(defined.map((name) => [name, parseFunction(fields.get(name), name, name)])),
+    commands: parseNamed(fields.get('commands'), 'commands').map(([name, value]) => parseCommand(name, value, nodes)),
+    invariants: parseNamed(fields.get('invariants'), 'invariants').map(([name, value]) => ({
+      name,
+      lines: parseFunction(value, name, `The invariant "${name}"`),
+    })),
+  }
+}
+
+function parseFields(
+  entries: readonly (readonly [string, SandboxValueOutline])[],
+  known: readonly string[],
+  owner: string,
+): ReadonlyMap<string, SandboxValueOutline> {
+  const unknown = entries.find(([key]) => !known.includes(key))?.[0].slice(0, PROTOCOL_LIMITS.nameCharacters)
+  if (unknown === undefined) return new Map(entries)
+  const advice = suggest(unknown, known) ?? `The keys are ${known.join(', ')}.`
+  throw new DescriptionError(unknown, `${owner} has an unknown key "${unknown}". ${advice}`)
+}
+
+function parseNodes(outline: Outline): string[] {
+  const nodes = parseStrings(outline, 'nodes', "['A', 'B']")
+  const fail = (message: string) => new DescriptionError('nodes', message)
+  if (nodes.length === 0 || nodes.length > PROTOCOL_LIMITS.nodes)
+    throw fail(`A protocol needs 1 to ${PROTOCOL_LIMITS.nodes} nodes, but it has ${nodes.length}.`)
+  for (const [index, node] of nodes.entries()) {
+    if (!NODE_NAME.test(node))
+      throw fail(
+        `"${node}" is not a valid node name. Use 1 to ${PROTOCOL_LIMITS.nodeNameCharacters} letters, digits, "-" and "_", and start with a letter or digit.`,
+      )
+    if (node in Object.prototype) throw fail(`"${node}" cannot be a node name, because JavaScript reserves it.`)
+    if (nodes.indexOf(node) < index) throw fail(`The node "${node}" is listed twice.`)
+  }
+  return nodes
+}
+
+function parseStrings(outline: Outline, key: string, example: string): string[] {
+  if (outline?.type === 'array' && outline.items.every((item) => item.type === 'string'))
+    return outline.items.map(({ text }) => text)
+  throw new DescriptionError(key, `${key} must be an array of strings, such as ${example}.`)
+}
+
+function parseFunction(outline: Outline, key: string, subject: string): SourceLineRange {
+  if (outline?.type !== 'function') throw new DescriptionError(key, `${subject} must be a function.`)
+  if (outline.isPlain) return outline.lines
+  const reason = `${subject} cannot be async or a generator, because it runs in one step. Use ctx.setTimer to do something later.`
+  throw new ProtocolCodeError(reason, { line: outline.lines.from })
+}
+
+function parseNamed(outline: Outline, key: 'commands' | 'invariants') {
+  if (outline === undefined) return []
+  if (outline.type !== 'object') throw new DescriptionError(key, `${key} must be an object of named functions.`)
+  if (outline.entries.length > PROTOCOL_LIMITS[key])
+    throw new DescriptionError(key, `A protocol can have at most ${PROTOCOL_LIMITS[key]} ${key}.`)
+  for (const [name] of outline.entries) {
+    if (name === '' || name.length > PROTOCOL_LIMITS.nameCharacters)
+      throw new DescriptionError(
+        key,
+        `The names of ${key} must have 1 to ${PROTOCOL_LIMITS.nameCharacters} characters.`,
+      )
+    if (name in Object.prototype)
+      throw new DescriptionError(name, `"${name}" cannot be a name in ${key}, because JavaScript reserves it.`)
+  }
+  return outline.entries
+}
+
+function parseCommand(name: string, outline: SandboxValueOutline, allNodes: readonly string[]): ProtocolCommand {
+  const subject = `The command "${name}"`
+  if (outline.type !== 'object') return { name, nodes: allNodes, lines: parseFunction(outline, name, subject) }
+  const fields = parseFields(outline.entries, ['nodes', 'run'], subject)
+  const listed = fields.get('nodes')
+  const nodes = listed === undefined ? allNodes : parseStrings(listed, `${name}.nodes`, `['${allNodes[0]}']`)
+  const unknown = nodes.find((node) => !allNodes.includes(node))
+  if (unknown !== undefined)
+    throw new DescriptionError(name, `${subject} lists "${unknown}", but the nodes are ${allNodes.join(', ')}.`)
+  return { name, nodes: [...new Set(nodes)], lines: parseFunction(fields.get('run'), name, `${name}.run`) }
+}
+
+function suggest(given: string, names: readonly string[]): string | undefined {
+  const similar = findSpellingCorrections(given, names)
+  return similar.length > 0 ? formatSuggestions(similar) : undefined
+}
+
+/** The interpreter knows no positions of properties, so search the source. The default export is the fallback. */
+function errorAtKey(source: string, key: string, reason: string): ProtocolCodeError {
+  const start = source.search(/\bexport\s+default\b/)
+  const word = /^\w+/.exec(key)?.[0] ?? 'default'
+  const offset = source.slice(Math.max(0, start)).search(new RegExp(`\\b${word}['"]?\\s*[:(,]`))
+  if (start < 0 && offset < 0) return new ProtocolCodeError(reason)
+  const lines = source.slice(0, Math.max(0, start) + Math.max(0, offset)).split('\n')
+  return new ProtocolCodeError(reason, { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 })
+}
