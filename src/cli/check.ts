@@ -13,7 +13,8 @@ const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {
   duplicates: 'maximum number of duplicated messages',
   crashes: 'maximum number of node crashes',
   rounds: 'maximum number of times that periodic timers fire, counted over all nodes',
-  timeouts: 'maximum number of timers that fire early, while messages are still in flight',
+  timeouts:
+    'maximum number of timers that fire early, while messages are still in flight; in your own protocol, every timer counts and the default is 2',
 }
 
 export const modelCheckCliOptions: Readonly<Record<string, CliOptionSpec>> = {

@@ -13,17 +13,16 @@ export type ModelCheckOptions = Pick<
 /**
  * Returns the default search settings, such as the extra actions that may happen at any time (`may`) and whether
  * operations run one at a time (`settles`). The protocol supplies these defaults. If the scenario has its own `may`
- * list, even an empty one, only that list is returned.
+ * list, even an empty one, that list replaces the defaults.
  */
 export function defaultModelCheckSettings<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   property: string | undefined,
-): Pick<ModelCheckSpec<S, M, T>, 'may' | 'settles' | 'first' | 'move'> {
+): Pick<ModelCheckSpec<S, M, T>, 'may' | 'settles' | 'first' | 'move' | 'isFullyAsynchronous'> {
   const { may } = scenario
-  return may === undefined
-    ? (protocol.checking?.modelCheckSpec?.(scenario, property, DEFAULT_MODEL_CHECK_BOUNDS) ?? {})
-    : { may }
+  const spec = protocol.checking?.modelCheckSpec?.(scenario, property, DEFAULT_MODEL_CHECK_BOUNDS) ?? {}
+  return may === undefined ? spec : { may, ...(spec.isFullyAsynchronous && { isFullyAsynchronous: true }) }
 }
 
 /**
@@ -34,8 +33,9 @@ export function createModelCheckQuery<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   step: number,
-  options: ModelCheckOptions,
+  chosen: ModelCheckOptions,
 ): ModelCheckQuery<S, M, T, C> {
+  const options = { ...chosen, bounds: { ...protocol.checking?.defaultBounds, ...chosen.bounds } }
   const {
     may,
     first,
@@ -43,7 +43,7 @@ export function createModelCheckQuery<S, M, T, C>(
   } = defaultModelCheckSettings(protocol, scenario, options.property)
   // Faults can be injected only between transitions. So if messages may be lost, duplicated or overtaken by a
   // timeout, each delivery must be its own transition, and operations cannot run as a whole.
-  const { losses = 0, duplicates = 0, timeouts = 0 } = options.bounds ?? {}
+  const { losses = 0, duplicates = 0, timeouts = 0 } = options.bounds
   const settles = settlesByDefault && losses + duplicates + timeouts === 0
   const fullScenario = { ...scenario, ...(may && { may }) }
   const run = new ScenarioRun(

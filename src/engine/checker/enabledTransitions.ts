@@ -71,14 +71,16 @@ export class EnabledTransitions<S, M, T, C> {
   }
 
   #forEach(row: StateVector, add: (kind: TransitionKind, target: number) => void): void {
-    const { stateCodec, script } = this.#space
+    const { stateCodec, script, spec } = this.#space
+    if (stateCodec.startupStepsLeft(row) > 0) return add('start', 0)
     const immediate = this.immediateMessage(row)
     if (immediate !== undefined) return add('deliver', immediate)
-    const messages = row.slice(stateCodec.messagesAt)
-    const distinct = messages.filter((message, i) => message !== messages[i - 1])
-    for (const message of distinct) add('deliver', message)
-    if (this.budgetLeft(row, 'losses') > 0) for (const message of distinct) add('drop', message)
-    if (this.budgetLeft(row, 'duplicates') > 0) for (const message of distinct) add('duplicate', message)
+    const messages = stateCodec.nextMessages(row)
+    for (const message of messages) add('deliver', message)
+    if (this.budgetLeft(row, 'losses') > 0 && !spec.reduction?.postponesIgnoredMessages)
+      for (const message of this.#onNetwork(messages)) add('drop', message)
+    if (this.budgetLeft(row, 'duplicates') > 0)
+      for (const message of this.#onNetwork(messages)) add('duplicate', message)
     const timers = stateCodec.timersOf(row)
     for (const timer of timers.work) add('fire', timer)
     script.parts.forEach(({ node, actions }, part) => {
@@ -88,10 +90,20 @@ export class EnabledTransitions<S, M, T, C> {
     for (const i of script.may.keys()) add('may', i)
     if (this.budgetLeft(row, 'crashes') > 0) for (const i of script.addresses.keys()) add('crash', i)
     const canFireEarly = this.budgetLeft(row, 'timeouts') > 0
-    if (canFireEarly || !isTimerEarly('timeout', messages.length > 0, timers))
+    if (spec.isFullyAsynchronous)
+      for (const i of script.addresses.keys()) if (stateCodec.node(row, i).status === 'crashed') add('recover', i)
+    if (canFireEarly || !(spec.isFullyAsynchronous || isTimerEarly('timeout', messages.length > 0, timers)))
       for (const timer of timers.timeout) add('fire', timer)
     if (!canFireEarly && isTimerEarly('periodic', messages.length > 0, timers)) return
     if (timers.watch.length > 0 && !this.#settles) add('watch', 0)
     if (this.budgetLeft(row, 'rounds') > 0) for (const timer of timers.periodic) add('fire', timer)
+  }
+
+  /** Omits the messages that a node sends to itself, because the network cannot lose or duplicate them. */
+  #onNetwork(messages: readonly number[]): readonly number[] {
+    return messages.filter((number) => {
+      const { from, to } = this.#space.stateCodec.message(number)
+      return from !== to
+    })
   }
 }

@@ -5,6 +5,7 @@ const LIMIT_REASONS: Readonly<Record<ModelCheckLimitKind, string>> = {
   states: 'the search reached its state limit',
   depth: 'the search reached its depth limit',
   memory: 'the search reached its memory limit',
+  choices: 'a handler has too many combinations of random choices to try them all',
   settling: 'an operation did not finish',
   timers: 'the search reached its limit on periodic timer events',
   user: 'a node is waiting for your decision, and the search does not decide for you',

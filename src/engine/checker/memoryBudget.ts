@@ -13,7 +13,7 @@ const BYTES_PER_MB = 2 ** 20
  */
 export const ESTIMATED_HEAP_BYTES = {
   /** One visited state: its parent, the transition from the parent, and its entry in a liveness graph. */
-  state: 32,
+  state: 44,
   edge: 24,
   arrayItem: 12,
   cacheEntry: 100,

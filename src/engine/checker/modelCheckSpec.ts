@@ -30,6 +30,20 @@ export type LivenessLimitKind = 'user' | 'approximation'
 /** A protocol's settings for the model checker. They select the relevant transitions and merge equivalent states. */
 export interface ModelCheckSpec<S, M, T> {
   /**
+   * Set for code about which the lab knows nothing, so the search must not take the usual shortcuts:
+   *
+   * - The nodes' startup steps are part of the search, and every outcome of a random choice is tried.
+   * - Any timeout may fire at any time, and each one counts against the bound `timeouts`.
+   * - A crashed node may recover at any time.
+   * - A message in flight can outlast a crash of its receiver or a network partition.
+   * - A message that a node sends to itself can be delayed like any other.
+   */
+  readonly isFullyAsynchronous?: boolean
+  /** Whether the messages from one node to another arrive in sending order. It excludes ample sets and symmetry. */
+  readonly isFifo?: boolean
+  /** Actions that the search tries once each, at any time, in addition to the scenario's actions. */
+  readonly extraActions?: readonly ScenarioAction[]
+  /**
    * Returns the category of a timer. By default, a timer that was set as "foreground" (such as a request timeout) is a
    * `timeout`, and one set as "background" (such as a heartbeat) is `periodic`.
    */
@@ -143,6 +157,12 @@ export interface ModelCheckReduction<S, M, T> {
   readonly isMessageRelevant?: ModelCheckSpec<S, M, T>['isMessageRelevant']
   /** Replaces the spec's own `symmetricNodes`. Only the nodes of the same class are interchangeable. */
   readonly symmetryClasses?: readonly (readonly Address[])[]
+  /**
+   * Whether a message stays in flight while its delivery would have no effect, and is never lost. This is valid if the
+   * invariants read only node states, timers do not wait for messages, and channels are not FIFO: a message in flight
+   * then blocks nothing.
+   */
+  readonly postponesIgnoredMessages?: boolean
   /** Whether a large search also follows random runs, which find long counterexamples much sooner. */
   readonly triesRandomRuns?: boolean
   /** Whether an action adds no runs, such as a delay or an action that `may` allows anyway. The search omits it. */
@@ -201,7 +221,10 @@ export interface ModelCheckBounds {
   readonly losses: number
   readonly duplicates: number
   readonly crashes: number
-  /** The maximum number of timers that fire early, for example while messages are in flight. */
+  /**
+   * The maximum number of timers that fire early, for example while messages are in flight. In a fully asynchronous
+   * search, every timeout counts.
+   */
   readonly timeouts: number
   /** The maximum total number of periodic timer events. */
   readonly rounds: number

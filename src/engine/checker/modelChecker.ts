@@ -26,9 +26,9 @@ const SHORTEST_SEARCH_LIMITS = { states: 30_000, memory: 100 } as const
 /**
  * Why a search ended without a verdict. `states`, `depth` and `memory` name the limit that it reached. `settling` means
  * that an operation never finished. `timers` means that deciding a liveness property needs more timer events than the
- * search allows.
+ * search allows. `choices` means that a handler has too many combinations of random choices.
  */
-export type ModelCheckLimitKind = 'states' | 'depth' | 'memory' | 'settling' | 'timers' | LivenessLimitKind
+export type ModelCheckLimitKind = 'choices' | 'states' | 'depth' | 'memory' | 'settling' | 'timers' | LivenessLimitKind
 
 /** The result of a search so far. */
 export interface ModelCheckResult {
@@ -134,6 +134,8 @@ export class ModelChecker<S, M, T, C> {
   readonly #recovery: LivenessGraph | undefined
   /** The states in which the liveness property is false, and from which the lab says that the search is incomplete. */
   readonly #livenessLimits = new Map<number, LivenessLimitKind>()
+  /** The number of visited states in which some node has not started yet. Results do not count these states. */
+  #startupStates = 0
   #wasFalse = false
   #isOutOfMemory = false
 
@@ -181,7 +183,7 @@ export class ModelChecker<S, M, T, C> {
   }
 
   get progress(): Pick<ModelCheckResult, 'states' | 'depth'> {
-    return { states: this.#seen.size, depth: this.#depth }
+    return { states: this.#seen.size - this.#startupStates, depth: this.#depth }
   }
 
   /**
@@ -283,6 +285,7 @@ export class ModelChecker<S, M, T, C> {
   /** Returns the outcome once every reachable state has been expanded, or undefined if it finds a violation. */
   #conclude(): ModelCheckResult | undefined {
     if (this.#successors.hasUnfinishedAction) return this.#result('bounded', 'settling')
+    if (this.#stateCodec.nodeTransitions.hasUntriedChoices) return this.#result('bounded', 'choices')
     if (this.#recovery === undefined) return this.#result('holds')
     const [trapped] = this.#recovery.findTrapped(['true', 'waiting'])
     if (trapped !== undefined) {
@@ -311,7 +314,7 @@ export class ModelChecker<S, M, T, C> {
     const path: TakenTransition[] = []
     let row = this.#stateCodec.start
     for (const event of this.#seen.pathTo(stateIndex)) {
-      const { kind, branch, what: target } = decodeTransition(event)
+      const { kind, branch, target } = decodeTransition(event)
       const next = this.#successors.after(row, kind, target)[branch] as SuccessorState
       path.push({ row, kind, target, next })
       row = this.#ample?.runChain(next.row, path) ?? next.row
@@ -320,7 +323,7 @@ export class ModelChecker<S, M, T, C> {
   }
 
   #result(outcome: ModelCheckResult['outcome'], limit?: ModelCheckLimitKind): ModelCheckResult {
-    const states = this.#seen.size
+    const { states } = this.progress
     if (outcome === 'violated' && this.#counterexample) return { outcome, states, ...this.#counterexample.details }
     const { property } = this.#query
     const isComplete = outcome === 'holds' || limit === 'timers'
@@ -351,6 +354,7 @@ export class ModelChecker<S, M, T, C> {
     const stateIndex = this.#seen.add(this.#keys.hashOf(row) ?? this.#symmetry.hashOf(row), before, event)
     if (stateIndex < size) return stateIndex
     this.#queue.push(row)
+    if (this.#stateCodec.startupStepsLeft(row) > 0) this.#startupStates++
     if (this.#ample !== undefined) {
       this.#proviso.addState('true')
       this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)

@@ -80,9 +80,13 @@ export const isModelCheckerOperationId = (value: unknown): boolean =>
 
 /**
  * If a random choice has more outcomes than this, only the first outcome is tried. In practice, a choice with so many
- * outcomes is a random delay, and delays do not matter because the model checker has no clock.
+ * outcomes is a random delay, and delays do not matter because the model checker has no clock. A fully
+ * asynchronous search has no such limit.
  */
 export const MAX_RANDOM_CHOICE_OUTCOMES = 12
+
+/** A handler that makes random choices in a loop can have endless combinations of them. */
+const MAX_CHOICE_COMBINATIONS = 4096
 
 /**
  * Computes and caches the transitions of single nodes. A handler depends only on its node's snapshot and its input, so
@@ -100,6 +104,8 @@ export class NodeTransitionCache<S, M, T, C> {
   readonly #pairs: PairIndex
   readonly #steps: (readonly NodeTransition[])[] = []
   #count = 0
+  /** Whether some handler call had too many combinations of random choices to try them all. */
+  hasUntriedChoices = false
 
   constructor(
     behavior: Behavior<S, M, T, C>,
@@ -166,7 +172,11 @@ export class NodeTransitionCache<S, M, T, C> {
   #tryAll(snapshot: NodeSnapshot<S>, input: HandlerInput<M, T, C>, number: number): readonly NodeTransition[] {
     const steps: NodeTransition[] = []
     let choices: number[] | undefined = []
-    while (choices !== undefined) {
+    for (let combinations = 0; choices !== undefined; combinations++) {
+      if (combinations === MAX_CHOICE_COMBINATIONS) {
+        this.hasUntriedChoices = true
+        break
+      }
       const tried = this.#run(snapshot, input, number, choices)
       if (tried === undefined) return []
       const { step, counts } = tried
@@ -190,7 +200,7 @@ export class NodeTransitionCache<S, M, T, C> {
     if (input.kind === 'timer') pendingTimers.splice(pendingTimers.indexOf(number), 1)
     const sent: number[] = []
     const effects: OperationEffect[] = []
-    const { ignoresOperations } = this.#spec
+    const { ignoresOperations, isFullyAsynchronous } = this.#spec
     const choices: number[] = []
     const counts: number[] = []
     let stops = false
@@ -222,7 +232,7 @@ export class NodeTransitionCache<S, M, T, C> {
       choose: (count) => {
         const choice = given[choices.length] ?? 0
         choices.push(choice)
-        counts.push(count > MAX_RANDOM_CHOICE_OUTCOMES ? 1 : count)
+        counts.push(count > MAX_RANDOM_CHOICE_OUTCOMES && !isFullyAsynchronous ? 1 : count)
         return choice
       },
       begin: (description) => {

@@ -25,6 +25,7 @@ export function describeModelCheckBounds<S, M, T, C>(
     restrictions = [],
     move = 'operation',
     hasUnlimitedRounds,
+    isFullyAsynchronous,
   } = protocol.checking?.modelCheckSpec?.(scenario, property, bounds) ?? {}
   const { crashes, losses, duplicates, timeouts, rounds } = bounds
   const atMost = (count: number, one: string, many = `${one}s`) =>
@@ -37,8 +38,12 @@ export function describeModelCheckBounds<S, M, T, C>(
     ...(losses + duplicates === 0
       ? ['no lost or duplicated messages']
       : [atMost(losses, 'lost message'), atMost(duplicates, 'duplicated message')]),
-    ...(timeouts === 0 ? [] : [atMost(timeouts, 'early timeout')]),
-    ...(areTimersStopped
+    ...(isFullyAsynchronous
+      ? [atMost(timeouts, 'timeout')]
+      : timeouts === 0
+        ? []
+        : [atMost(timeouts, 'early timeout')]),
+    ...(areTimersStopped || isFullyAsynchronous
       ? []
       : [hasUnlimitedRounds ? 'any number of periodic timer events' : atMost(rounds, 'periodic timer event')]),
     ...(settles ? [`one ${move} at a time`] : []),

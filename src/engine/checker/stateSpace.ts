@@ -15,8 +15,8 @@ export interface ModelCheckQuery<S, M, T, C> {
   readonly protocol: Protocol<S, M, T, C>
   readonly scenario: Scenario
   /**
-   * The run, paused at the step where the search starts. If the nodes have startup steps left, the search executes them
-   * on this run first. The caller must not advance the run.
+   * The run, paused at the step where the search starts. If the nodes have startup steps left, the search may execute
+   * them on this run first. The caller must not advance the run.
    */
   readonly run: ScenarioRun<S, M, T, C>
   /** The name of the property to check. By default, all invariants are checked. */
@@ -51,9 +51,10 @@ export function createStateSpace<S, M, T, C>(
   const { protocol, scenario, run, settles = false } = query
   const spec = resolveModelCheckSpec(query)
   const { kernel } = run
-  // The nodes' startup steps cannot be postponed, so they run before the search.
-  while (run.isIntervening) run.step()
-  const planned = run.planned.filter(
+  // The nodes' startup steps cannot be postponed, so they run before the search or as its first transitions.
+  while (run.isIntervening && !(spec.isFullyAsynchronous && run.pendingStartup.length > 0)) run.step()
+  const startup = run.pendingStartup.filter((item) => 'node' in item && kernel.status(item.node) === 'up')
+  const planned = [...run.planned, ...(spec.extraActions ?? [])].filter(
     (action) => spec.isOrderingOnly?.(action) !== true && spec.reduction?.hasNoEffect?.(action) !== true,
   )
   const script = new ModelCheckerActions(planned, scenario.may ?? [], kernel.addresses, (action) =>
@@ -62,7 +63,7 @@ export function createStateSpace<S, M, T, C>(
     ).flat(),
   )
   const nodeTransitions = new NodeTransitionCache(protocol.behavior(scenario), script.addresses, spec, memory)
-  const stateCodec = new StateVectorCodec(nodeTransitions, kernel, script, spec)
+  const stateCodec = new StateVectorCodec(nodeTransitions, kernel, script, spec, startup)
   return {
     spec,
     script,

@@ -1,8 +1,9 @@
 /**
  * A global state of the model checker, encoded as an array of integers. In order, the array holds the id of the
  * operation history, the counts of faults injected so far, the id of the network partition, the count of early
- * timeouts, the position in each node's list of scenario actions, the id of each node's state, and the sorted ids of
- * the messages in flight.
+ * timeouts, the position in each node's list of scenario actions, the number of startup steps left (only if the search
+ * includes them), the id of each node's state, and the sorted ids of the messages in flight. With FIFO channels, the
+ * messages are sorted by channel and then in sending order.
  */
 export type StateVector = readonly number[]
 
@@ -38,21 +39,33 @@ export function insertIntoSortedSuffix(vector: number[], number: number, start: 
 
 /**
  * The kinds of transition. `fire` fires one timer, and `watch` fires all failure detector timers. `act` runs the next
- * action from the scenario's list. `may` runs an extra action that may happen at any time.
+ * action from the scenario's list. `may` runs an extra action that may happen at any time. `start` runs the next
+ * startup step.
  */
-const TRANSITION_KINDS = ['deliver', 'drop', 'duplicate', 'fire', 'act', 'may', 'crash', 'watch'] as const
+const TRANSITION_KINDS = [
+  'deliver',
+  'drop',
+  'duplicate',
+  'fire',
+  'act',
+  'may',
+  'crash',
+  'watch',
+  'recover',
+  'start',
+] as const
 export type TransitionKind = (typeof TRANSITION_KINDS)[number]
 
-/**
- * A transition is packed into one number: its kind in the lowest bits, then the index of its outcome, then its target.
- */
-const [KIND_BITS, BRANCH_BITS] = [3, 6]
+/** The maximum number of outcomes of one transition. */
+const MAX_BRANCHES = 2 ** 20
+const KIND_COUNT = TRANSITION_KINDS.length
 
+/** Packs a transition's target, the index of its outcome and its kind into one integer, which may exceed 32 bits. */
 export const encodeTransition = (kind: TransitionKind, branch: number, target: number): number =>
-  ((target << (KIND_BITS + BRANCH_BITS)) | (branch << KIND_BITS) | TRANSITION_KINDS.indexOf(kind)) >>> 0
+  (target * MAX_BRANCHES + branch) * KIND_COUNT + TRANSITION_KINDS.indexOf(kind)
 
-export const decodeTransition = (event: number): { kind: TransitionKind; branch: number; what: number } => ({
-  kind: TRANSITION_KINDS[event & (2 ** KIND_BITS - 1)] as TransitionKind,
-  branch: (event >>> KIND_BITS) & (2 ** BRANCH_BITS - 1),
-  what: event >>> (KIND_BITS + BRANCH_BITS),
+export const decodeTransition = (event: number): { kind: TransitionKind; branch: number; target: number } => ({
+  kind: TRANSITION_KINDS[event % KIND_COUNT] as TransitionKind,
+  branch: Math.floor(event / KIND_COUNT) % MAX_BRANCHES,
+  target: Math.floor(event / (KIND_COUNT * MAX_BRANCHES)),
 })

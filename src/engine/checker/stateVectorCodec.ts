@@ -1,3 +1,4 @@
+import type { KernelInstruction } from '../kernel/instruction.ts'
 import type { Kernel } from '../kernel/kernel.ts'
 import type { Address } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
@@ -8,7 +9,13 @@ import type { ModelCheckerActions } from './checkerScript.ts'
 import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
 import type { MessageHandlerInput, NodeSnapshot, NodeTransitionCache, TimerHandlerInput } from './nodeTransitions.ts'
 import { OperationHistoryTable } from './operationHistories.ts'
-import { FIRST_SCRIPT_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
+import {
+  FIRST_SCRIPT_SLOT,
+  HISTORY_SLOT,
+  insertIntoSortedSuffix,
+  PARTITION_SLOT,
+  type StateVector,
+} from './stateVector.ts'
 import { ValueInterningTable } from './storage/internTable.ts'
 import { ReadTrackingWorld, type StateReader } from './trackedWorld.ts'
 
@@ -33,6 +40,9 @@ export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
   readonly messagesAt: number
   /** The initial state of the search. */
   readonly start: StateVector
+  /** The startup steps that the search executes before any other transition. */
+  readonly startup: readonly KernelInstruction<C>[]
+  readonly isFifo: boolean
   readonly #config: unknown
   readonly #start_us: Microseconds
   readonly #script: ModelCheckerActions
@@ -46,7 +56,10 @@ export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
     kernel: Kernel<S, M, T, C>,
     script: ModelCheckerActions,
     spec: ModelCheckSpec<S, M, T>,
+    startup: readonly KernelInstruction<C>[],
   ) {
+    this.startup = startup
+    this.isFifo = spec.isFifo === true
     this.nodeTransitions = cells
     this.histories = new OperationHistoryTable(
       kernel.operations,
@@ -58,7 +71,7 @@ export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
     this.#spec = spec
     this.#config = kernel.config
     this.#start_us = kernel.now_us
-    this.nodesAt = FIRST_SCRIPT_SLOT + script.parts.length
+    this.nodesAt = FIRST_SCRIPT_SLOT + script.parts.length + (startup.length > 0 ? 1 : 0)
     this.messagesAt = this.nodesAt + cells.addresses.length
     this.start = this.#read(kernel)
   }
@@ -66,12 +79,13 @@ export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
   #read(kernel: Kernel<S, M, T, C>): StateVector {
     const { inputs, addresses } = this.nodeTransitions
     const timers = new Map<Address, number[]>()
-    const messages: number[] = []
+    const messages: { readonly number: number; readonly id: number; readonly due_us: number }[] = []
     kernel.eachPending((event) => {
       const to = this.nodeTransitions.indexOfNode(event.to) as number
       if (event.kind === 'message') {
         const from = this.nodeTransitions.indexOfNode(event.from) as number
-        messages.push(inputs.numberOf({ kind: 'message', from, to, message: event.message as M }))
+        const number = inputs.numberOf({ kind: 'message', from, to, message: event.message as M })
+        messages.push({ number, id: event.id, due_us: event.due_us })
         return
       }
       const { handle, ...set } = event
@@ -91,7 +105,49 @@ export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
     )
     const partition = this.partitions.numberOf(kernel.networkPartition)
     const parts = this.#script.parts.map(() => 0)
-    return [this.histories.start, 0, partition, 0, ...parts, ...nodes, ...messages.sort((a, b) => a - b)]
+    const startup = this.startup.length > 0 ? [this.startup.length] : []
+    messages.sort((a, b) =>
+      this.isFifo
+        ? this.#channelOf(a.number) - this.#channelOf(b.number) || a.due_us - b.due_us || a.id - b.id
+        : a.number - b.number,
+    )
+    return [
+      this.histories.start,
+      0,
+      partition,
+      0,
+      ...parts,
+      ...startup,
+      ...nodes,
+      ...messages.map(({ number }) => number),
+    ]
+  }
+
+  startupStepsLeft(vector: StateVector): number {
+    return this.startup.length === 0 ? 0 : (vector[this.nodesAt - 1] as number)
+  }
+
+  /** Adds a message that has just been sent to a state. */
+  addMessage(vector: number[], message: number): void {
+    if (!this.isFifo) return insertIntoSortedSuffix(vector, message, this.messagesAt)
+    const channel = this.#channelOf(message)
+    let at = vector.length
+    while (at > this.messagesAt && this.#channelOf(vector[at - 1] as number) > channel) at--
+    vector.splice(at, 0, message)
+  }
+
+  /** Returns the different messages that may arrive next. On a FIFO channel, only the oldest message may. */
+  nextMessages(vector: StateVector): readonly number[] {
+    const messages = vector.slice(this.messagesAt)
+    if (!this.isFifo) return messages.filter((message, i) => message !== messages[i - 1])
+    return messages.filter(
+      (message, i) => i === 0 || this.#channelOf(message) !== this.#channelOf(messages[i - 1] as number),
+    )
+  }
+
+  #channelOf(number: number): number {
+    const { from, to } = this.message(number)
+    return from * this.nodeTransitions.addresses.length + to
   }
 
   node(vector: StateVector, nodeIndex: number): NodeSnapshot<S> {
@@ -177,7 +233,8 @@ export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
     const known = this.#isImmediate[number]
     if (known !== undefined) return known
     const { from, to, message } = this.message(number)
-    const isImmediate = from === to || this.#spec.arrivesImmediately?.(message) === true
+    const isImmediate =
+      (from === to && !this.#spec.isFullyAsynchronous) || this.#spec.arrivesImmediately?.(message) === true
     this.#isImmediate[number] = isImmediate
     return isImmediate
   }
@@ -186,18 +243,29 @@ export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
     return this.#spec.isHeartbeat?.(this.message(number).message) === true
   }
 
-  /** Whether a message can reach its receiver and still have an effect. */
-  matters(number: number, vector: StateVector): boolean {
-    const { from, to, message } = this.message(number)
-    const receiver = this.node(vector, to)
-    if (receiver.status !== 'up') return false
+  /** Whether a network partition separates the sender of a message from its receiver. */
+  isSeparated(number: number, vector: StateVector): boolean {
     const partition = this.partitions.get(vector[PARTITION_SLOT] as number)
-    if (partition !== undefined && areSeparatedByPartition(partition, this.address(from), this.address(to)))
-      return false
+    if (partition === undefined) return false
+    const { from, to } = this.message(number)
+    return areSeparatedByPartition(partition, this.address(from), this.address(to))
+  }
+
+  /** Whether a message would reach its receiver if it arrived now. */
+  isDeliverable(number: number, vector: StateVector): boolean {
+    return this.node(vector, this.message(number).to).status === 'up' && !this.isSeparated(number, vector)
+  }
+
+  /** Whether a message in flight can still have an effect. */
+  matters(number: number, vector: StateVector): boolean {
+    // The receiver may recover, or the partition may heal, before the message arrives.
+    if (this.#spec.isFullyAsynchronous) return true
+    if (!this.isDeliverable(number, vector)) return false
     const { isMessageRelevant } = this.#spec
     if (isMessageRelevant === undefined) return true
     const { isDone } = this.histories.get(vector[HISTORY_SLOT] as number)
-    return isMessageRelevant(message, this.node(vector, from).state as S, receiver.state as S, isDone)
+    const { from, to, message } = this.message(number)
+    return isMessageRelevant(message, this.node(vector, from).state as S, this.node(vector, to).state as S, isDone)
   }
 
   /** Removes the messages that cannot arrive or can no longer have an effect. */

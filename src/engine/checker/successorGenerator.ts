@@ -12,7 +12,6 @@ import {
   consumeFaultBudget,
   FIRST_SCRIPT_SLOT,
   HISTORY_SLOT,
-  insertIntoSortedSuffix,
   isSameVector,
   PARTITION_SLOT,
   type StateVector,
@@ -26,6 +25,7 @@ export type ModelCheckTransition<M, T> =
   | { readonly do: 'deliver' | 'drop' | 'duplicate'; readonly from: Address; readonly to: Address; readonly message: M }
   | { readonly do: 'fire'; readonly node: Address; readonly timer: T }
   | { readonly do: 'act'; readonly action: ScenarioAction }
+  | { readonly do: 'start' }
 
 /** A possible next state, with the outcomes of `choose` that lead to it. */
 export interface SuccessorState {
@@ -105,7 +105,10 @@ export class SuccessorStateGenerator<S, M, T, C> {
       case 'act':
       case 'may':
       case 'crash':
+      case 'recover':
         return { do: 'act', action: this.#timed(vector, this.#actionOf(vector, kind, target)) }
+      case 'start':
+        return { do: 'start' }
       case 'fire': {
         const { to, timer } = this.#stateCodec.nodeTransitions.inputs.get(target) as TimerHandlerInput<T>
         return { do: 'fire', node: this.#stateCodec.address(to), timer }
@@ -127,8 +130,8 @@ export class SuccessorStateGenerator<S, M, T, C> {
     return { ...now, at_ms: this.#stateCodec.timeOf(vector) / 1000 }
   }
 
-  #actionOf(vector: StateVector, kind: 'act' | 'may' | 'crash', target: number): ScenarioAction {
-    if (kind === 'crash') return { do: 'crash', node: this.#stateCodec.address(target) }
+  #actionOf(vector: StateVector, kind: 'act' | 'may' | 'crash' | 'recover', target: number): ScenarioAction {
+    if (kind === 'crash' || kind === 'recover') return { do: kind, node: this.#stateCodec.address(target) }
     const { parts, may } = this.#script
     return (
       kind === 'may' ? may[target] : parts[target]?.actions[vector[FIRST_SCRIPT_SLOT + target] as number]
@@ -140,14 +143,20 @@ export class SuccessorStateGenerator<S, M, T, C> {
     const { messagesAt } = this.#stateCodec
     switch (kind) {
       case 'deliver':
-        return this.#settleEach(this.#applyInput(vector, target, true))
+        return this.#settleEach(this.#deliver(vector, target))
+      case 'start': {
+        const { startup, nodesAt } = this.#stateCodec
+        const left = this.#stateCodec.startupStepsLeft(vector)
+        return this.#execute(vector.with(nodesAt - 1, left - 1), startup.at(-left) as KernelInstruction<C>)
+      }
+      case 'recover':
+        return this.#execute(vector, { do: 'recover', node: this.#stateCodec.address(target) })
       case 'drop': {
         const without = vector.toSpliced(vector.indexOf(target, messagesAt), 1)
         return [{ row: consumeFaultBudget(without, 'drop'), choices: [] }]
       }
       case 'duplicate': {
-        const twice = [...vector]
-        insertIntoSortedSuffix(twice, target, messagesAt)
+        const twice = vector.toSpliced(vector.indexOf(target, messagesAt), 0, target)
         return [{ row: consumeFaultBudget(twice, 'duplicate'), choices: [] }]
       }
       case 'fire': {
@@ -175,6 +184,20 @@ export class SuccessorStateGenerator<S, M, T, C> {
     }
   }
 
+  #deliver(vector: StateVector, message: number): readonly SuccessorState[] {
+    const codec = this.#stateCodec
+    if (this.#spec.isFullyAsynchronous && !codec.isDeliverable(message, vector)) {
+      // Losing the message now matters only on a FIFO channel. Elsewhere, the search can just never deliver it.
+      return codec.isFifo ? [{ row: vector.toSpliced(vector.indexOf(message, codec.messagesAt), 1), choices: [] }] : []
+    }
+    if (this.#spec.reduction?.postponesIgnoredMessages) {
+      const before = vector[codec.nodesAt + codec.message(message).to] as number
+      const steps = codec.nodeTransitions.steps(before, message)
+      if (steps.every(({ snapshot, sent }) => snapshot === before && sent.length === 0)) return []
+    }
+    return this.#applyInput(vector, message, true)
+  }
+
   /** Counts a timer against the bound `timeouts` if it fired early, unless it changed nothing. */
   #countIfEarly(
     vector: StateVector,
@@ -183,7 +206,8 @@ export class SuccessorStateGenerator<S, M, T, C> {
   ): readonly SuccessorState[] {
     if (category === 'work') return successors
     const hasMessages = vector.length > this.#stateCodec.messagesAt
-    if (!isTimerEarly(category, hasMessages, this.#stateCodec.timersOf(vector))) return successors
+    if (!this.#spec.isFullyAsynchronous && !isTimerEarly(category, hasMessages, this.#stateCodec.timersOf(vector)))
+      return successors
     return successors.map((next) =>
       isSameVector(next.row, vector) ? next : { ...next, row: countEarlyTimeout(next.row) },
     )
@@ -286,7 +310,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
     }
   }
 
-  /** Crashes a node and discards the messages in flight to it. Returns undefined if the node is not up. */
+  /** Crashes a node and discards the messages that can no longer reach it. Returns undefined if the node is not up. */
   #crash(vector: StateVector, index: number): StateVector | undefined {
     const { nodeTransitions, nodesAt } = this.#stateCodec
     const cell = this.#stateCodec.node(vector, index)
@@ -328,7 +352,8 @@ export class SuccessorStateGenerator<S, M, T, C> {
     }
     // Popping is several times faster than assigning to `length`.
     while (next.length > end) next.pop()
-    for (const message of step.sent) if (codec.matters(message, next)) insertIntoSortedSuffix(next, message, messagesAt)
+    for (const message of step.sent)
+      if (!codec.isSeparated(message, next) && codec.matters(message, next)) codec.addMessage(next, message)
     return next
   }
 

@@ -37,7 +37,8 @@ export class SymmetryReducer<S, M, T, C> {
     const permutations = this.#permutationsDuring(vector[PARTITION_SLOT] as number)
     if (permutations.length > 1) return this.#smallestHash(vector, permutations)
     const hash = new StateVectorHash()
-    for (let at = 0; at < vector.length; at++) hash.add(Math.min(at, messagesAt), vector[at] as number)
+    const unorderedFrom = this.#stateCodec.isFifo ? vector.length : messagesAt
+    for (let at = 0; at < vector.length; at++) hash.add(Math.min(at, unorderedFrom), vector[at] as number)
     return hash
   }
 

@@ -7,7 +7,7 @@ import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
 import type { ModelCheckTrace } from './modelChecker.ts'
 import { isModelCheckerOperationId, modelCheckerOperationId } from './nodeTransitions.ts'
-import type { ModelCheckQuery } from './stateSpace.ts'
+import { type ModelCheckQuery, resolveModelCheckSpec } from './stateSpace.ts'
 import type { ModelCheckTransition } from './successorGenerator.ts'
 
 /**
@@ -34,7 +34,8 @@ export function convertTraceToScenario<S, M, T, C>(
   )
   run.toEnd(steps)
   const { kernel } = run
-  const translator = new TraceTranslator(kernel, trace.addresses, protocol.label)
+  const { isFullyAsynchronous, isFifo = false } = resolveModelCheckSpec(query)
+  const translator = new TraceTranslator(kernel, trace.addresses, protocol.label, isFifo)
   const actions = [...before]
   // Turn off random loss and duplication, because the trace lists all of its own faults.
   if (scenario.network.loss + scenario.network.duplication > 0) {
@@ -51,7 +52,12 @@ export function convertTraceToScenario<S, M, T, C>(
     while (settles === true && !run.isSettled && run.step());
   }
   for (const transition of trace.transitions) {
+    if (transition.do === 'start') {
+      run.stepUserAction()
+      continue
+    }
     perform(translator.actionOf(transition))
+    if (isFullyAsynchronous) continue
     // The model checker permanently discards messages to a crashed or unreachable node, so the replay must drop them
     // too.
     if (transition.do === 'act' && DISCONNECTING_ACTIONS.includes(transition.action.do) && settles !== true)
@@ -80,16 +86,23 @@ class TraceTranslator<S, M, T, C> {
   readonly #kernel: Kernel<S, M, T, C>
   readonly #label: (message: M) => string
   readonly #first: number
+  readonly #isFifo: boolean
   readonly #addresses: readonly Address[]
 
-  constructor(kernel: Kernel<S, M, T, C>, addresses: readonly Address[], label: (message: M) => string) {
+  constructor(
+    kernel: Kernel<S, M, T, C>,
+    addresses: readonly Address[],
+    label: (message: M) => string,
+    isFifo: boolean,
+  ) {
+    this.#isFifo = isFifo
     this.#addresses = addresses
     this.#kernel = kernel
     this.#label = label
     this.#first = kernel.operations.length
   }
 
-  actionOf(transition: ModelCheckTransition<M, T>): ScenarioAction {
+  actionOf(transition: Exclude<ModelCheckTransition<M, T>, { do: 'start' }>): ScenarioAction {
     switch (transition.do) {
       case 'act':
         return transition.action
@@ -121,6 +134,7 @@ class TraceTranslator<S, M, T, C> {
     this.#kernel.eachPending((event) => {
       if (event.kind === 'message' && event.from === from && event.to === to) between.push(event)
     })
+    if (this.#isFifo) between.sort((a, b) => a.due_us - b.due_us || a.id - b.id)
     const text = toCanonicalJson(this.#translated(message))
     const label = this.#label(message)
     const found =

@@ -31,7 +31,7 @@ export class StateVectorHash {
 export class VisitedStateSet {
   readonly #hashes: PairIndex
   /** Two numbers for each state: the index of its parent, and the transition from the parent. */
-  #origins = new Int32Array(1024)
+  #origins = new Float64Array(1024)
   readonly #memory: MemoryBudget
 
   constructor(memory = new MemoryBudget()) {
@@ -49,7 +49,7 @@ export class VisitedStateSet {
     const index = this.#hashes.add(low, high)
     if (index < size) return index
     if (2 * index === this.#origins.length) {
-      const longer = new Int32Array(2 * this.#origins.length)
+      const longer = new Float64Array(2 * this.#origins.length)
       longer.set(this.#origins)
       this.#origins = longer
     }
@@ -63,7 +63,7 @@ export class VisitedStateSet {
   pathTo(index: number): number[] {
     const events: number[] = []
     for (let at = index; (this.#origins[2 * at] as number) >= 0; at = this.#origins[2 * at] as number)
-      events.push((this.#origins[2 * at + 1] as number) >>> 0)
+      events.push(this.#origins[2 * at + 1] as number)
     return events.reverse()
   }
 }

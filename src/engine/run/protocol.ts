@@ -159,6 +159,8 @@ interface ProtocolChecking<S, M, T> {
   monitors?(world: RunningWorld<S>): InvariantMonitors
   /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
   evaluateResult?(operation: UserOperation, world: RunningWorld<S>): unknown
+  /** The model checker bounds whose defaults differ in this lab. */
+  readonly defaultBounds?: Partial<ModelCheckBounds>
   /** Returns the model checker settings for one property, or for all invariants if `property` is undefined. */
   modelCheckSpec?(scenario: Scenario, property: string | undefined, bounds: ModelCheckBounds): ModelCheckSpec<S, M, T>
 }

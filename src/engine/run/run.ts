@@ -130,6 +130,12 @@ export class ScenarioRun<S, M, T, C> {
     return this.#urgent[this.#nextUrgent] !== undefined
   }
 
+  /** The protocol's startup instructions that have not run yet. The list is empty while a user action comes first. */
+  get pendingStartup(): readonly KernelInstruction<C>[] {
+    const pending = this.#urgent.slice(this.#nextUrgent)
+    return pending[0]?.label.action === undefined ? pending.map(({ instruction }) => instruction) : []
+  }
+
   /** Returns the actions that found nothing to act on and, if the run has ended, the actions that never became due. */
   skippedActions(hasEnded: boolean): SkippedAction[] {
     const inProgress = new Set(

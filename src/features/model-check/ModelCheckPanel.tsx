@@ -59,6 +59,12 @@ const FAULT_CONTROLS: readonly FaultControl[] = [
   },
 ]
 
+/** In a fully asynchronous search, the bound counts every timeout, not only the early ones. */
+const ALL_TIMEOUTS_TEXT = {
+  label: 'Timeouts',
+  title: 'Maximum number of timers that may fire in one run. They may fire at any time.',
+}
+
 /** Shows the answer to "Can this break?": a counterexample, or the assumptions under which there is none. */
 export function ModelCheckPanel() {
   const numberOf = useStepNumberFormatter()
@@ -70,11 +76,14 @@ export function ModelCheckPanel() {
   const found = report?.kind === 'failed' ? undefined : report?.found
   const isWorking = report === undefined || report.kind === 'working'
   const canContinue = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
-  const { settles } = defaultModelCheckSettings(opened.protocol, opened.scenario, property.name)
+  const { settles, isFullyAsynchronous } = defaultModelCheckSettings(opened.protocol, opened.scenario, property.name)
   const isOffered = ({ key, isMessageLevel }: FaultControl) =>
     !(settles && isMessageLevel && faultBudget[key] === 0) &&
     !(key === 'crashes' && opened.protocol.script?.hasMachines) &&
     (key !== 'rounds' || faultBudget.rounds > 0 || found?.waitsForTimers === true)
+  const controls = FAULT_CONTROLS.filter(isOffered).map((control) =>
+    isFullyAsynchronous && control.key === 'timeouts' ? { ...control, ...ALL_TIMEOUTS_TEXT } : control,
+  )
   const isElsewhere = opened.branch === target.branch && opened.cursor !== target.step
   return (
     <div className={styles.answer} data-outcome={isWorking ? 'working' : (found?.outcome ?? 'failed')}>
@@ -102,7 +111,7 @@ export function ModelCheckPanel() {
       )}
       <div className={styles.faults}>
         <span>Allow up to:</span>
-        {FAULT_CONTROLS.filter(isOffered).map(({ key, label, title }) => (
+        {controls.map(({ key, label, title }) => (
           <NumberStepper
             key={key}
             label={label}

@@ -1,8 +1,8 @@
+import { describeModelCheckAssumptions } from '../../engine/checker/assumptions.ts'
 import { createModelCheckQuery, defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import { ModelChecker, type ModelCheckResult } from '../../engine/checker/modelChecker.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
 import { describeModelCheckBounds, type ReportedModelCheckBounds } from '../../engine/checker/reportedBounds.ts'
-import { describeModelCheckAssumptions } from '../../engine/checker/runModelCheck.ts'
 import type { ModelCheckQuery } from '../../engine/checker/stateSpace.ts'
 import { convertTraceToScenario } from '../../engine/checker/traceToScenario.ts'
 import type { Sentence } from '../../engine/kernel/role.ts'
@@ -64,7 +64,7 @@ export class CounterexampleSearch {
     this.#move = defaultModelCheckSettings(protocol, scenario, property).move
     this.#checker = new ModelChecker(this.#query)
     this.#rules = describeModelCheckAssumptions(this.#query)
-    this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
+    this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...this.#query.bounds }
   }
 
   /** Continues the search for about the given time. */
@@ -89,10 +89,9 @@ export class CounterexampleSearch {
     const { protocol, run, scenario: original } = this.#query
     const { scenario, steps } = convertTraceToScenario(this.#query, this.#checker.counterexampleTrace())
     const from = run.kernel.steps
-    const [action, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step) as [
-      ScenarioAction,
-      ...ScenarioAction[],
-    ]
+    // A branch needs an action, but the random choices of the startup steps alone can cause a violation.
+    const noOpAction: ScenarioAction = { do: 'steady', at_step: steps }
+    const [action = noOpAction, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step)
     const scripted = original.actions.filter(({ at_step }) => at_step === undefined).length
     const { choices, until_ms = 0 } = scenario
     const way = {

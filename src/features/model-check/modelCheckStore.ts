@@ -50,6 +50,7 @@ interface ModelCheckState {
 export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
   let worker: Worker | undefined
   let stopWatching: (() => void) | undefined
+  let labDefaults: Partial<ModelCheckBounds> | undefined
   const postCommand = (command: ModelCheckWorkerCommand) => worker?.postMessage(command)
 
   function search(target: CheckTarget, faultBudget: FaultBudget): void {
@@ -84,7 +85,11 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
         // The result appears in the Invariants pane, wherever the user started the search.
         useSidebar.getState().reveal('Checks')
       }
-      search({ property, branch: opened.branch, step: opened.cursor }, get().faultBudget)
+      // The user's numbers carry over to other labs, unless the labs have different defaults.
+      const { defaultBounds } = opened.protocol.checking ?? {}
+      const faultBudget = defaultBounds === labDefaults ? get().faultBudget : { ...NO_FAULTS, ...defaultBounds }
+      labDefaults = defaultBounds
+      search({ property, branch: opened.branch, step: opened.cursor }, faultBudget)
     },
 
     setFaultBudget(change) {
