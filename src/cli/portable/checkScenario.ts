@@ -1,4 +1,4 @@
-import { createModelCheckQuery } from '../../engine/checker/createQuery.ts'
+import { createModelCheckQuery, defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import type { ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
 import {
   type ModelCheckProgressListener,
@@ -42,13 +42,10 @@ export function checkScenario(
   onProgress?: ModelCheckProgressListener,
 ): ModelCheckReport {
   const protocol = getLoadedProtocol(scenario.lab)
-  const errors = [
-    ...validatePropertyName(
-      property,
-      propertySuiteOf(protocol, scenario).properties.map(({ name }) => name),
-    ),
-    ...validateLimits(limits, limitPrefix),
-  ]
+  const names = propertySuiteOf(protocol, scenario).properties.map(({ name }) => name)
+  const errors = [...validatePropertyName(property, names), ...validateLimits(limits, limitPrefix)]
+  if (settle && defaultModelCheckSettings(protocol, scenario, property).isFullyAsynchronous)
+    errors.push({ path: `${limitPrefix}settle`, text: 'this option is not available for your own protocol' })
   if (errors.length > 0) throw new InputError(errors)
   const bounds = Object.fromEntries(Object.entries(limits).map(([name, value]) => [name, Number(value)]))
   const question = createModelCheckQuery(protocol, scenario, 0, {
@@ -66,6 +63,8 @@ export function checkScenario(
 }
 
 function validatePropertyName(property: string | undefined, names: readonly string[]): ValidationError[] {
+  if (names.length === 0)
+    return [{ path: 'invariants', text: 'the protocol has no invariants, so there is nothing to check' }]
   if (property === undefined || names.includes(property)) return []
   const similar = findSimilarNames(property, names)
   const advice = similar.length > 0 ? formatSuggestions(similar) : `The invariants are ${names.join(', ')}.`

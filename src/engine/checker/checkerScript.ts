@@ -25,11 +25,13 @@ export class ModelCheckerActions {
   readonly addresses: readonly Address[]
 
   /**
+   * @param unordered Further actions that run once each, in any order.
    * @param existingNodes The nodes that exist at the start of the search.
    * @param nodesOf Returns the nodes that an action applies to.
    */
   constructor(
     planned: readonly ScenarioAction[],
+    unordered: readonly ScenarioAction[],
     may: readonly ScenarioAction[],
     existingNodes: readonly Address[],
     nodesOf: (action: ScenarioAction) => readonly Address[],
@@ -41,7 +43,7 @@ export class ModelCheckerActions {
       if (part === undefined) parts.push({ node, actions: [action] })
       else part.actions.push(action)
     }
-    this.parts = parts
+    this.parts = [...parts, ...unordered.map((action) => ({ node: undefined, actions: [action] }))]
     const addresses = [...new Set([...existingNodes, ...[...planned, ...may].flatMap(nodesOf)])]
     this.addresses = addresses
     // An action for all nodes becomes a separate action for each node.

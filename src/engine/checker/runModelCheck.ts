@@ -104,5 +104,5 @@ function isViolatedAtEnd<S, M, T, C>(
   property: string,
 ): boolean {
   const run = new ScenarioRun(protocol, scenario)
-  return run.toEnd(MAX_REPLAY_STEPS) && !protocol.suite.checkProperty(run.kernel, property).holds
+  return run.toEnd(MAX_REPLAY_STEPS) && !propertySuiteOf(protocol, scenario).checkProperty(run.kernel, property).holds
 }

@@ -54,13 +54,18 @@ export function createStateSpace<S, M, T, C>(
   // The nodes' startup steps cannot be postponed, so they run before the search or as its first transitions.
   while (run.isIntervening && !(spec.isFullyAsynchronous && run.pendingStartup.length > 0)) run.step()
   const startup = run.pendingStartup.filter((item) => 'node' in item && kernel.status(item.node) === 'up')
-  const planned = [...run.planned, ...(spec.extraActions ?? [])].filter(
+  const planned = run.planned.filter(
     (action) => spec.isOrderingOnly?.(action) !== true && spec.reduction?.hasNoEffect?.(action) !== true,
   )
-  const script = new ModelCheckerActions(planned, scenario.may ?? [], kernel.addresses, (action) =>
-    Array.from(instructionsForAction(action, protocol, scenario, kernel), (item) =>
-      'node' in item ? [item.node] : [],
-    ).flat(),
+  const script = new ModelCheckerActions(
+    planned,
+    spec.extraActions ?? [],
+    scenario.may ?? [],
+    kernel.addresses,
+    (action) =>
+      Array.from(instructionsForAction(action, protocol, scenario, kernel), (item) =>
+        'node' in item ? [item.node] : [],
+      ).flat(),
   )
   const nodeTransitions = new NodeTransitionCache(protocol.behavior(scenario), script.addresses, spec, memory)
   const stateCodec = new StateVectorCodec(nodeTransitions, kernel, script, spec, startup)

@@ -1,0 +1,47 @@
+import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { loadProtocolModule } from './runtime/protocolSandbox.ts'
+import type { CustomConfig, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
+
+const DEFAULT_BOUNDS: Partial<ModelCheckBounds> = { timeouts: 2 }
+
+/** These actions pick one order of events or refer to the messages of one run. The search tries every order. */
+const ORDERING_ACTIONS = ['advance', 'deliver', 'delay', 'drop', 'duplicate', 'fire', 'steady']
+
+const isCommand = (action: ScenarioAction): boolean => action.do === 'command'
+
+function customModelCheckSpec(scenario: Scenario): ModelCheckSpec<CustomNodeState, CustomMessage, CustomTimer> {
+  const isFifo = scenario.network.fifo === true
+  const scripted = scenario.actions.filter(({ at_step }) => at_step === undefined)
+  const { commands } = loadProtocolModule((scenario.config as unknown as CustomConfig).source)
+  // Without this default, a protocol that only reacts to commands would hold because nothing ever happens.
+  const triesAllCommands = scenario.may === undefined && !scripted.some(isCommand)
+  const extraActions = triesAllCommands
+    ? commands.flatMap(({ name, nodes }) => nodes.map((node): ScenarioAction => ({ do: 'command', node, name })))
+    : []
+  const commandRule = triesAllCommands
+    ? 'The scenario lists no commands, so each command may run once at each node that offers it, at any time and in any order.'
+    : 'Each remaining command in the scenario’s actions runs once, at any time. The commands of one node keep their order.'
+  return {
+    isFullyAsynchronous: true,
+    isFifo,
+    ignoresOperations: true,
+    extraActions,
+    isOrderingOnly: (action) => ORDERING_ACTIONS.includes(action.do),
+    restrictions: [
+      ...(isFifo ? ['FIFO channels'] : []),
+      ...(extraActions.length > 0 ? ['each command at most once per node'] : []),
+    ],
+    rules: [
+      'Every node runs onStart before any other event. The number of states counts only the states after that.',
+      ...(commands.length > 0 ? [commandRule] : []),
+      ...(scripted.some((action) => !isCommand(action) && !ORDERING_ACTIONS.includes(action.do))
+        ? ['Each remaining crash, recovery, partition and heal in the scenario’s actions may happen once, at any time.']
+        : []),
+    ],
+    reduction: { postponesIgnoredMessages: !isFifo, triesRandomRuns: true },
+  }
+}
+
+/** The model checker settings of a user's protocol. */
+export const customModelChecking = { defaultBounds: DEFAULT_BOUNDS, modelCheckSpec: customModelCheckSpec }
