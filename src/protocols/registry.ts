@@ -15,6 +15,7 @@ const loaders: Readonly<Record<string, () => Promise<unknown>>> = {
   tiers: async () => (await import('./tiers/protocol.ts')).tiersProtocol,
   threads: async () => (await import('./threads/protocol.ts')).threadsProtocol,
   stack: async () => (await import('./stack/protocol.ts')).wholeStackProtocol,
+  custom: async () => (await import('./custom/protocol.ts')).loadCustomProtocol(),
 }
 
 const loaded = new Map<string, AnyProtocol>()

@@ -1,3 +1,4 @@
+import { FifoChannels } from '../network/fifoChannels.ts'
 import { type NetworkConfig, SimulatedNetwork } from '../network/network.ts'
 import type { MessageDelaySource } from '../network/transit.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
@@ -36,6 +37,7 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
   readonly #replaceableTimers = new Map<string, TimerId>()
   readonly #streams: RandomStreams
   readonly #network: SimulatedNetwork
+  readonly #fifoChannels: FifoChannels | undefined
   readonly #context: KernelContext<M, T>
   readonly #addressIndex = new NodeAddressIndex()
   readonly #states: S[] = []
@@ -68,6 +70,7 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     this.#evaluateResult = evaluateResult
     this.#streams = new RandomStreams(seed)
     this.#network = new SimulatedNetwork(network, this.#streams)
+    this.#fifoChannels = network.fifo ? new FifoChannels() : undefined
     this.#context = new KernelContext(this)
   }
 
@@ -358,6 +361,7 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     if (instruction.do === 'deliver') {
       this.#queue.cancel(handle)
       this.#release(payload)
+      this.#restoreFifoOrder(from, to)
       this.#deliver(to, from, instruction.message, payload)
       return true
     }
@@ -372,8 +376,9 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
       timerSeq: null,
     })
     if (instruction.do === 'duplicate') {
-      const id = this.#enqueue(to, from, dueAt, payload)
-      this.#observer?.sent(id, sender, receiver, payload, dueAt, instruction.message)
+      const copyDueAt = this.#fifoChannels?.schedule(from, to, dueAt) ?? dueAt
+      const id = this.#enqueue(to, from, copyDueAt, payload)
+      this.#observer?.sent(id, sender, receiver, payload, copyDueAt, instruction.message)
     } else {
       this.#queue.cancel(handle)
       if (instruction.do === 'drop') {
@@ -385,9 +390,27 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
         this.#queue.push(later, instruction.message, EventKind.message, to, from, payload)
         this.#observer?.rescheduled(instruction.message, later)
       }
+      this.#restoreFifoOrder(from, to)
     }
     this.#endStep()
     return true
+  }
+
+  /** Schedules a FIFO channel again after an action on one of its messages. A delay also holds up the later messages. */
+  #restoreFifoOrder(from: number, to: number): void {
+    if (this.#fifoChannels === undefined) return
+    const channel: PendingEvent[] = []
+    this.#queue.forEach((event) => {
+      if (event.kind === EventKind.message && event.from === from && event.to === to) channel.push(event)
+    })
+    this.#fifoChannels.clear(from, to)
+    for (const { handle, seq, dueAt, payload } of channel.sort((a, b) => a.seq - b.seq)) {
+      const arrival = this.#fifoChannels.schedule(from, to, dueAt)
+      if (arrival === dueAt) continue
+      this.#queue.cancel(handle)
+      this.#queue.push(arrival, seq, EventKind.message, to, from, payload)
+      this.#observer?.rescheduled(seq, arrival)
+    }
   }
 
   #worldStep(kind: 'partition' | 'heal' | 'advance', input: unknown, change: () => void): boolean {
@@ -436,14 +459,19 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
       this.#observer?.sent(id, sender, to, message, undefined, undefined, lost)
       return
     }
-    const dueAt = this.now_us + delay
+    const dueAt = this.#arrivalTime(from, receiver, delay)
     const id = this.#enqueue(receiver, from, dueAt, message)
     this.#observer?.sent(id, sender, to, message, dueAt)
     if (!local && this.#network.duplicates()) {
-      const duplicateDueAt = this.now_us + this.#transitTime(message, this.#network.duplicateTransit, sender, to)
+      const duplicateDelay = this.#transitTime(message, this.#network.duplicateTransit, sender, to)
+      const duplicateDueAt = this.#arrivalTime(from, receiver, duplicateDelay)
       const copy = this.#enqueue(receiver, from, duplicateDueAt, message)
       this.#observer?.sent(copy, sender, to, message, duplicateDueAt, id)
     }
+  }
+
+  #arrivalTime(from: number, to: number, delay: Microseconds): Microseconds {
+    return this.#fifoChannels?.schedule(from, to, this.now_us + delay) ?? this.now_us + delay
   }
 
   #transitTime(message: M, transit: MessageDelaySource, from: Address, to: Address): Microseconds {

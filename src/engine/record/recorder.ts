@@ -171,8 +171,8 @@ export class Recorder<S, M, T, C> {
         record.lost = lost
         this.#incrementalChecker?.ended(record.message)
       },
-      rescheduled: (_id, dueAt) => {
-        const record = this.#message
+      rescheduled: (id, dueAt) => {
+        const record = recording.message(id)
         if (record === undefined) return
         const plan = { untilStep: current(), dueAt_us: record.dueAt_us }
         record.earlierPlans = [...(record.earlierPlans ?? []), plan]

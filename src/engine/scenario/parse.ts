@@ -59,8 +59,8 @@ export interface ScenarioFormat {
   readonly userCode?: UserCodeRunner
   /** Returns the initial number of nodes, in labs whose scenarios can have more nodes than the page can show. */
   nodeCount?(scenario: Scenario): number
-  /** The property names that are valid in `expect`. */
-  readonly properties: readonly string[]
+  /** The property names that are valid in `expect`. If they depend on the scenario, `check` validates them instead. */
+  readonly properties?: readonly string[]
   /** The pseudocode lines that may be disabled or replaced. */
   readonly mutations?: readonly CodeMutation[]
   /**
@@ -201,14 +201,14 @@ function newerVersionError(schema: unknown): ValidationError | undefined {
 
 function validateExpectations(
   fields: Record<string, unknown>,
-  format: ScenarioFormat,
+  { properties }: ScenarioFormat,
   isValid: (path: readonly (string | number)[]) => boolean,
 ): ValidationError[] {
-  if (!Array.isArray(fields.expect)) return []
+  if (properties === undefined || !Array.isArray(fields.expect)) return []
   return fields.expect.flatMap((expectation: { property: string }, i) => {
-    if (!isValid(['expect', i]) || format.properties.includes(expectation.property)) return []
+    if (!isValid(['expect', i]) || properties.includes(expectation.property)) return []
     const path = formatDocumentPath(['expect', i, 'property'])
-    return [validationError(path, `one of ${format.properties.join(', ')}`, expectation.property, format.properties)]
+    return [validationError(path, `one of ${properties.join(', ')}`, expectation.property, properties)]
   })
 }
 

@@ -1,0 +1,92 @@
+import * as v from 'valibot'
+import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { commonActionSchemas, defineActionSchema, scenarioSchema, textSchema } from '../../engine/scenario/schema.ts'
+import { isObject, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import {
+  type DocumentPath,
+  type IsValidAtPath,
+  type ValidationError,
+  validationError,
+} from '../../engine/scenario/validationError.ts'
+import { actionsAcceptedBySchema } from '../formatChecks.ts'
+import { validatePartitionGroups } from '../validatePartitionGroups.ts'
+import { ProtocolCodeError } from './runtime/codeError.ts'
+import { PROTOCOL_LIMITS } from './runtime/limits.ts'
+import { loadProtocolModule } from './runtime/protocolSandbox.ts'
+import type { ProtocolModule } from './runtime/types.ts'
+
+const nodeSchema = textSchema(PROTOCOL_LIMITS.nodeNameCharacters)
+
+const configSchema = strictObjectSchema({
+  source: withDescription(
+    'The protocol: a JavaScript module whose default export has the nodes, their handlers and the invariants.',
+    textSchema(PROTOCOL_LIMITS.sourceCharacters),
+  ),
+})
+
+const actionSchema = v.variant('do', [
+  defineActionSchema('command', 'Runs one of the protocol’s commands at a node.', {
+    node: withDescription('The node that runs the command.', nodeSchema),
+    name: withDescription(
+      'The name of the command in the protocol’s field "commands".',
+      textSchema(PROTOCOL_LIMITS.nameCharacters),
+    ),
+  }),
+  ...commonActionSchemas(nodeSchema),
+])
+
+/** The valid names of nodes, commands and invariants come from the user's module, so validation evaluates it. */
+export const customScenarioFormat: ScenarioFormat = {
+  schema: scenarioSchema('custom', configSchema, actionSchema),
+  check(document, isValidAt) {
+    if (!isObject(document.config) || !isValidAt(['config'])) return []
+    try {
+      const module = loadProtocolModule(document.config.source as string)
+      return [
+        ...actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution']).flatMap(({ action, path }) =>
+          validateAction(module, action, path),
+        ),
+        ...validateExpectedInvariants(module, document.expect, isValidAt),
+      ]
+    } catch (error) {
+      if (error instanceof ProtocolCodeError) return [{ path: 'config.source', text: error.message }]
+      throw error
+    }
+  },
+}
+
+function validateAction(module: ProtocolModule, action: ScenarioAction, path: DocumentPath): ValidationError[] {
+  const { nodes, commands } = module
+  if (action.do === 'partition') {
+    const expected = (node: string) => (nodes.includes(node) ? undefined : `one of ${nodes.join(', ')}`)
+    return validatePartitionGroups(action.groups as string[][], [...path, 'groups'], expected, nodes)
+  }
+  if (action.node === undefined) return []
+  if (action.do !== 'command') return validateName([...path, 'node'], action.node, nodes, 'nodes')
+  const command = commands.find(({ name }) => name === action.name)
+  return command === undefined
+    ? validateName([...path, 'name'], action.name, commands.map(nameOf), 'commands')
+    : validateName([...path, 'node'], action.node, command.nodes, 'nodes for this command')
+}
+
+function validateExpectedInvariants(
+  { invariants }: ProtocolModule,
+  expectations: unknown,
+  isValidAt: IsValidAtPath,
+): ValidationError[] {
+  if (!Array.isArray(expectations)) return []
+  return expectations.flatMap((expectation: { property: string }, i) =>
+    isValidAt(['expect', i])
+      ? validateName(['expect', i, 'property'], expectation.property, invariants.map(nameOf), 'invariants')
+      : [],
+  )
+}
+
+const nameOf = ({ name }: { readonly name: string }): string => name
+
+function validateName(path: DocumentPath, name: unknown, known: readonly string[], noun: string): ValidationError[] {
+  if (known.includes(name as string)) return []
+  const expected = known.length > 0 ? `one of ${known.join(', ')}` : `one of the protocol’s ${noun} (it has none)`
+  return [validationError(path, expected, name, known)]
+}

@@ -1,0 +1,27 @@
+import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import type { ProtocolJson } from './runtime/types.ts'
+import type { CustomMessage } from './state.ts'
+
+/** A label must fit on an arrow of the figure. */
+const MAX_LABEL_CHARACTERS = 24
+/** An event name contains a message's kind, and scenario files limit the length of event names. */
+const MAX_KIND_CHARACTERS = 80
+
+/** Returns the `type` field of a message. A message that is only a string is its own type. */
+function typeOfBody(body: ProtocolJson): string | undefined {
+  const type = isObject(body) ? body.type : body
+  return typeof type === 'string' && type !== '' ? type : undefined
+}
+
+export function wrapCustomMessage(body: ProtocolJson): CustomMessage {
+  return { kind: typeOfBody(body)?.slice(0, MAX_KIND_CHARACTERS) ?? 'message', body }
+}
+
+/** Returns a message's type, or the start of its JSON text if it has no type. */
+export function formatCustomMessageLabel({ body }: Pick<CustomMessage, 'body'>): string {
+  return shortenWithEllipsis(typeOfBody(body) ?? JSON.stringify(body), MAX_LABEL_CHARACTERS)
+}
+
+export function shortenWithEllipsis(text: string, maxCharacters: number): string {
+  return text.length <= maxCharacters ? text : `${text.slice(0, maxCharacters - 1)}…`
+}

@@ -1,0 +1,163 @@
+import type { StepEvent } from '../../engine/kernel/observer.ts'
+import {
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Sentence,
+  type StepExplanation,
+  say,
+} from '../../engine/kernel/role.ts'
+import { isSameData } from '../../engine/record/difference.ts'
+import { nodeNounPhrase } from '../../engine/record/narrate.ts'
+import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { customSourceLineId } from './listing.ts'
+import { formatCustomMessageLabel, shortenWithEllipsis } from './messages.ts'
+import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJson, ProtocolModule } from './runtime/types.ts'
+import type { CustomCommand, CustomNodeState, CustomTimer } from './state.ts'
+
+/** A sentence names at most this many fields, messages, receivers or timers. It only counts the others. */
+const MAX_NAMED_ITEMS = 3
+const MAX_VALUE_CHARACTERS = 40
+
+/** One call of a user's handler, with its outcome. */
+interface HandlerCall {
+  readonly node: string
+  readonly input: ProtocolHandlerInput
+  readonly before: CustomNodeState
+  readonly after: CustomNodeState
+  readonly effects: readonly ProtocolEffect[]
+}
+
+/** Returns the lines that a handler ran, followed by its `ctx.say` texts or, without those, a generated narration. */
+export function explainCustomHandler(module: ProtocolModule, call: HandlerCall): StepExplanation[] {
+  const { input, effects } = call
+  const handlerLines =
+    input.handler === 'command'
+      ? module.commands.find(({ name }) => name === input.name)?.lines
+      : module.handlers[input.handler]
+  const lines = new Set([handlerLines?.from, ...effects.map(({ line }) => line)])
+  // The engine adds the period at the end of each sentence.
+  const texts = effects.flatMap((effect) => (effect.kind === 'say' && effect.text.trim().replace(/\.$/, '')) || [])
+  return [
+    ...[...lines].flatMap((line) => (typeof line === 'number' ? { line: customSourceLineId(line) } : [])),
+    ...(texts.length > 0 ? texts.map((text) => ({ says: [text] })) : [generateNarration(call)]),
+  ]
+}
+
+export function explainCustomCrash(node: string, before: CustomNodeState, after: CustomNodeState): StepExplanation {
+  const lost = changedFields(before, after).map((field) => [changedValueInSentence(field)])
+  const crashes = say`${nodeNounPhrase(node, true)} crashes`
+  if (lost.length === 0) return { says: say`${crashes} and stops responding` }
+  const fields = joinAsList(limitItems(lost, (count) => formatCount(count, 'other field')))
+  return {
+    says: say`${crashes}. It loses ${lost.length === 1 ? 'the value' : 'the values'} of ${fields}, because only durable fields survive a crash`,
+  }
+}
+
+/** Describes the events that have a name from the user's module, for the timeline. */
+export function describeCustomEvent({ kind, node, input }: StepEvent): string | undefined {
+  if (kind === 'timer') return `the timer “${(input as CustomTimer).kind}” fires at ${node}`
+  const command = input as CustomCommand
+  return kind === 'command' && command.handler === 'command' ? `${node} runs the command “${command.do}”` : undefined
+}
+
+function generateNarration({ node, input, before, after, effects }: HandlerCall): StepExplanation {
+  const choices = effects.flatMap((effect) =>
+    effect.kind === 'choose' ? [formatValue(effect.options[effect.index] as ProtocolJson)] : [],
+  )
+  const chosen = limitItems(
+    choices.map((text) => [text]),
+    (count) => formatCount(count, 'other value'),
+  )
+  const decisions = [
+    ...(chosen.length > 0 ? [say`chooses ${joinAsList(chosen)}`] : []),
+    ...limitItems(describeChanges(before, after), (count) => `changes ${formatCount(count, 'other field')}`),
+  ]
+  const actions = [...describeSends(effects), ...describeTimers(effects)]
+  const subject = nodeNounPhrase(node, true)
+  if (decisions.length + actions.length === 0)
+    return { says: say`${subject} ${describeInput(input)}. Its state does not change` }
+  return {
+    says: say`${subject} ${joinAsList([describeInput(input), ...decisions])}`,
+    ...(actions.length > 0 && { sends: joinAsList(actions) }),
+  }
+}
+
+function describeInput(input: ProtocolHandlerInput): Sentence {
+  switch (input.handler) {
+    case 'onStart':
+      return ['starts']
+    case 'onRecover':
+      return ['recovers']
+    case 'onMessage':
+      return say`receives ${quoteMessage(formatCustomMessageLabel({ body: input.message }))} from ${nodeNounPhrase(input.from)}`
+    case 'onTimer':
+      return say`handles its timer “${input.name}”`
+    case 'command':
+      return say`runs the command “${input.name}”`
+  }
+}
+
+/** Returns one clause for each changed value. Nested objects are compared field by field: "sets votes.P1 to …". */
+function describeChanges(before: CustomNodeState, after: CustomNodeState, prefix = ''): Sentence[] {
+  return changedFields(before, after).flatMap((field) => {
+    const [old, value, path] = [before[field], after[field], prefix + field]
+    if (!Object.hasOwn(after, field)) return [say`deletes ${path}`]
+    if (isObject(old) && isObject(value))
+      return describeChanges(old as CustomNodeState, value as CustomNodeState, `${path}.`)
+    if (Array.isArray(old) && Array.isArray(value) && isSameData(old, value.slice(0, -1)))
+      return [say`appends ${changedValueInSentence(formatValue(value.at(-1)))} to ${path}`]
+    return [say`sets ${path} to ${changedValueInSentence(formatValue(value as ProtocolJson))}`]
+  })
+}
+
+function changedFields(before: CustomNodeState, after: CustomNodeState): string[] {
+  return Object.keys({ ...before, ...after })
+    .filter((field) => !isSameData(before[field], after[field]))
+    .sort()
+}
+
+/** Returns one clause for each message label, with all receivers of that label. */
+function describeSends(effects: readonly ProtocolEffect[]): readonly Sentence[] {
+  const receiversByLabel = new Map<string, Set<string>>()
+  for (const effect of effects) {
+    if (effect.kind !== 'send') continue
+    const label = formatCustomMessageLabel({ body: effect.message })
+    receiversByLabel.set(label, (receiversByLabel.get(label) ?? new Set<string>()).add(effect.to))
+  }
+  const clauses = [...receiversByLabel].map(
+    ([label, receivers]) => say`sends ${quoteMessage(label)} to ${describeReceivers([...receivers])}`,
+  )
+  return limitItems(clauses, (count) => `sends ${formatCount(count, 'other kind')} of message`)
+}
+
+function describeReceivers(nodes: readonly string[]): Sentence {
+  if (nodes.length === 1) return nodeNounPhrase(nodes[0] as string)
+  if (nodes.length > MAX_NAMED_ITEMS) return [formatCount(nodes.length, 'node')]
+  return say`nodes ${joinAsList(nodes.map((node) => [nodeInSentence(node)]))}`
+}
+
+/** Only the last call for each timer counts, because it replaces the earlier calls. */
+function describeTimers(effects: readonly ProtocolEffect[]): readonly Sentence[] {
+  const clauses = new Map<string, Sentence>()
+  for (const effect of effects) {
+    if (effect.kind === 'setTimer') clauses.set(effect.name, say`sets the timer “${effect.name}” to ${effect.ms} ms`)
+    if (effect.kind === 'clearTimer') clauses.set(effect.name, say`clears the timer “${effect.name}”`)
+  }
+  return limitItems([...clauses.values()], (count) => `changes ${formatCount(count, 'other timer')}`)
+}
+
+const quoteMessage = (label: string): Sentence => say`“${messageInSentence(label)}”`
+
+const formatValue = (value: ProtocolJson): string => shortenWithEllipsis(JSON.stringify(value), MAX_VALUE_CHARACTERS)
+
+function limitItems(items: readonly Sentence[], describeRest: (count: number) => string): readonly Sentence[] {
+  if (items.length <= MAX_NAMED_ITEMS) return items
+  return [...items.slice(0, MAX_NAMED_ITEMS - 1), [describeRest(items.length - MAX_NAMED_ITEMS + 1)]]
+}
+
+/** Joins items as in "a, b and c". */
+function joinAsList(items: readonly Sentence[]): Sentence {
+  return items.flatMap((item, i) => (i === 0 ? item : [i === items.length - 1 ? ' and ' : ', ', ...item]))
+}

@@ -1,0 +1,66 @@
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import type { LabProtocol } from '../../engine/run/protocol.ts'
+import { customScenarioFormat } from './format.ts'
+import { createCustomListing } from './listing.ts'
+import { formatCustomMessageLabel } from './messages.ts'
+import { describeCustomEvent } from './narration.ts'
+import { customProgress } from './progress.ts'
+import { customPropertySuite } from './properties.ts'
+import { createCustomRole } from './role.ts'
+import { loadProtocolModule, loadProtocolSandbox } from './runtime/protocolSandbox.ts'
+import type { ProtocolModule } from './runtime/types.ts'
+import type { CustomCommand, CustomConfig, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
+
+type CustomProtocol = LabProtocol<CustomNodeState, CustomMessage, CustomTimer, CustomCommand>
+
+const moduleOf = (config: unknown): ProtocolModule => loadProtocolModule((config as CustomConfig).source)
+
+/** Runs the protocol that the user wrote in `config.source`. An error in that code throws a `ProtocolCodeError`. */
+const customProtocol: CustomProtocol = {
+  lab: 'custom',
+  format: customScenarioFormat,
+  suite: (config) => customPropertySuite(moduleOf(config)),
+  behavior({ config }) {
+    const role = createCustomRole(moduleOf(config))
+    return { role: () => role, spawn: () => undefined }
+  },
+  initialNodes({ config }) {
+    const { nodes, initialStates } = moduleOf(config)
+    // A run replaces fields in place, and all runs of a module share its initial states.
+    return nodes.map((node, i) => [node, { ...initialStates[i] }])
+  },
+  // The engine handles the common actions, such as crash, so the action is always a command.
+  instructions: ({ node, name }) => [
+    createCommandInstruction(node as string, { do: name as string, handler: 'command' }),
+  ],
+  listing: ({ config }) => createCustomListing((config as CustomConfig).source),
+  label: formatCustomMessageLabel,
+  result: (world) => ({
+    nodes: Object.fromEntries(world.addresses.map((node) => [node, sortedCopyOf(world.state(node) ?? {})])),
+    crashed: world.addresses.filter((node) => world.status(node) === 'crashed'),
+  }),
+  script: {
+    startupInstructions({ config }) {
+      const { nodes, handlers } = moduleOf(config)
+      if (handlers.onStart === undefined) return []
+      return nodes.map((node) => createCommandInstruction(node, { do: 'start', handler: 'onStart' }))
+    },
+    checkPreconditions: ({ do: verb, node }, world) =>
+      verb === 'command' && world.status(node as string) === 'crashed'
+        ? [{ path: '', text: `Node ${node} cannot run a command, because it has crashed.` }]
+        : [],
+  },
+  progress: customProgress,
+  narration: { describeEvent: describeCustomEvent },
+}
+
+/** Fields that a handler added come last in a state. Sorting makes the result independent of that history. */
+function sortedCopyOf(state: CustomNodeState): CustomNodeState {
+  return Object.fromEntries(Object.entries(state).sort(([a], [b]) => (a < b ? -1 : 1)))
+}
+
+/** Even the validation of a scenario evaluates the user's module, so the protocol is usable only with the sandbox. */
+export async function loadCustomProtocol(): Promise<CustomProtocol> {
+  await loadProtocolSandbox()
+  return customProtocol
+}

@@ -1,0 +1,79 @@
+import { KernelContext } from '../../engine/kernel/context.ts'
+import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
+import { fromMilliseconds } from '../../engine/kernel/time.ts'
+import { isSameData } from '../../engine/record/difference.ts'
+import { wrapCustomMessage } from './messages.ts'
+import { explainCustomCrash, explainCustomHandler } from './narration.ts'
+import { createProtocolWorkBudget, runProtocolHandler } from './runtime/protocolSandbox.ts'
+import type { ProtocolEffect, ProtocolHandlerInput, ProtocolModule } from './runtime/types.ts'
+import type { CustomCommand, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
+
+type Context = HandlerContext<CustomMessage, CustomTimer>
+
+/** Returns the role of every node. It runs the user's handlers in the sandbox and applies their effects. */
+export function createCustomRole(
+  module: ProtocolModule,
+): Role<CustomNodeState, CustomMessage, CustomTimer, CustomCommand> {
+  const runBudget = createProtocolWorkBudget()
+
+  function handle(state: CustomNodeState, input: ProtocolHandlerInput, ctx: Context): void {
+    const node = String(ctx.self)
+    const before = { ...state }
+    const { state: after, effects } = runProtocolHandler(module, {
+      node,
+      state: before,
+      input,
+      choose: (options) => ctx.choose(options.length),
+      // The narration and the model checker repeat handlers any number of times, so only a real run has a total limit.
+      ...(ctx instanceof KernelContext && { budget: runBudget }),
+    })
+    const isChanged = overwriteState(state, after)
+    for (const effect of effects) applyEffect(effect, ctx)
+    if (input.handler === 'onStart' && !isChanged && effects.length === 0) ctx.announce?.({ routine: true })
+    if (ctx.explain === undefined) return
+    for (const note of explainCustomHandler(module, { node, input, before, after, effects })) ctx.explain(note)
+  }
+
+  return {
+    onMessage: (state, { body }, from, ctx) =>
+      handle(state, { handler: 'onMessage', message: body, from: String(from) }, ctx),
+    onTimer: (state, { kind }, ctx) => handle(state, { handler: 'onTimer', name: kind }, ctx),
+    onCommand: (state, { do: name, handler }, ctx) =>
+      handle(state, handler === 'onStart' ? { handler } : { handler, name }, ctx),
+    onRecover: (state, ctx) => handle(state, { handler: 'onRecover' }, ctx),
+    onCrash(state, ctx) {
+      const node = String(ctx.self)
+      const before = { ...state }
+      const after = stateAfterCrash(module, node, before)
+      overwriteState(state, after)
+      ctx.explain?.(explainCustomCrash(node, before, after))
+    },
+  }
+}
+
+function applyEffect(effect: ProtocolEffect, ctx: Context): void {
+  if (effect.kind === 'send') ctx.send(effect.to, wrapCustomMessage(effect.message))
+  else if (effect.kind === 'setTimer') ctx.replaceTimer({ kind: effect.name }, fromMilliseconds(effect.ms))
+  else if (effect.kind === 'clearTimer') ctx.replaceTimer({ kind: effect.name }, undefined)
+}
+
+/** The durable fields keep their values. All other fields return to the result of `init`. */
+function stateAfterCrash(module: ProtocolModule, node: string, state: CustomNodeState): CustomNodeState {
+  const initial = module.initialStates[module.nodes.indexOf(node)] as CustomNodeState
+  return Object.fromEntries([
+    ...Object.entries(initial).filter(([field]) => !module.durable.includes(field)),
+    ...Object.entries(state).filter(([field]) => module.durable.includes(field)),
+  ])
+}
+
+/**
+ * Makes the engine's state object equal to `after`, and returns whether it changed. Only changed fields are replaced,
+ * so that a recording shares the others. Nested values are never modified, so several states may share them.
+ */
+function overwriteState(state: Record<string, unknown>, after: CustomNodeState): boolean {
+  const removed = Object.keys(state).filter((field) => !Object.hasOwn(after, field))
+  const changed = Object.keys(after).filter((field) => !isSameData(state[field], after[field]))
+  for (const field of removed) delete state[field]
+  for (const field of changed) state[field] = after[field]
+  return removed.length + changed.length > 0
+}
