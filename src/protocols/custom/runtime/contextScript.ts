@@ -8,7 +8,7 @@ const formatArgument = (value) => (typeof value === 'string' ? stringify(value.s
 const currentLine = () => {
   const { stack } = new Error()
   const start = stack.indexOf(FILE + ':')
-  return start < 0 ? null : parseInt(stack.slice(start + FILE.length + 1))
+  return start < 0 ? null : parseInt(stack.slice(start + FILE.length + 1)) >>> 0 || null
 }
 
 const createContext = (self, nodes, choices, effects) => {

@@ -31,7 +31,7 @@ const copyJson = (root, name) => {
     const isList = isArray(value)
     if (prototype !== (isList ? Array.prototype : Object.prototype) && prototype !== null)
       reject(/^An /.test(typeOf(value)) ? 'An object with its own prototype' : typeOf(value))
-    const result = isList ? [] : {}
+    const result = isList ? [] : { __proto__: null }
     const keys = Reflect.ownKeys(value)
     parents.push(value)
     if (isList) {

@@ -18,7 +18,7 @@ export const PROTOCOL_SETUP_SCRIPT = `'use strict'
 ;(() => {
 const LIMITS = ${JSON.stringify(PROTOCOL_LIMITS)}
 const FILE = '${PROTOCOL_FILE_NAME}'
-const [{ parse, stringify }, { getPrototypeOf }, { isArray }] = [JSON, Object, Array]
+const [{ parse, stringify }, { freeze, getPrototypeOf, values }, { isArray }] = [JSON, Object, Array]
 
 // The reply of a call that was stopped. It stays set if the user's code catches the exception.
 let earlyReply
@@ -33,7 +33,7 @@ const formatFailure = (problem, advice, stack) =>
 const refuse = (problem, advice) => stop(formatFailure(problem, advice, new Error().stack))
 const formatThrown = (error) => {
   try {
-    const text = error instanceof Error || typeof error !== 'object' ? String(error) : stringify(error)
+    const text = error instanceof Error ? String(error) : 'The code threw ' + stringify(error)
     return formatFailure(text, undefined, String(error?.stack))
   } catch {
     return formatFailure('The code threw a value that cannot be shown', undefined, '')
@@ -43,13 +43,13 @@ ${PROTOCOL_ISOLATION_SCRIPT}${PROTOCOL_JSON_SCRIPT}${PROTOCOL_CONTEXT_SCRIPT}
 let protocol, nodes, invariants, variableNames, readVariables, initialValues
 
 const refuseChangedVariables = () => {
-  const values = readVariables()
-  for (let i = 0; i < values.length; i++)
-    if (!Object.is(values[i], initialValues[i])) refuse('The top-level variable ' + variableNames[i] + ' cannot change', KEEP_IN_STATE)
+  const current = readVariables()
+  for (let i = 0; i < current.length; i++)
+    if (!Object.is(current[i], initialValues[i])) refuse('The top-level variable ' + variableNames[i] + ' cannot change', KEEP_IN_STATE)
 }
 const outline = (value, depth) => {
   if (typeof value === 'function') {
-    const from = value.fileName === FILE ? value.lineNumber : 1
+    const from = (value.fileName === FILE && value.lineNumber >>> 0) || 1
     const to = from + Function.prototype.toString.call(value).split('\\n').length - 1
     return { type: 'function', lines: { from, to }, isPlain: value[Symbol.toStringTag] === undefined }
   }
@@ -61,8 +61,9 @@ const outline = (value, depth) => {
   return { type: 'object', entries: entries.map(([key, item]) => [key, outline(item, depth - 1)]) }
 }
 const freezeJson = (value) => {
-  for (const item of Object.values(Object.freeze(value))) if (typeof item === 'object' && item !== null) freezeJson(item)
-  return value
+  const items = isArray(value) ? value : values(value)
+  for (let i = 0; i < items.length; i++) if (typeof items[i] === 'object' && items[i] !== null) freezeJson(items[i])
+  freeze(value)
 }
 
 const operations = {
