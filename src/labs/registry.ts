@@ -77,4 +77,11 @@ export const LABS: readonly Lab[] = [
     load: async () => (await import('./stack/views.ts')).wholeStackViews,
     loadLenses: async () => (await import('./stack/zoom/lenses.ts')).SINGLE_LAYER_VIEWS,
   },
+  {
+    id: 'custom',
+    title: 'Write a protocol',
+    firstScenario: 'custom-new',
+    loadContents: async () => (await import('./custom/contents.ts')).customContents,
+    load: async () => (await import('./custom/views.ts')).customViews,
+  },
 ]

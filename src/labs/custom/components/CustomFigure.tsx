@@ -1,0 +1,83 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { formatSvgPoint, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { CustomFigureLayout } from '../layout/customLayout.ts'
+import { layOutPartitionBorder } from '../layout/partitionLayout.ts'
+import type { NodeCard } from '../model/nodeCards.ts'
+import type { CustomViewModel } from '../model/useCustomViewModel.ts'
+import { CustomNodeShape, NodeStateCaption } from './CustomNodeShape.tsx'
+import { DurableFieldIcon } from './cardParts.tsx'
+import styles from './figure.module.css'
+import { NodeStateCard } from './NodeStateCard.tsx'
+
+const DURABLE_HINT = 'durable: survives a crash'
+
+/** Shows the most important of three notes: the violated invariants, the network partition or the durable mark. */
+function FigureNote({ model, rect, hasCards }: { model: CustomViewModel; rect: PixelRect; hasCards: boolean }) {
+  const { violatedInvariants, frame, module } = model
+  const { x, y } = rectCenter(rect)
+  const isViolated = violatedInvariants.length > 0
+  const groups = frame.networkPartition?.map((group) => group.join(', ')).join(' | ')
+  const warning = isViolated ? `✕ Violated: ${violatedInvariants.join(', ')}` : groups && `Partition: ${groups}`
+  if (warning)
+    return (
+      <text className={styles.note} x={x} y={y + 5} textAnchor="middle" data-violation={isViolated || undefined}>
+        <title>{warning}</title>
+        {truncateTextToWidth(warning, rect.width - 8, 13)}
+      </text>
+    )
+  if (module.durable.length === 0 || !hasCards) return null
+  const left = x - estimateTextWidth(DURABLE_HINT, 13) / 2
+  return (
+    <>
+      <DurableFieldIcon x={left - 1} y={y} />
+      <text x={left + 10} y={y + 4.5}>
+        {DURABLE_HINT}
+      </text>
+    </>
+  )
+}
+
+interface CustomFigureProps {
+  model: CustomViewModel
+  layout: CustomFigureLayout
+  /** The node that the user has selected. */
+  chosen: Address | undefined
+  /** The node whose card is shown if there is space for only one card. */
+  selected: Address | undefined
+}
+
+/** The part of the figure that does not move during a step. */
+export function CustomFigure({ model, layout, chosen, selected }: CustomFigureProps) {
+  const { cards, frame } = model
+  const { nodes, selectedCard, note } = layout
+  const border = layOutPartitionBorder(frame.networkPartition, layout)
+  const shown = cards.find(({ node }) => node === selected) ?? cards[0]
+  return (
+    <>
+      {border.length > 0 && (
+        <path
+          className={styles.partition}
+          d={border.map((edge) => `M${edge.map(formatSvgPoint).join('L')}`).join('')}
+          data-cut
+        />
+      )}
+      {nodes.map((box, index) => {
+        const card = cards[index] as NodeCard
+        return (
+          <g key={box.node} className={styles.node} data-node={box.node}>
+            <CustomNodeShape box={box} card={card} isChosen={box.node === chosen} />
+            {box.card && <NodeStateCard card={card} rect={box.card} />}
+            {box.caption && <NodeStateCaption card={card} rect={box.caption} />}
+          </g>
+        )
+      })}
+      {selectedCard && shown && (
+        <g data-node={shown.node}>
+          <NodeStateCard card={shown} rect={selectedCard} />
+        </g>
+      )}
+      <FigureNote model={model} rect={note} hasCards={selectedCard !== undefined || nodes[0]?.card !== undefined} />
+    </>
+  )
+}

@@ -1,0 +1,68 @@
+import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp, crossPath, type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
+import { chooseVisibleFields, fitValueLine, measureCardText } from '../layout/cardLines.ts'
+import {
+  type CustomNodeBox,
+  getNodeBoxRect,
+  NODE_CAPTION_LINE_HEIGHT,
+  NODE_NAME_FONT_SIZE,
+} from '../layout/customLayout.ts'
+import type { NodeCard } from '../model/nodeCards.ts'
+import { FieldTooltip, FieldValueText, measureValueLine } from './cardParts.tsx'
+import styles from './figure.module.css'
+
+/** Draws a node's circle, and the line that connects the circle to the node's card. */
+export function CustomNodeShape({ box, card, isChosen }: { box: CustomNodeBox; card: NodeCard; isChosen?: boolean }) {
+  const { node, x, y, width, radius, card: cardRect } = box
+  const rect = getNodeBoxRect(box)
+  const fontSize = radius < 16 ? 13 : NODE_NAME_FONT_SIZE
+  const badge = { x: x + width / 2 - radius * 0.2, y: y - radius * 0.7 }
+  const linkEnd = cardRect && [
+    clamp(x, cardRect.x, cardRect.x + cardRect.width),
+    clamp(y, cardRect.y, cardRect.y + cardRect.height),
+  ]
+  return (
+    <g data-down={card.isDown || undefined} data-active={card.isActive || undefined}>
+      <title>{card.status ? `${node} ${card.status}` : node}</title>
+      {linkEnd && <path className={styles.link} d={`M${x} ${y}L${linkEnd.join(' ')}`} />}
+      {isChosen && <rect className={styles.halo} {...padRect(rect, 4.5)} rx={radius + 4.5} />}
+      <rect className={styles.body} {...rect} rx={radius} />
+      <text className={styles.name} x={x} y={y} dy="0.35em" fontSize={fontSize} textAnchor="middle">
+        {truncateTextToWidth(node, width - 4, fontSize)}
+      </text>
+      {card.isDown && (
+        <>
+          <circle className={styles.badge} cx={badge.x} cy={badge.y} r={8} />
+          <path className={styles.cross} d={crossPath(badge, 3)} />
+        </>
+      )}
+    </g>
+  )
+}
+
+/** Draws a few fields below a node that has no card. A field's name is left out if its value needs the space. */
+export function NodeStateCaption({ card, rect }: { card: NodeCard; rect: PixelRect }) {
+  const fields = chooseVisibleFields(
+    card.fields.filter(({ isLost }) => !isLost),
+    rect.height / NODE_CAPTION_LINE_HEIGHT,
+  )
+  return fields.map((field, index) => {
+    const nameWidth = measureCardText(`${field.name} `)
+    const hasName = nameWidth + Math.min(measureCardText(field.value), 40) <= rect.width
+    const line = fitValueLine(field, rect.width - (hasName ? nameWidth : 0))
+    const width = measureValueLine(line) + (hasName ? nameWidth : 0)
+    const left = rect.x + (rect.width - width) / 2
+    const y = rect.y + (index + 0.5) * NODE_CAPTION_LINE_HEIGHT
+    return (
+      <g key={field.name} data-field={field.name}>
+        <FieldTooltip field={field} />
+        {hasName && (
+          <text className={styles.code} x={left} y={y + 4.5}>
+            {field.name}
+          </text>
+        )}
+        <FieldValueText field={field} line={line} x={left + width} y={y} />
+      </g>
+    )
+  })
+}

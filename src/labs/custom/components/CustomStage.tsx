@@ -1,0 +1,59 @@
+import { useMemo } from 'react'
+import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
+import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { useStage } from '../../../ui/stage/useStage.ts'
+import { layOutCustomFigure } from '../layout/customLayout.ts'
+import { layOutCustomMessages } from '../layout/messageLayout.ts'
+import { sampleNodeCards } from '../model/cardSamples.ts'
+import { type CustomViewModel, useCustomViewModel } from '../model/useCustomViewModel.ts'
+import { CustomActions } from './CustomActions.tsx'
+import { CustomFigure } from './CustomFigure.tsx'
+import { CustomTables } from './CustomTables.tsx'
+import styles from './figure.module.css'
+import { getCustomNodeMenu } from './nodeMenu.ts'
+
+const NO_LAYERS = [] as const
+
+const SIZING: FigureSizingRule = ({ presenting, isPhone }) => ({
+  normal: { maxZoom: 1.4, width: 880, height: 440 },
+  presenter: { maxZoom: 2.2, width: 820, height: 340 },
+  top: 6,
+  bottom: presenting || isPhone ? 6 : 70,
+  minHeight: 150,
+})
+
+/** The figure of a user's protocol: the nodes, a card with the state of each node, and the messages in flight. */
+export function CustomStage() {
+  const model = useCustomViewModel()
+  return model && <Stage model={model} />
+}
+
+function Stage({ model }: { model: CustomViewModel }) {
+  const { frame, module, recording, length, formatLabel } = model
+  const stage = useStage(NO_LAYERS)
+  const space = useFigureSpace(stage, SIZING)
+  const samples = useMemo(() => sampleNodeCards(recording, length, module), [recording, length, module])
+  const layout = useMemo(() => layOutCustomFigure(samples, space.width, space.height), [samples, space])
+  const messages = useMemo(
+    () => scaleMessages(layOutCustomMessages(frame, layout, formatLabel), space.zoom, space.origin),
+    [frame, layout, formatLabel, space],
+  )
+  return (
+    <StageFigure
+      stage={stage}
+      label={`Nodes ${module.nodes.join(', ')} with their state`}
+      ids={module.nodes}
+      menuOf={(node) => getCustomNodeMenu(String(node), model)}
+      staticLayer={
+        <g className={styles.figure} transform={space.transform} data-key-object>
+          <CustomFigure model={model} layout={layout} chosen={stage.chosen} selected={stage.selected} />
+        </g>
+      }
+      messages={messages}
+      zoom={space.zoom}
+      tableView={<CustomTables model={model} />}
+      actions={<CustomActions model={model} />}
+    />
+  )
+}

@@ -1,0 +1,23 @@
+import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
+import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
+import { formatCommandLabel } from '../model/formatValue.ts'
+import type { CustomViewModel } from '../model/useCustomViewModel.ts'
+
+const HINTS = {
+  crash: 'The node loses its timers and every field that is not durable',
+  recover: 'The node restarts with its durable fields',
+}
+
+/** Returns the protocol's commands that a node offers, followed by Crash. A crashed node offers only Recover. */
+export function getCustomNodeMenu(node: string, { frame, module }: CustomViewModel): MenuItem[] {
+  const commands = module.commands
+    .filter(({ nodes }) => nodes.includes(node))
+    .map(({ name }) =>
+      createActionMenuItem(formatCommandLabel(name), `Run the command ${name} on this node`, {
+        do: 'command',
+        node,
+        name,
+      }),
+    )
+  return buildNodeMenu(frame, node, HINTS, (crash) => [...commands, crash])
+}

@@ -1,0 +1,101 @@
+import {
+  countMonospaceCharsThatFit,
+  estimateTextWidth,
+  truncateTextToWidth,
+  wrapText,
+} from '../../../scene/graphics/fitText.ts'
+import { LOST_FIELD_TEXT, type NodeCardField } from '../model/nodeCards.ts'
+
+/** The sizes within a node's card, in pixels before zoom. `icon` is the width of the mark of a durable field. */
+export const NODE_CARD_SIZES = { font: 13, line: 19, header: 25, padding: 10, bottom: 5, icon: 17, gap: 10 } as const
+
+/** One line of a field's value. A changed value has an `oldText`, a `text` or both in a line. */
+export interface FieldValueLine {
+  readonly oldText?: string
+  readonly text?: string
+}
+
+export interface FieldRow {
+  readonly field: NodeCardField
+  /** The field's name, shortened if necessary. */
+  readonly name: string
+  /** The first line is beside the name. The other lines use the whole width of the card. */
+  readonly lines: readonly FieldValueLine[]
+}
+
+export const CHANGE_ARROW = ' → '
+const MAX_LINES_PER_FIELD = 4
+/** A shorter part of an old value would tell the reader nothing. */
+const MIN_OLD_CHARACTERS = 4
+/** No card can show more characters of one value, so the rest is not measured. */
+const MAX_MEASURED_CHARACTERS = 400
+
+export const measureCardText = (text: string): number =>
+  estimateTextWidth(text.slice(0, MAX_MEASURED_CHARACTERS), NODE_CARD_SIZES.font, 'code')
+
+export const shortenCardText = (text: string, width: number): string =>
+  truncateTextToWidth(text, width, NODE_CARD_SIZES.font, 'code')
+
+const measureName = (name: string, isDurable: boolean): number =>
+  measureCardText(name) + (isDurable ? NODE_CARD_SIZES.icon : 0) + NODE_CARD_SIZES.gap
+
+/** Returns the width that a field needs to fit into one line. */
+export function measureFieldRow({ name, value, oldValue, isDurable }: NodeCardField): number {
+  return (
+    measureName(name, isDurable) + measureCardText(oldValue === undefined ? value : oldValue + CHANGE_ARROW + value)
+  )
+}
+
+/** Fits a value into one line. The new value matters more than the old value, so the old value is shortened first. */
+export function fitValueLine({ value, oldValue }: NodeCardField, width: number): FieldValueLine {
+  const oldWidth = width - measureCardText(CHANGE_ARROW + value)
+  const fitsOld =
+    oldValue !== undefined &&
+    oldWidth > 0 &&
+    countMonospaceCharsThatFit(oldWidth, NODE_CARD_SIZES.font) >= Math.min(oldValue.length, MIN_OLD_CHARACTERS)
+  return fitsOld
+    ? { oldText: shortenCardText(oldValue, oldWidth), text: value }
+    : { text: shortenCardText(value, width) }
+}
+
+/** Lays out a field in at most `maxLines` lines. A value that does not fit beside its name goes below the name. */
+function layOutFieldRow(field: NodeCardField, width: number, maxLines: number): FieldRow {
+  const { value, oldValue, isDurable, isLost } = field
+  const valueWidth = Math.min(width * 0.4, measureCardText(isLost ? 'lost' : value))
+  const name = shortenCardText(field.name, width - valueWidth - measureName('', isDurable))
+  const beside = width - measureName(name, isDurable)
+  if (isLost) {
+    const fits = estimateTextWidth(LOST_FIELD_TEXT, NODE_CARD_SIZES.font) <= beside
+    return { field, name, lines: [{ text: fits ? LOST_FIELD_TEXT : 'lost' }] }
+  }
+  if (maxLines === 1 || measureFieldRow(field) <= width) return { field, name, lines: [fitValueLine(field, beside)] }
+  const first =
+    oldValue === undefined ? {} : { oldText: shortenCardText(oldValue, beside - measureCardText(CHANGE_ARROW)) }
+  const below = wrapText(value.slice(0, MAX_MEASURED_CHARACTERS), width, NODE_CARD_SIZES.font, maxLines - 1, 'code')
+  return { field, name, lines: [first, ...below.map((text) => ({ text }))] }
+}
+
+/** Returns the number of lines that the fields take if the card's height is not limited. */
+export const countFieldLines = (fields: readonly NodeCardField[], width: number): number =>
+  fields.reduce((sum, field) => sum + layOutFieldRow(field, width, MAX_LINES_PER_FIELD).lines.length, 0)
+
+/** Returns at most `count` fields in their original order. Fields that the step changed are chosen first. */
+export function chooseVisibleFields(fields: readonly NodeCardField[], count: number): NodeCardField[] {
+  const chosen = sortChangedFirst(fields).slice(0, count)
+  return fields.filter((field) => chosen.includes(field))
+}
+
+const sortChangedFirst = (fields: readonly NodeCardField[]): NodeCardField[] =>
+  fields.toSorted((a, b) => Number(a.oldValue === undefined) - Number(b.oldValue === undefined))
+
+/** Fits fields into `lineCount` lines. Each field gets one line, and the spare lines go to changed fields first. */
+export function layOutFieldRows(fields: readonly NodeCardField[], width: number, lineCount: number): FieldRow[] {
+  const visible = chooseVisibleFields(fields, lineCount)
+  let spareLines = lineCount - visible.length
+  const rows = sortChangedFirst(visible).map((field) => {
+    const row = layOutFieldRow(field, width, Math.min(MAX_LINES_PER_FIELD, 1 + spareLines))
+    spareLines -= row.lines.length - 1
+    return row
+  })
+  return rows.sort((a, b) => fields.indexOf(a.field) - fields.indexOf(b.field))
+}

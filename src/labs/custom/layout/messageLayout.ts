@@ -1,0 +1,86 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import {
+  type BezierCurve,
+  distance,
+  interpolatePoints,
+  type Point,
+  padRect,
+  pointAtDistanceBeforeEnd,
+  pointOnCurve,
+  rectContains,
+} from '../../../scene/graphics/geometry.ts'
+import {
+  candidatePositionsAlongPaths,
+  type DrawnMessage,
+  placeMessages,
+} from '../../../scene/graphics/messagePlacement.ts'
+import { visibleMessages } from '../../../scene/visibleMessages.ts'
+import { type CustomFigureLayout, type CustomNodeBox, getNodeBoxRect } from './customLayout.ts'
+
+/** How far a path may curve to its right, in order of preference. The curve keeps a request and its reply apart. */
+const CURVE_OFFSETS = [12, 46, -46, 90, -90, 140, -140]
+const PROBES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
+const MAX_LABELS = 8
+
+/** Returns the point near the outline of a node that faces `target`. */
+function findPointOnOutline(box: CustomNodeBox, target: Point, gap: number): Point {
+  const stretch = box.width / 2 - box.radius
+  const center = { x: box.x + (stretch * (target.x - box.x)) / (distance(box, target) || 1), y: box.y }
+  return pointAtDistanceBeforeEnd(target, center, box.radius + gap)
+}
+
+/** Returns the path of a message that a node sends to itself: a loop toward the middle of the network. */
+function createLoop(box: CustomNodeBox, { network }: CustomFigureLayout): BezierCurve {
+  const side = box.x <= network.x + network.width / 2 ? 1 : -1
+  const [control, control2] = [-40, 40].map((dy) => ({ x: box.x + side * (box.width / 2 + 95), y: box.y + dy })) as [
+    Point,
+    Point,
+  ]
+  return { from: findPointOnOutline(box, control, 4), control, control2, to: findPointOnOutline(box, control2, 6) }
+}
+
+/** Returns the paths between two nodes that stay inside the network and pass no other node, straightest first. */
+function findPaths(sender: CustomNodeBox, receiver: CustomNodeBox, layout: CustomFigureLayout): BezierCurve[] {
+  if (sender === receiver) return [createLoop(sender, layout)]
+  const middle = interpolatePoints(sender, receiver, 0.5)
+  const length = distance(sender, receiver) || 1
+  const paths = CURVE_OFFSETS.map((offset) => {
+    const control = {
+      x: middle.x - (offset * (receiver.y - sender.y)) / length,
+      y: middle.y + (offset * (receiver.x - sender.x)) / length,
+    }
+    return { from: findPointOnOutline(sender, control, 5), control, to: findPointOnOutline(receiver, control, 7) }
+  })
+  const others = layout.nodes
+    .filter((box) => box !== sender && box !== receiver)
+    .map((box) => padRect(getNodeBoxRect(box), 3))
+  const isFree = (at: Point) => rectContains(layout.network, at) && !others.some((rect) => rectContains(rect, at))
+  const free = paths.filter((path) => PROBES.every((t) => isFree(pointOnCurve(path, t))))
+  return free.length > 0 ? free : paths.slice(0, 1)
+}
+
+/** Lays out the messages in flight, the most important last. */
+export function layOutCustomMessages(
+  frame: Frame<unknown>,
+  layout: CustomFigureLayout,
+  formatLabel: (message: unknown) => string,
+): DrawnMessage[] {
+  const { nodes, network } = layout
+  const boxes = new Map<Address, CustomNodeBox>(nodes.map((box) => [box.node, box]))
+  const routes = visibleMessages(frame).map(({ record, look }) => {
+    const ends = [boxes.get(record.from), boxes.get(record.to)] as [CustomNodeBox, CustomNodeBox]
+    return {
+      record,
+      look,
+      label: formatLabel(record.message),
+      candidates: (isDot: boolean) => candidatePositionsAlongPaths(findPaths(...ends, layout).slice(0, isDot ? 1 : 3)),
+    }
+  })
+  return placeMessages(routes, {
+    obstacles: nodes.flatMap((box) => [getNodeBoxRect(box), ...(box.caption ? [{ ...box.caption, weight: 1 }] : [])]),
+    area: { left: network.x, right: network.x + network.width, top: network.y, bottom: network.y + network.height },
+    maxLabels: nodes.some(({ card }) => card) ? MAX_LABELS : 3,
+    maxLabelLength: 18,
+  })
+}

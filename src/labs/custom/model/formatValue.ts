@@ -1,0 +1,27 @@
+import type { ProtocolJson } from '../../../protocols/custom/runtime/types.ts'
+
+const PLAIN_KEY = /^(?:[A-Za-z_$][\w$]*|\d+)$/
+
+const quote = (text: string): string =>
+  `'${JSON.stringify(text).slice(1, -1).replace(/\\"/g, '"').replace(/'/g, "\\'")}'`
+
+/** Formats a value as a JavaScript literal, so that it looks as it does in the protocol's code. */
+export function formatProtocolValue(value: ProtocolJson | undefined): string {
+  if (typeof value === 'string') return quote(value)
+  if (typeof value !== 'object' || value === null) return String(value)
+  if (Array.isArray(value)) return `[${value.map(formatProtocolValue).join(', ')}]`
+  const entries = Object.entries(value).map(
+    ([key, item]) => `${PLAIN_KEY.test(key) ? key : quote(key)}: ${formatProtocolValue(item)}`,
+  )
+  return `{${entries.join(', ')}}`
+}
+
+/** The labels of the built-in items in a node's menu. */
+const RESERVED_LABELS = ['Crash', 'Recover']
+
+/** Turns the name of a command into the label of its button: `takeSnapshot` becomes "Take snapshot". */
+export function formatCommandLabel(name: string): string {
+  const words = name.replace(/(?<=[a-z])[A-Z](?=[a-z])/g, (letter) => ` ${letter.toLowerCase()}`)
+  const label = words.charAt(0).toUpperCase() + words.slice(1)
+  return RESERVED_LABELS.includes(label) ? `Run ${name}` : label
+}

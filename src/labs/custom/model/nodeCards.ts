@@ -1,0 +1,100 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import type { ProtocolHandlerName, ProtocolModule, ProtocolNodeState } from '../../../protocols/custom/runtime/types.ts'
+import type { CustomCommand, CustomTimer } from '../../../protocols/custom/state.ts'
+import { formatProtocolValue } from './formatValue.ts'
+
+export interface NodeCardField {
+  readonly name: string
+  readonly value: string
+  /** The value before the step. Defined only if the step changed the field. */
+  readonly oldValue: string | undefined
+  readonly isDurable: boolean
+  /** Whether the node is down and the field did not survive the crash. */
+  readonly isLost: boolean
+}
+
+/** The text that the figure, the State pane and the table view show for one node. */
+export interface NodeCard {
+  readonly node: string
+  readonly isDown: boolean
+  /** Whether the step ran a handler on this node. */
+  readonly isActive: boolean
+  /** For example "ran onTimer" or "crashed at 28 ms". Empty for an idle node. */
+  readonly status: string
+  readonly fields: readonly NodeCardField[]
+  /** The running timers, the next to fire first. */
+  readonly timers: readonly { readonly name: string; readonly remaining: string }[]
+}
+
+export const LOST_FIELD_TEXT = 'lost in the crash'
+
+const HANDLERS_BY_STEP_KIND: Partial<Record<Step<unknown>['kind'], ProtocolHandlerName>> = {
+  command: 'onStart',
+  message: 'onMessage',
+  deliver: 'onMessage',
+  timer: 'onTimer',
+  recover: 'onRecover',
+}
+
+const formatMs = (us: number): string => `${Number((us / 1000).toFixed(us < 10_000 ? 1 : 0))} ms`
+
+/** Lists a node's fields in the order in which `init` wrote them. Fields that a handler added come last. */
+export function listNodeCardFields(
+  module: ProtocolModule,
+  node: string,
+  state: ProtocolNodeState,
+  before: ProtocolNodeState = state,
+  isDown = false,
+): NodeCardField[] {
+  const initial = module.fieldOrders[module.nodes.indexOf(node)] ?? []
+  const read = (from: ProtocolNodeState, name: string) =>
+    formatProtocolValue(Object.hasOwn(from, name) ? from[name] : undefined)
+  return [...new Set([...initial, ...Object.keys(state), ...Object.keys(before)])].map((name) => {
+    const value = read(state, name)
+    const oldValue = before === state ? value : read(before, name)
+    const isDurable = module.durable.includes(name)
+    const isLost = isDown && !isDurable
+    return { name, value, oldValue: isLost || oldValue === value ? undefined : oldValue, isDurable, isLost }
+  })
+}
+
+function describeCrash({ recording, cursor }: Frame<unknown>, node: string): string {
+  for (let index = cursor; index > 0; index--) {
+    const step = recording.step(index)
+    if (step?.node === node && step.statusAfter !== step.statusBefore) return `crashed at ${formatMs(step.time_us)}`
+  }
+  return 'crashed'
+}
+
+/** Returns the name of the module's function that ran in a step, if any. */
+function findHandlerName({ kind, input }: Step<unknown>, { handlers }: ProtocolModule): string | undefined {
+  const command = kind === 'command' ? (input as CustomCommand) : undefined
+  if (command?.handler === 'command') return command.do
+  const name = HANDLERS_BY_STEP_KIND[kind]
+  return name && handlers[name] && name
+}
+
+export function buildNodeCards(frame: Frame<ProtocolNodeState>, module: ProtocolModule): NodeCard[] {
+  const { last, timers, now_us } = frame
+  return module.nodes.map((node) => {
+    const step = last?.node === node ? last : undefined
+    const isDown = frame.status(node) !== 'up'
+    const isActive = step?.after !== undefined && !isDown
+    const handler = isActive ? findHandlerName(step, module) : undefined
+    return {
+      node,
+      isDown,
+      isActive,
+      status: isDown ? describeCrash(frame, node) : handler ? `ran ${handler}` : '',
+      fields: listNodeCardFields(module, node, frame.state(node) ?? {}, step?.before, isDown),
+      timers: timers
+        .filter((timer) => timer.node === node)
+        .toSorted((a, b) => a.dueAt_us - b.dueAt_us)
+        .map(({ timer, dueAt_us }) => ({
+          name: (timer as CustomTimer).kind,
+          remaining: `in ${formatMs(dueAt_us - now_us)}`,
+        })),
+    }
+  })
+}

@@ -1,0 +1,47 @@
+import { useMemo } from 'react'
+import { outcomeOfVerdict } from '../../../engine/checker/property.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
+import { propertySuiteOf } from '../../../engine/run/protocol.ts'
+import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
+import type { ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
+import type { CustomConfig, CustomNodeState } from '../../../protocols/custom/state.ts'
+import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import { buildNodeCards, type NodeCard } from './nodeCards.ts'
+
+export interface CustomViewModel {
+  readonly frame: Frame<CustomNodeState>
+  readonly recording: Recording<CustomNodeState>
+  /** The number of steps that have been recorded so far. */
+  readonly length: number
+  readonly module: ProtocolModule
+  /** In the order of `module.nodes`. */
+  readonly cards: readonly NodeCard[]
+  /** The labels of the invariants that are false in this frame. */
+  readonly violatedInvariants: readonly string[]
+  formatLabel(message: unknown): string
+}
+
+/** Returns the view model of the open run, or undefined if the run belongs to another lab. */
+export function useCustomViewModel(): CustomViewModel | undefined {
+  const run = useTypedLabRun<CustomNodeState, CustomConfig>('custom')
+  const source = run?.config.source
+  const module = useMemo(() => (source === undefined ? undefined : loadProtocolModule(source)), [source])
+  return useMemo(() => {
+    if (run === undefined || module === undefined) return undefined
+    const { frame, recording, length, protocol } = run
+    return {
+      frame,
+      recording: recording as Recording<CustomNodeState>,
+      length,
+      module,
+      cards: buildNodeCards(frame, module),
+      violatedInvariants: frame.verdicts.flatMap((verdict, index) =>
+        outcomeOfVerdict(verdict) === 'violated'
+          ? (propertySuiteOf(protocol, run.scenario).properties[index]?.label ?? [])
+          : [],
+      ),
+      formatLabel: (message) => protocol.label(message),
+    }
+  }, [run, module])
+}

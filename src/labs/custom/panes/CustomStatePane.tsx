@@ -1,0 +1,40 @@
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
+import { CustomActions } from '../components/CustomActions.tsx'
+import { getCustomNodeMenu } from '../components/nodeMenu.ts'
+import { useCustomViewModel } from '../model/useCustomViewModel.ts'
+import { FullFieldValue } from './FullFieldValue.tsx'
+import styles from './panes.module.css'
+
+/** The whole state of the selected node, including the values that its card shortens. */
+export function CustomStatePane() {
+  const model = useCustomViewModel()
+  const selected = useSelectedNode()
+  if (model === undefined) return null
+  const card = model.cards.find(({ node }) => node === selected)
+  const actions = <CustomActions model={model} />
+  if (card === undefined) return <EmptyInspector hint="Select a node to see its state." smallScreenActions={actions} />
+  return (
+    <div className={styles.state}>
+      <NodeInspector
+        address={card.node}
+        statusText={card.status}
+        actions={getCustomNodeMenu(card.node, model).slice(-1)}
+        smallScreenActions={actions}
+      >
+        {card.fields.map((field) => (
+          <InspectorField key={field.name} title={field.name} name={field.name} wraps>
+            <FullFieldValue field={field} />
+            {field.isDurable && <small>durable</small>}
+          </InspectorField>
+        ))}
+        {card.timers.length > 0 && (
+          <>
+            <dt>Timers</dt>
+            <dd>{card.timers.map(({ name, remaining }) => `${name} ${remaining}`).join(', ')}</dd>
+          </>
+        )}
+      </NodeInspector>
+    </div>
+  )
+}

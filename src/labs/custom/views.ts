@@ -1,0 +1,24 @@
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
+import type { LabViews } from '../lab.ts'
+import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
+import { CustomParameters } from './components/CustomParameters.tsx'
+import { CustomStage } from './components/CustomStage.tsx'
+import { customLegend } from './legend.tsx'
+import { customLessons } from './lessons.ts'
+import { CustomStatePane } from './panes/CustomStatePane.tsx'
+
+/** The views of a protocol that is written in JavaScript. They know nothing about any particular protocol. */
+export const customViews: LabViews = {
+  Stage: CustomStage,
+  Parameters: CustomParameters,
+  panes: [createCodePane(), createSidebarPane('State', CustomStatePane), createInvariantsPane()],
+  lessons: customLessons,
+  // An invariant returns only true or false, so the notice names the invariant without a reason.
+  describeViolation: () => undefined,
+  glossary: commonGlossaryTerms,
+  legend: customLegend,
+  ...defaultTimelineLaneProvider,
+  // A node that takes no part in the run keeps its lane, so that the lanes match the cards.
+  lanes: (recording) => recording.addressesAt(0),
+}
