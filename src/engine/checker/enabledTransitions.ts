@@ -1,5 +1,6 @@
 import { getEarlyTimeoutCount, isTimerEarly } from './earlyTimeouts.ts'
 import type { FaultBounds } from './modelCheckSpec.ts'
+import type { SuccessorState } from './nodeInputs.ts'
 import type { StateSpace } from './stateSpace.ts'
 import {
   FIRST_SCRIPT_SLOT,
@@ -9,7 +10,6 @@ import {
   type StateVector,
   type TransitionKind,
 } from './stateVector.ts'
-import type { SuccessorState } from './successorGenerator.ts'
 
 /** For each bound, the kind of transition that counts against it. */
 const SPENT_ON = { losses: 'drop', duplicates: 'duplicate', crashes: 'crash', rounds: 'fire' } as const

@@ -1,5 +1,5 @@
 import { formatCountWithSeparators } from '../text/plural.ts'
-import type { ModelCheckLimitKind, ModelCheckResult } from './modelChecker.ts'
+import type { ModelCheckLimitKind, ModelCheckResult } from './modelCheckResult.ts'
 
 const LIMIT_REASONS: Readonly<Record<ModelCheckLimitKind, string>> = {
   states: 'the search reached its state limit',

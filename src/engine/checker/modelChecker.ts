@@ -1,12 +1,14 @@
-import type { Address } from '../kernel/role.ts'
 import type { World } from '../kernel/world.ts'
 import { propertySuiteOf } from '../run/protocol.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import { EnabledTransitions, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
+import type { ModelCheckLimitKind, ModelCheckResult, ModelCheckTrace } from './modelCheckResult.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type LivenessLimitKind, type ModelCheckBounds } from './modelCheckSpec.ts'
+import type { SuccessorState } from './nodeInputs.ts'
 import { AmpleSetReducer } from './reduction/ampleSets.ts'
+import { createCounterexample, type FoundCounterexample, shortestSearchBounds } from './reduction/counterexample.ts'
 import { RandomRunProbe } from './reduction/randomRuns.ts'
 import { removeTransitions } from './reduction/removeTransitions.ts'
 import { SleepSetReducer } from './reduction/sleepSets.ts'
@@ -15,47 +17,10 @@ import { createStateSpace, type ModelCheckQuery, reductionMethodOf, type StateSp
 import { decodeTransition, encodeTransition, FIRST_SCRIPT_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { StateQueue } from './storage/stateQueue.ts'
-import type { ModelCheckTransition, SuccessorState, SuccessorStateGenerator } from './successorGenerator.ts'
+import type { SuccessorStateGenerator } from './successorGenerator.ts'
 import type { SymmetryReducer } from './symmetryReducer.ts'
 import { VerdictCache } from './verdictCache.ts'
 import { VisitedStateSet } from './visitedStates.ts'
-
-/** The limits of the second search, which looks for a shortest counterexample after ample sets have found any. */
-const SHORTEST_SEARCH_LIMITS = { states: 30_000, memory: 100 } as const
-
-/**
- * Why a search ended without a verdict. `states`, `depth` and `memory` name the limit that it reached. `settling` means
- * that an operation never finished. `timers` means that deciding a liveness property needs more timer events than the
- * search allows. `choices` means that a handler has too many combinations of random choices.
- */
-export type ModelCheckLimitKind = 'choices' | 'states' | 'depth' | 'memory' | 'settling' | 'timers' | LivenessLimitKind
-
-/** The result of a search so far. */
-export interface ModelCheckResult {
-  /**
-   * `holds`: the search finished, and no run within the bounds on faults and timeouts violates the property.
-   * `bounded`: the search stopped at a `limit`. `unfinished`: it was paused.
-   */
-  readonly outcome: 'violated' | 'holds' | 'bounded' | 'unfinished'
-  readonly states: number
-  /**
-   * The number of transitions on the counterexample, or else on the longest path searched. On such a path, a chain of
-   * transitions without a choice counts as one.
-   */
-  readonly depth: number
-  /** The name of the violated property, or else of the property that was requested. */
-  readonly property?: string
-  /**
-   * Set if the search finished, but some runs were cut short. These runs still had work to do, and needed more periodic
-   * timer events than the search allows.
-   */
-  readonly waitsForTimers?: true
-  readonly limit?: ModelCheckLimitKind
-  /** A liveness property is false in some state, but the search has found no state in which it stays false. */
-  readonly temporarilyFalse?: true
-  /** Set if the search for a shortest counterexample was too large, so a shorter counterexample may exist. */
-  readonly mayNotBeShortest?: true
-}
 
 /**
  * A state whose outgoing transitions are being tried one by one. A state of a large system can have thousands of
@@ -68,20 +33,6 @@ interface Expansion extends TransitionList {
   readonly isReduced: boolean
   tried: number
   isEnd: boolean
-}
-
-/** A sequence of transitions that starts at the initial state of a search. */
-export interface ModelCheckTrace<M, T> {
-  readonly transitions: readonly ModelCheckTransition<M, T>[]
-  /** The outcomes of `choose`, in call order. */
-  readonly choices: readonly number[]
-  /** The addresses of all nodes in the search. Operation ids are derived from the indices in this list. */
-  readonly addresses: readonly Address[]
-}
-
-interface Counterexample<M, T> {
-  readonly trace: ModelCheckTrace<M, T>
-  readonly details: Pick<ModelCheckResult, 'depth' | 'property' | 'mayNotBeShortest'>
 }
 
 /**
@@ -127,7 +78,7 @@ export class ModelChecker<S, M, T, C> {
   /** A violation has the index of a visited state, or the path of the random run that found it. */
   #violation: { readonly place: number | readonly TakenTransition[]; readonly property: string } | undefined
   /** The best counterexample so far. It is set as soon as the violation is known. */
-  #counterexample: Counterexample<M, T> | undefined
+  #counterexample: FoundCounterexample<M, T> | undefined
   #shortening: Iterator<void> | undefined
   readonly #verdicts: VerdictCache<S, M, T, C>
   /** Defined if the property is a liveness property. */
@@ -237,11 +188,9 @@ export class ModelChecker<S, M, T, C> {
   *#shorten(place: number | readonly TakenTransition[], property: string): Generator<void> {
     const path = typeof place === 'number' ? this.#pathTo(place) : place
     const isShortest = (this.#ample === undefined && typeof place === 'number') || path.length === 0
-    this.#setCounterexample(path, property, isShortest)
+    this.#counterexample = createCounterexample(this.#space, path, property, isShortest)
     if (isShortest) return
-    const limits = { ...SHORTEST_SEARCH_LIMITS, depth: DEFAULT_MODEL_CHECK_BOUNDS.depth }
-    const memory = Math.min(limits.memory, this.#bounds.memory)
-    const bounds = { ...this.#bounds, ...limits, memory }
+    const bounds = shortestSearchBounds(this.#bounds)
     const exact = new ModelChecker({ ...this.#query, bounds, skipsAmpleSets: true })
     let result = exact.search(() => true)
     for (; result.outcome === 'unfinished'; result = exact.search(() => true)) yield
@@ -255,19 +204,7 @@ export class ModelChecker<S, M, T, C> {
     let shortest: readonly TakenTransition[] = path
     for (shortest of removeTransitions(path, this.#space, this.#enabled, isViolation)) yield
     // The second search has found no violation within `result.depth` transitions.
-    this.#setCounterexample(shortest, property, shortest.length <= result.depth + 1)
-  }
-
-  #setCounterexample(path: readonly TakenTransition[], property: string, isShortest: boolean): void {
-    const trace = {
-      transitions: path.flatMap(({ row, kind, target, next }) =>
-        this.#successors.describeTransitions(row, kind, target, next),
-      ),
-      choices: path.flatMap(({ next }) => next.choices),
-      addresses: this.#script.addresses,
-    }
-    const details = { depth: path.length, property, ...(!isShortest && { mayNotBeShortest: true as const }) }
-    this.#counterexample = { trace, details }
+    this.#counterexample = createCounterexample(this.#space, shortest, property, shortest.length <= result.depth + 1)
   }
 
   /** Starts the full expansion of a state that breaks the cycle proviso. Returns false if there is no such state. */

@@ -1,6 +1,7 @@
 import { describeModelCheckAssumptions } from '../../engine/checker/assumptions.ts'
 import { createModelCheckQuery, defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
-import { ModelChecker, type ModelCheckResult } from '../../engine/checker/modelChecker.ts'
+import { ModelChecker } from '../../engine/checker/modelChecker.ts'
+import type { ModelCheckResult } from '../../engine/checker/modelCheckResult.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
 import { describeModelCheckBounds, type ReportedModelCheckBounds } from '../../engine/checker/reportedBounds.ts'
 import type { ModelCheckQuery } from '../../engine/checker/stateSpace.ts'

@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import { createModelCheckQuery, type ModelCheckOptions } from '../../../src/engine/checker/createQuery.ts'
-import { ModelChecker, type ModelCheckResult } from '../../../src/engine/checker/modelChecker.ts'
+import { ModelChecker } from '../../../src/engine/checker/modelChecker.ts'
+import type { ModelCheckResult } from '../../../src/engine/checker/modelCheckResult.ts'
 import type { ModelCheckQuery } from '../../../src/engine/checker/stateSpace.ts'
 import { convertTraceToScenario } from '../../../src/engine/checker/traceToScenario.ts'
 import type { World } from '../../../src/engine/kernel/world.ts'

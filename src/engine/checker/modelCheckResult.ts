@@ -1,0 +1,46 @@
+import type { Address } from '../kernel/role.ts'
+import type { LivenessLimitKind } from './modelCheckSpec.ts'
+import type { ModelCheckTransition } from './successorGenerator.ts'
+
+/**
+ * Why a search ended without a verdict. `states`, `depth` and `memory` name the limit that it reached. `settling` means
+ * that an operation never finished. `timers` means that deciding a liveness property needs more timer events than the
+ * search allows. `choices` means that a handler has too many combinations of random choices.
+ */
+export type ModelCheckLimitKind = 'choices' | 'states' | 'depth' | 'memory' | 'settling' | 'timers' | LivenessLimitKind
+
+/** The result of a search so far. */
+export interface ModelCheckResult {
+  /**
+   * `holds`: the search finished, and no run within the bounds on faults and timeouts violates the property.
+   * `bounded`: the search stopped at a `limit`. `unfinished`: it was paused.
+   */
+  readonly outcome: 'violated' | 'holds' | 'bounded' | 'unfinished'
+  readonly states: number
+  /**
+   * The number of transitions on the counterexample, or else on the longest path searched. On such a path, a chain of
+   * transitions without a choice counts as one.
+   */
+  readonly depth: number
+  /** The name of the violated property, or else of the property that was requested. */
+  readonly property?: string
+  /**
+   * Set if the search finished, but some runs were cut short. These runs still had work to do, and needed more periodic
+   * timer events than the search allows.
+   */
+  readonly waitsForTimers?: true
+  readonly limit?: ModelCheckLimitKind
+  /** A liveness property is false in some state, but the search has found no state in which it stays false. */
+  readonly temporarilyFalse?: true
+  /** Set if the search for a shortest counterexample was too large, so a shorter counterexample may exist. */
+  readonly mayNotBeShortest?: true
+}
+
+/** A sequence of transitions that starts at the initial state of a search. */
+export interface ModelCheckTrace<M, T> {
+  readonly transitions: readonly ModelCheckTransition<M, T>[]
+  /** The outcomes of `choose`, in call order. */
+  readonly choices: readonly number[]
+  /** The addresses of all nodes in the search. Operation ids are derived from the indices in this list. */
+  readonly addresses: readonly Address[]
+}
