@@ -64,4 +64,14 @@ export const PROBLEM_TYPES: readonly ProblemType[] = [
     title: 'Shuffle',
     load: async () => (await import('./mapreduce/shuffleProblem.ts')).generateShuffleProblem,
   },
+  // Logical clocks
+  {
+    id: 'clocks-timestamps',
+    topic: 'Logical clocks',
+    title: 'Timestamps',
+    load: async () => {
+      await loadProtocol('custom')
+      return (await import('./clocks/timestampProblem.ts')).generateTimestampProblem
+    },
+  },
 ]

@@ -1,0 +1,74 @@
+import type { ProblemPart } from '../problem.ts'
+import { CLOCK_NODES, formatVectorInParentheses as formatVector, type TimestampedEvent } from './clockRun.ts'
+
+/** An event that receives a message. */
+export type ReceiveEvent = TimestampedEvent & { readonly send: TimestampedEvent }
+
+const CONCURRENT = 'concurrent'
+const formatOrder = (first: TimestampedEvent, second: TimestampedEvent) => `${first.name} before ${second.name}`
+
+/** For two different events, whether the first event happens before the second event. */
+export const hasSmallerVector = (first: TimestampedEvent, second: TimestampedEvent): boolean =>
+  first.vector.every((count, entry) => count <= (second.vector[entry] as number))
+
+export function createLamportPart({ name, node, lamport, previous, send, at }: ReceiveEvent): ProblemPart {
+  const own = previous?.lamport ?? 0
+  return {
+    label: `Lamport timestamp of event ${name}`,
+    input: { kind: 'number' },
+    expected: lamport,
+    working: `max(${own}, ${send.lamport}) + 1 = ${lamport}`,
+    explanation: `Before event ${name}, the clock of ${node} is ${own}. The message from event ${send.name} has the timestamp ${send.lamport}. ${node} takes the maximum and adds 1, which gives ${lamport}.`,
+    diagnose(wrong) {
+      if (wrong === own + 1) return 'You ignored the timestamp of the message. The receiver takes the maximum first.'
+      return wrong === lamport - 1 ? 'Receiving is an event too, so add 1 after you take the maximum.' : undefined
+    },
+    at,
+  }
+}
+
+export function createVectorPart({ name, node, vector, previous, send, at }: ReceiveEvent): ProblemPart {
+  const own = previous?.vector ?? [0, 0, 0]
+  const ownEntry = CLOCK_NODES.indexOf(node)
+  const maximum = vector.with(ownEntry, own[ownEntry] as number)
+  const mistakes: readonly (readonly [readonly number[], string])[] = [
+    [maximum, `Receiving is an event too, so ${node} adds 1 to its own entry.`],
+    [maximum.map((count) => count + 1), `${node} adds 1 only to its own entry, not to every entry.`],
+    [own.with(ownEntry, vector[ownEntry] as number), 'You ignored the timestamp of the message.'],
+  ]
+  return {
+    label: `Vector timestamp of event ${name}`,
+    input: { kind: 'list' },
+    expected: vector,
+    working: `max(${formatVector(own)}, ${formatVector(send.vector)}) = ${formatVector(maximum)}`,
+    explanation: `${node} takes the maximum of each entry of its clock and of the timestamp from event ${send.name}. Then it adds 1 to its own entry, which gives ${formatVector(vector)}.`,
+    diagnose: (wrong) =>
+      (wrong as readonly number[]).length === CLOCK_NODES.length
+        ? mistakes.find(([mistake]) => String(mistake) === String(wrong))?.[1]
+        : 'A vector timestamp has three entries: one each for P1, P2 and P3.',
+    at,
+  }
+}
+
+/** `earlier` is further left in the diagram than `later`. */
+export function createOrderPart(earlier: TimestampedEvent, later: TimestampedEvent): ProblemPart {
+  const [first, second] = earlier.name < later.name ? [earlier, later] : [later, earlier]
+  const isOrdered = hasSmallerVector(earlier, later)
+  const vectors = `Event ${earlier.name} has the vector timestamp ${formatVector(earlier.vector)}, and event ${later.name} has ${formatVector(later.vector)}.`
+  return {
+    label: `Order of events ${first.name} and ${second.name}`,
+    input: { kind: 'choice', options: [formatOrder(first, second), formatOrder(second, first), CONCURRENT] },
+    expected: isOrdered ? formatOrder(earlier, later) : CONCURRENT,
+    explanation: isOrdered
+      ? `${vectors} No entry of the first vector is larger, so event ${earlier.name} happens before event ${later.name}.`
+      : `${vectors} Each vector is larger in one entry, so the events are concurrent.`,
+    diagnose(wrong) {
+      if (!isOrdered)
+        return 'A smaller Lamport timestamp or an earlier time is not enough. No chain of messages connects these events.'
+      return wrong === CONCURRENT
+        ? 'Happens-before is transitive: follow the lines and the messages from left to right.'
+        : undefined
+    },
+    at: later.at,
+  }
+}

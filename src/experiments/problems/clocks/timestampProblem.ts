@@ -1,0 +1,111 @@
+import { markProblem } from '../marking.ts'
+import type { PracticeProblem } from '../problem.ts'
+import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
+import { drawClockFigure } from './clockFigure.ts'
+import {
+  createLamportPart,
+  createOrderPart,
+  createVectorPart,
+  hasSmallerVector,
+  type ReceiveEvent,
+} from './clockParts.ts'
+import { CLOCK_NODES, type ClockCommand, runClockCommands, type TimestampedEvent } from './clockRun.ts'
+
+const TYPE = 'clocks-timestamps'
+const RULES =
+  'All clocks start at 0. Every event adds 1 to the clock of its node, so a first local event has the Lamport timestamp 1. Sending and receiving are events too. A vector lists P1, P2 and P3 in this order. “a before b” means that a happens before b.'
+
+type EventPair = readonly [TimestampedEvent, TimestampedEvent]
+
+/** Chooses four messages and three local events, so that every node has three or four events. */
+function chooseCommands(random: ProblemRandom): ClockCommand[] {
+  for (;;) {
+    const commands = random.shuffle([true, true, true, true, false, false, false]).map((isSend) => {
+      const [node = '', to] = random.shuffle(CLOCK_NODES)
+      return isSend ? { node, to } : { node }
+    })
+    const counts = CLOCK_NODES.map((name) => commands.filter(({ node, to }) => node === name || to === name).length)
+    if (counts.every((count) => count >= 3 && count <= 4) && !hasArrowThroughEvent(commands)) return commands
+  }
+}
+
+/** An arrow between P1 and P3 crosses the line of P2, at about the time of the next command or of the last arrival. */
+function hasArrowThroughEvent(commands: readonly ClockCommand[]): boolean {
+  return commands.some(
+    ({ node, to }, i) =>
+      to !== undefined &&
+      node !== 'P2' &&
+      to !== 'P2' &&
+      (commands[i + 1]?.node === 'P2' || commands[i - 1]?.to === 'P2'),
+  )
+}
+
+/** Chooses the events to ask about. Returns undefined if the run allows only trivial questions. */
+function chooseQuestions(events: readonly TimestampedEvent[], random: ProblemRandom) {
+  const receives = random.shuffle(events.filter((event): event is ReceiveEvent => event.send !== undefined))
+  const vectorEvent = receives.find(({ vector }) => !vector.includes(0))
+  const lamportEvent = receives.find(
+    (event) => event !== vectorEvent && event.send.lamport > Math.max(1, event.previous?.lamport ?? 0),
+  )
+  const allPairs = events.flatMap((a, i) => events.slice(i + 1).map((b): EventPair => [a, b]))
+  const candidates = random.shuffle(allPairs.filter(([a, b]) => a.node !== b.node && b.send !== a))
+  const ordered = candidates.filter(([a, b]) => hasSmallerVector(a, b))
+  // The Lamport timestamps of these concurrent events suggest an order.
+  const concurrent = candidates.filter(([a, b]) => !hasSmallerVector(a, b) && a.lamport < b.lamport)
+  if (vectorEvent === undefined || lamportEvent === undefined || Math.min(ordered.length, concurrent.length) < 2)
+    return undefined
+  const pairs = [0, 1].map((index) => random.pick([ordered, concurrent])[index] as EventPair)
+  return { lamportEvent, vectorEvent, pairs }
+}
+
+/** Asks for a Lamport timestamp, a vector timestamp, and the order of two pairs of events in a space-time diagram. */
+export function generateTimestampProblem(seed: number): PracticeProblem {
+  const random = createProblemRandom(TYPE, seed)
+  for (;;) {
+    const run = runClockCommands(chooseCommands(random))
+    const questions = chooseQuestions(run.events, random)
+    if (questions !== undefined) return createProblem(seed, run, questions)
+  }
+}
+
+function createProblem(
+  seed: number,
+  { events, scenario }: ReturnType<typeof runClockCommands>,
+  { lamportEvent, vectorEvent, pairs }: NonNullable<ReturnType<typeof chooseQuestions>>,
+): PracticeProblem {
+  const namesAt = (node: string) => events.filter((event) => event.node === node).map(({ name }) => name)
+  const given = {
+    events: Object.fromEntries(CLOCK_NODES.map((node) => [node, namesAt(node)])),
+    messages: events.flatMap(({ name, send }) => (send === undefined ? [] : [{ from: send.name, to: name }])),
+    lamportOf: lamportEvent.name,
+    vectorOf: vectorEvent.name,
+    pairs: pairs.map((pair) => pair.map(({ name }) => name).sort()),
+  }
+  const description = [
+    ...CLOCK_NODES.map((node) => `Node ${node} has the events ${namesAt(node).join(', ')}, in this order.`),
+    `Messages go ${given.messages.map(({ from, to }) => `from ${from} to ${to}`).join(', ')}.`,
+  ].join(' ')
+  const orderParts = pairs.map(([earlier, later]) => createOrderPart(earlier, later))
+  const parts = [createLamportPart(lamportEvent), createVectorPart(vectorEvent), ...orderParts]
+  const eventsOfParts = [[lamportEvent], [vectorEvent], ...pairs]
+  return {
+    type: TYPE,
+    seed,
+    headline: 'Three nodes exchange four messages. Find the timestamps and the happens-before order of these events.',
+    rules: RULES,
+    prompt: `${description} ${RULES} Find the Lamport timestamp of event ${given.lamportOf} and the vector timestamp of event ${given.vectorOf}. For the events ${given.pairs.map((pair) => pair.join(' and ')).join(', and for the events ')}, does one event happen before the other, or are they concurrent?`,
+    given,
+    answer: {
+      lamport: lamportEvent.lamport,
+      vector: vectorEvent.vector,
+      orders: orderParts.map(({ expected }) => expected),
+    },
+    scenario,
+    partsTitle: 'Timestamps and order',
+    parts,
+    draw(submitted) {
+      const marks = submitted && markProblem({ parts }, submitted).parts
+      return drawClockFigure(events, description, marks && eventsOfParts.filter((_, i) => !marks[i]?.isCorrect).flat())
+    },
+  }
+}
