@@ -67,6 +67,13 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     expect(content.toString()).toBe(printed.toString())
   })
 
+  await test.step('the ShiViz log equals the output of the command line', async () => {
+    const { name, content } = await downloadExport(page, exporting.shivizLog)
+    expect(name).toBe('node-50-joins-the-ring.log')
+    const printed = execFileSync('node', ['--import', 'tsx', 'src/cli/main.ts', 'shiviz', 'chord-join-50'])
+    expect(content.toString()).toBe(printed.toString())
+  })
+
   await test.step('the key steps are exported as slides and a handout, and the page stays at its step', async () => {
     const slides = await downloadExport(page, exporting.slides)
     expect(slides.name).toBe('node-50-joins-the-ring.pptx')

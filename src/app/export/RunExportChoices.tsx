@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from 'react'
+import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../engine/logical-time/shivizLog.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -55,7 +56,19 @@ const traceFormat = ({ protocol, tree, branch, length }: LoadedRun): ExportForma
   make: (progress) => exportTrace(protocol, tree.branch(branch).scenario, length, progress),
 })
 
-/** The export formats for a run: an HTML file, an image, slides, a handout, an animation or a trace. */
+const shivizFormat = ({ protocol, tree, branch }: LoadedRun): ExportFormat => ({
+  label: 'ShiViz log',
+  extension: 'log',
+  type: 'text/plain',
+  make: async (progress) => {
+    await progress.report(0)
+    const { text } = createShivizLog(protocol, tree.branch(branch).scenario)
+    if (text === undefined) throw new Error('the run has no events yet.')
+    return [text]
+  },
+})
+
+/** The export formats for a run: an HTML file, an image, slides, a handout, an animation, a trace or a log. */
 export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElement {
   const [from, setFrom] = useState(0)
   const [to, setTo] = useState(opened.length)
@@ -97,6 +110,11 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
       name: 'Trace of all steps',
       hint: 'Same output as the command “clusterscope trace”',
       formats: [traceFormat(opened)],
+    },
+    {
+      name: 'Events with vector timestamps',
+      hint: `For the tool ShiViz, up to ${MAX_SHIVIZ_STEPS.toLocaleString('en')} steps`,
+      formats: [shivizFormat(opened)],
     },
   ]
   return (

@@ -16,6 +16,7 @@ export const exporting = {
   notesInHandout: byLabel('Include speaker notes in the handout'),
   slides: button('PowerPoint'),
   trace: button('JSON Lines'),
+  shivizLog: button('ShiViz log'),
   htmlFile: button('HTML file'),
   firstStep: byLabel(/From step/),
   lastStep: byLabel('to'),
