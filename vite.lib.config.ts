@@ -41,7 +41,14 @@ function copyInterpreter(): Plugin {
 // Builds the package's command line and library as plain JavaScript, with all dependencies bundled.
 export default defineConfig({
   publicDir: false,
-  plugins: [emitDeclarations({ library: 'src/index.ts', libraryTypes: 'src/libraryTypes.ts' }), copyInterpreter()],
+  plugins: [
+    emitDeclarations({
+      library: 'src/index.ts',
+      libraryTypes: 'src/libraryTypes.ts',
+      libraryProtocolTypes: 'src/libraryProtocolTypes.ts',
+    }),
+    copyInterpreter(),
+  ],
   ssr: { noExternal: true },
   // The interpreter's loader for Node.js imports modules that a browser lacks. Its loader for browsers runs in both.
   resolve: {

@@ -1,13 +1,20 @@
 import { checkLinearizabilityOfText } from './cli/portable/checkHistoryText.ts'
+import { checkScenario } from './cli/portable/checkScenario.ts'
 import { InputError } from './cli/portable/inputError.ts'
+import { withScenarioText } from './cli/portable/libraryInput.ts'
 import { loadScenarioFromText } from './cli/portable/loadScenario.ts'
 import { warnOfSkippedActions } from './cli/skippedActionWarnings.ts'
 import { createTraceStepFormatter } from './cli/traceStep.ts'
 import { Recorder } from './engine/record/recorder.ts'
 import { simulate } from './engine/run/simulation.ts'
+import type { Scenario } from './engine/scenario/scenario.ts'
+import type { DefaultMessage, ProtocolDefinition } from './libraryProtocolTypes.ts'
 import type {
+  CheckOptions,
+  CheckResult,
   HistoryJudgement,
   Operation,
+  ProtocolOptions,
   RecordedNode,
   RecordedRun,
   RunOptions,
@@ -22,8 +29,19 @@ import { findScenarioWarnings } from './protocols/scenarioWarnings.ts'
 // The public API of the `clusterscope` package. See docs/library.md.
 
 export type {
+  DefaultMessage,
+  PlainValue,
+  ProtocolCommandHandler,
+  ProtocolContext,
+  ProtocolDefinition,
+} from './libraryProtocolTypes.ts'
+export type {
+  CheckBounds,
+  CheckOptions,
+  CheckResult,
   HistoryJudgement,
   Operation,
+  ProtocolOptions,
   RecordedNode,
   RecordedRun,
   RunOptions,
@@ -34,23 +52,40 @@ export type {
 } from './libraryTypes.ts'
 
 /**
- * Runs a scenario to its end.
- *
- * @param scenario the text of a scenario file, or the parsed object. If the scenario is invalid, the promise rejects
- * with an Error whose message has one line per validation error and whose `faults` field lists these errors.
- * @returns the object that `run FILE` prints.
+ * Returns its argument, and gives the handlers their types. The type of the state comes from `init`. The type of the
+ * messages comes from the parameter of `onMessage`, if that handler precedes the other handlers.
  */
-export async function run(scenario: string | object, { violations }: RunOptions = {}): Promise<RunResult> {
-  const checked = await loadScenarioFromText(textOf(scenario), { printsWarnings: false })
-  return simulate(getLoadedProtocol(checked.lab), checked, { violations, onSkippedActions: warnOfSkippedActions })
+export function defineProtocol<State extends object, Message = DefaultMessage>(
+  protocol: ProtocolDefinition<State, Message>,
+): ProtocolDefinition<State, Message> {
+  return protocol
 }
 
-/** Runs a scenario and records every step. Takes the same arguments as `run`. */
-export async function record(scenario: string | object, { violations }: RunOptions = {}): Promise<RecordedRun> {
-  const checked = await loadScenarioFromText(textOf(scenario), { printsWarnings: false })
-  const protocol = getLoadedProtocol(checked.lab)
-  const toTraceStep = createTraceStepFormatter(protocol, checked, true)
-  const recorder = new Recorder(protocol, checked)
+/**
+ * Runs a scenario or a protocol to its end.
+ *
+ * @param input a scenario or a protocol, each as the text of its file or as an object. A protocol always runs in a
+ * sandbox, so the functions of a protocol object cannot use the variables around them. If the input is invalid, the
+ * promise rejects with an Error whose message has one line per validation error and whose `faults` field lists these
+ * errors.
+ * @returns the object that `run FILE` prints.
+ */
+export async function run(input: string | object, options: RunOptions = {}): Promise<RunResult> {
+  const { violations } = options
+  return withScenario(input, options, (scenario) =>
+    simulate(getLoadedProtocol(scenario.lab), scenario, { violations, onSkippedActions: warnOfSkippedActions }),
+  )
+}
+
+/** Runs a scenario or a protocol and records every step. Takes the same arguments as `run`. */
+export async function record(input: string | object, options: RunOptions = {}): Promise<RecordedRun> {
+  return withScenario(input, options, (scenario) => recordScenario(scenario, options))
+}
+
+function recordScenario(scenario: Scenario, { violations }: RunOptions): RecordedRun {
+  const protocol = getLoadedProtocol(scenario.lab)
+  const toTraceStep = createTraceStepFormatter(protocol, scenario, true)
+  const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   warnOfSkippedActions(recorder.skippedActions())
   const { recording } = recorder
@@ -73,12 +108,28 @@ export async function record(scenario: string | object, { violations }: RunOptio
   }
 }
 
+/**
+ * Runs the model checker, which searches all orders of events for a violated invariant. The search blocks its thread,
+ * so call this function from a worker in a web page.
+ *
+ * @param input the same input as for `run`.
+ * @returns the object that `check FILE` prints.
+ */
+export async function check(input: string | object, options: CheckOptions = {}): Promise<CheckResult> {
+  const { commands, fifo, seed, property, settle = false, plain = false, ...bounds } = options
+  const limits = Object.fromEntries(Object.entries(bounds).filter(([, value]) => value !== undefined))
+  const request = { property, limits, settle, plain, limitPrefix: '' }
+  // Only a search that the app pauses has the further outcome `unfinished`.
+  return withScenario(input, { commands, fifo, seed }, (scenario) => checkScenario(scenario, request) as CheckResult)
+}
+
 /** Lists the probable mistakes in a scenario without running it. Accepts and rejects the same scenarios as `run`. */
 export async function warnings(scenario: string | object): Promise<readonly ScenarioWarning[]> {
-  const source = textOf(scenario)
-  const parsed = await readScenario(source)
-  if (!parsed.ok) throw new InputError(parsed.faults)
-  return findScenarioWarnings(parsed.scenario, source)
+  return withScenarioText(scenario, {}, async (text) => {
+    const parsed = await readScenario(text)
+    if (!parsed.ok) throw new InputError(parsed.faults)
+    return findScenarioWarnings(parsed.scenario, text)
+  })
 }
 
 /**
@@ -97,5 +148,12 @@ export function linearizability(
   return JSON.parse(checkLinearizabilityOfText(text, initial).json) as HistoryJudgement
 }
 
-const textOf = (scenario: string | object) =>
-  typeof scenario === 'string' ? scenario : (JSON.stringify(scenario) ?? 'null')
+function withScenario<Result>(
+  input: string | object,
+  options: ProtocolOptions,
+  task: (scenario: Scenario) => Result,
+): Promise<Result> {
+  return withScenarioText(input, options, async (text) =>
+    task(await loadScenarioFromText(text, { printsWarnings: false })),
+  )
+}

@@ -3,7 +3,17 @@
 /** The name of a node: a number on a Chord ring, and a string in other labs. */
 export type NodeName = string | number
 
-export interface RunOptions {
+/** Settings for a protocol in JavaScript. A scenario has its own fields for them. */
+export interface ProtocolOptions {
+  /** The commands to run, in order. Each entry names a node and a command, such as `A:write`. */
+  readonly commands?: readonly string[]
+  /** Whether the messages from one node to another arrive in the order of sending. The default is false. */
+  readonly fifo?: boolean
+  /** The random seed. The default is 1. */
+  readonly seed?: number
+}
+
+export interface RunOptions extends ProtocolOptions {
   /** Whether to compute `violations`. By default, it is computed if the scenario starts with at most 1,000 nodes. */
   readonly violations?: boolean
 }
@@ -36,6 +46,56 @@ export interface RunResult {
   }[]
   /** Lab-specific fields, such as Chord's `nodes` and `operations` or MapReduce's `output`. */
   readonly [field: string]: unknown
+}
+
+/** The limits of a search. `check --help` lists the defaults. */
+export interface CheckBounds {
+  /** The maximum number of steps in each run. */
+  readonly depth: number
+  readonly states: number
+  /** In MB. */
+  readonly memory: number
+  /** The maximum number of lost messages in each run. */
+  readonly losses: number
+  readonly duplicates: number
+  readonly crashes: number
+  /** The maximum number of times that periodic timers fire in each run. */
+  readonly rounds: number
+  /** The maximum number of timers that fire while messages are still in flight. */
+  readonly timeouts: number
+}
+
+export interface CheckOptions extends ProtocolOptions, Partial<CheckBounds> {
+  /** The name of the invariant to check. By default, all safety invariants are checked. */
+  readonly property?: string
+  /** Whether each action finishes before the next action starts. */
+  readonly settle?: boolean
+  /** Whether to search without partial-order reduction, which is slower and gives the same verdict. */
+  readonly plain?: boolean
+}
+
+/** The result of a search. `check FILE` prints this object. */
+export interface CheckResult {
+  /**
+   * `violated`: a run breaks an invariant. `holds`: no run within the bounds on faults and timers breaks an invariant.
+   * `bounded`: the search stopped at a `limit`, so the answer is unknown.
+   */
+  readonly outcome: 'violated' | 'holds' | 'bounded'
+  /** The outcome and its bounds in English. */
+  readonly summary: string
+  readonly bounds: CheckBounds
+  /** The number of states that were checked. */
+  readonly states: number
+  /** The number of steps of the counterexample, or else of the longest run that was checked. */
+  readonly depth: number
+  /** The name of the violated invariant, or else of the requested invariant. */
+  readonly property?: string
+  /** The limit that ended a `bounded` search, such as `states`, `depth` or `memory`. */
+  readonly limit?: string
+  /** Sentences that describe which runs the search covers. */
+  readonly rules: readonly string[]
+  /** A scenario that reproduces the violation when you pass it to `run` or `record`. */
+  readonly counterexample: object | null
 }
 
 /** A probable mistake in a scenario that is valid and runs. */

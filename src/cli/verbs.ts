@@ -1,6 +1,6 @@
 import { MAX_NODES_CHECKED_BY_DEFAULT, type ViolationTrackingOptions } from '../engine/run/violations.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
-import { readInputText } from './input.ts'
+import { runVerbOnScenario } from './scenarioInput.ts'
 
 type OptionSpecs = Readonly<Record<string, CliOptionSpec>>
 
@@ -34,26 +34,38 @@ const violations: CliOptionSpec = {
 const violationOptions = (options: CliOptionValues): ViolationTrackingOptions =>
   'violations' in options ? { violations: true } : {}
 
+/** The settings for a protocol file. A scenario file has its own fields for them. */
+const PROTOCOL_FILE_OPTIONS: OptionSpecs = {
+  commands: { default: 'LIST', description: 'for a protocol file: the commands to run, such as A:write,B:read' },
+  seed: { default: '1', description: 'for a protocol file: the random seed' },
+}
+const fifo: CliOptionSpec = {
+  description: 'for a protocol file: deliver the messages between two nodes in the order of sending',
+}
+
 export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcommandWithOwnSyntax>> = {
   run: {
     ...FILE_OPERAND,
-    description: ['runs a scenario and prints the result as one JSON object'],
-    switches: { violations },
-    run: async (file, options) =>
-      (await import('./run.ts')).runScenarioCommand(await readInputText(file), violationOptions(options)),
+    description: ['runs a scenario or a protocol file (.js) and prints the result as one JSON object'],
+    options: async () => PROTOCOL_FILE_OPTIONS,
+    switches: { violations, fifo },
+    run: (file, options) =>
+      runVerbOnScenario(file, options, async (text) =>
+        (await import('./run.ts')).runScenarioCommand(text, violationOptions(options)),
+      ),
   },
   trace: {
     ...FILE_OPERAND,
     description: ['prints one JSON line per step, followed by the result of the run'],
+    options: async () => PROTOCOL_FILE_OPTIONS,
     switches: {
       full: { description: 'print large state fields in full, not only the entries that changed' },
       violations,
+      fifo,
     },
-    run: async (file, options) =>
-      (await import('./trace.ts')).runTraceCommand(
-        await readInputText(file),
-        'full' in options,
-        violationOptions(options),
+    run: (file, options) =>
+      runVerbOnScenario(file, options, async (text) =>
+        (await import('./trace.ts')).runTraceCommand(text, 'full' in options, violationOptions(options)),
       ),
   },
   check: {
@@ -62,12 +74,20 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
       'runs the model checker: tries every order of events and prints a short trace that violates an invariant;',
       'exits with status 1 if it finds a violation',
     ],
-    options: async () => (await import('./check.ts')).modelCheckCliOptions,
+    options: async () => ({ ...(await import('./check.ts')).modelCheckCliOptions, ...PROTOCOL_FILE_OPTIONS }),
     switches: {
       settle: { description: 'let each action finish before the next one starts' },
       plain: { description: 'search without partial-order reduction (slower, same verdict)' },
+      fifo,
     },
-    run: async (file, options) => (await import('./check.ts')).runModelCheckCommand(await readInputText(file), options),
+    run: async (file, options) => runVerbOnScenario(file, options, (await import('./check.ts')).runModelCheckCommand),
+  },
+  shiviz: {
+    ...FILE_OPERAND,
+    description: ['prints the events of a run with their vector timestamps, as a log file for the tool ShiViz'],
+    options: async () => PROTOCOL_FILE_OPTIONS,
+    switches: { fifo },
+    run: async (file, options) => runVerbOnScenario(file, options, (await import('./shiviz.ts')).runShivizCommand),
   },
   linearizable: {
     ...FILE_OPERAND,

@@ -121,6 +121,7 @@ describe('the rules themselves', () => {
     ['src/labs/chord/a.tsx', 'd3-selection', importsNoImperativeD3],
     ['src/ui/stage/zoom/useStageCamera.ts', 'd3-transition', importsNoImperativeD3],
     ['src/engine/a.ts', 'node:fs', usesNodeOnlyInTheCommandLine],
+    ['src/cli/portable/a.ts', 'node:fs', usesNodeOnlyInTheCommandLine],
     ['src/engine/a.ts', 'test/support/a.ts', importsNoTestCode],
   ]
 

@@ -19,7 +19,7 @@ export const layers = [
 export type Layer = (typeof layers)[number]
 
 /** The package's public API is built together with the command line and follows its rules. */
-const LIBRARY_FILES = ['src/index.ts', 'src/libraryTypes.ts']
+const LIBRARY_FILES = ['src/index.ts', 'src/libraryTypes.ts', 'src/libraryProtocolTypes.ts']
 
 export const layerOf = (path: string) =>
   LIBRARY_FILES.includes(path) ? 'cli' : layers.find((layer) => path.startsWith(`src/${layer}/`))
@@ -126,8 +126,13 @@ export const importsNoImperativeD3: Rule = (edge) =>
     ? `${edge.to} manages its own DOM updates or timers`
     : undefined
 
+/** The library and the code that it shares with the command line also run in a browser. */
+const isInLibrary = (path: string) => LIBRARY_FILES.includes(path) || path.startsWith('src/cli/portable/')
+
 export const usesNodeOnlyInTheCommandLine: Rule = (edge) =>
-  startsWith(edge, 'node:') && layerOf(edge.from) !== 'cli' ? `${edge.to} is not available in a browser` : undefined
+  startsWith(edge, 'node:') && (layerOf(edge.from) !== 'cli' || isInLibrary(edge.from))
+    ? `${edge.to} is not available in a browser`
+    : undefined
 
 export const importsNoTestCode: Rule = (edge) =>
   startsWith(edge, 'test/') ? 'source files may not import tests' : undefined

@@ -1,11 +1,13 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { request } from 'node:http'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer, request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from '@playwright/test'
+import { build } from 'vite'
+import { createStaticFileHandler } from '../../src/cli/page.ts'
 import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
 import { validationErrors } from '../support/scenarios.ts'
 import { hashOf, modelOf } from './support/model.ts'
@@ -23,6 +25,11 @@ const npm = (args, cwd) =>
   })
 const node = (...args) => execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
 const program = 'node_modules/clusterscope/lib/clusterscope.js'
+
+function compile(file) {
+  const options = ['--strict', '--target', 'es2023', '--module', 'nodenext', '--resolveJsonModule']
+  node(join(root, 'node_modules/typescript/bin/tsc'), ...options, '--types', '', file)
+}
 
 /** Requests the path unchanged and returns the status code. `fetch` would normalize the path. */
 async function statusOf(url, path) {
@@ -70,8 +77,7 @@ test('the library runs and records scenarios and checks linearizability, and its
     export const seen: string = JSON.stringify({
       hash, verdict, refused, last: recorded.steps.at(-1)?.says, nodes: recorded.nodesAfter(0).length })`
   writeFileSync(join(folder, 'use.ts'), source)
-  const options = ['--strict', '--target', 'es2023', '--module', 'nodenext', '--resolveJsonModule']
-  node(join(root, 'node_modules/typescript/bin/tsc'), ...options, '--types', '', 'use.ts')
+  compile('use.ts')
   const printed = node('--input-type=module', '-e', "console.log((await import('./use.js')).seen)")
   expect(JSON.parse(printed)).toEqual({
     hash,
@@ -80,6 +86,85 @@ test('the library runs and records scenarios and checks linearizability, and its
     last: narrateStepAsText(model.recording.step(16), model.protocol),
     nodes: expect.any(Number),
   })
+})
+
+test('defineProtocol infers the state and the messages, and check accepts its result', () => {
+  const source = `
+    import { check, type CheckResult, defineProtocol } from 'clusterscope'
+    type Message = { type: 'add'; amount: number } | { type: 'reset' }
+    const protocol = defineProtocol({
+      nodes: ['A', 'B'],
+      init: () => ({ sum: 0 }),
+      durable: ['sum'],
+      onMessage(state, message: Message, from, ctx) {
+        state.sum = message.type === 'add' ? state.sum + message.amount : 0
+      },
+      onStart(state, ctx) {
+        ctx.broadcast({ type: 'add', amount: ctx.choose([1, 2]) })
+      },
+      invariants: { Small: (all) => all.every(({ sum }) => sum < 2) },
+    })
+    defineProtocol({
+      nodes: ['A'],
+      init: () => ({ sum: 0 }),
+      // @ts-expect-error: the state has no such field
+      durable: ['total'],
+      onMessage(state, message: Message, from, ctx) {
+        // @ts-expect-error: the sum is a number
+        state.sum = 'one'
+      },
+      // @ts-expect-error: the amount is missing
+      onTimer: (state, name, ctx) => ctx.send('A', { type: 'add' }),
+      // @ts-expect-error: there is no such message
+      commands: { ping: (state, ctx) => ctx.broadcast({ type: 'ping' }) },
+      // @ts-expect-error: the state has no such field
+      invariants: { Small: (all) => all.every((state) => state.total < 2) },
+    })
+    defineProtocol({
+      nodes: ['A', 'B'],
+      init: (id) => (id === 'A' ? { votes: 0 } : { hasVoted: false }),
+      durable: ['votes', 'hasVoted'],
+      onStart: (state, ctx) => ctx.broadcast({ type: 'any message with a type', values: [1] }),
+      onMessage: (state, message, from, ctx) => ctx.say(message.type.toUpperCase()),
+    })
+    const result: CheckResult = await check(protocol, { crashes: 1 })
+    export const outcome: 'violated' | 'holds' | 'bounded' = result.outcome`
+  writeFileSync(join(folder, 'typed.ts'), source)
+  compile('typed.ts')
+  expect(node('--input-type=module', '-e', "console.log((await import('./typed.js')).outcome)")).toBe('violated\n')
+})
+
+test('a browser bundle of the library gives the same results as the command line', async ({ page }) => {
+  const protocolFile = join(root, 'public/protocols/ping-pong.js')
+  writeFileSync(join(folder, 'index.html'), '<script type="module" src="./page.js"></script>')
+  writeFileSync(
+    join(folder, 'page.js'),
+    `import { check, run } from 'clusterscope'
+    import scenario from 'clusterscope/scenarios/chord-join-50.json'
+    const source = ${JSON.stringify(readFileSync(protocolFile, 'utf8'))}
+    window.results = Promise.all([run(scenario), run(source), check(source, { duplicates: 1 })])`,
+  )
+  const warnings = []
+  await build({
+    root: folder,
+    configFile: false,
+    logLevel: 'error',
+    build: { rolldownOptions: { onLog: (_level, { message }) => warnings.push(message) } },
+  })
+  // Vite only warns about a Node.js module, and other bundlers fail.
+  expect(warnings.filter((message) => message.includes('externalized'))).toEqual([])
+  const server = createServer(createStaticFileHandler(join(folder, 'dist'))).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  try {
+    await page.goto(`http://127.0.0.1:${server.address().port}/`)
+    expect(await page.evaluate(() => window.results)).toMatchObject([
+      { hash },
+      JSON.parse(node(program, 'run', protocolFile)),
+      { outcome: 'violated', property: 'NoExtraPongs' },
+    ])
+  } finally {
+    server.close().closeAllConnections()
+  }
 })
 
 test('the installed page opens on join(50), and the server serves no files outside the site', async ({ page }) => {

@@ -1,0 +1,43 @@
+import type { ProtocolOptions } from '../../libraryTypes.ts'
+import { ProtocolCodeError } from '../../protocols/custom/runtime/codeError.ts'
+import { InputError } from './inputError.ts'
+import { createProtocolScenarioText, isProtocolSource, rejectProtocolOptions } from './protocolScenario.ts'
+import { formatProtocolAsSource, isProtocolDefinition, PASS_THE_TEXT_ADVICE } from './protocolSource.ts'
+
+/**
+ * Converts the argument of a library function to the JSON of a scenario, and passes the JSON to `task`. An error in the
+ * user's protocol becomes an InputError.
+ */
+export async function withScenarioText<Result>(
+  input: string | object,
+  options: ProtocolOptions,
+  task: (text: string) => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await task(await toScenarioText(input, options))
+  } catch (error) {
+    if (!(error instanceof ProtocolCodeError)) throw error
+    // The lines of a copied object differ from the lines of the user's file.
+    const text = isProtocolDefinition(input) ? explainErrorInCopy(error.reason) : error.message
+    throw new InputError([{ path: isProtocol(input) ? 'protocol' : 'config.source', text }])
+  }
+}
+
+const isProtocol = (input: string | object) =>
+  typeof input === 'string' ? isProtocolSource(input) : isProtocolDefinition(input)
+
+async function toScenarioText(input: string | object, options: ProtocolOptions): Promise<string> {
+  if (isProtocol(input)) {
+    return createProtocolScenarioText(typeof input === 'string' ? input : formatProtocolAsSource(input), options)
+  }
+  if (typeof input === 'string' && /^[^\n{]*\.(?:m?js|json)$/.test(input)) {
+    throw new InputError([{ path: input, text: 'expected the text of a file, but got its name' }])
+  }
+  rejectProtocolOptions(options, '')
+  return typeof input === 'string' ? input : (JSON.stringify(input) ?? 'null')
+}
+
+function explainErrorInCopy(reason: string): string {
+  if (!reason.includes('is not defined')) return reason
+  return `${reason.replace(/\.$/, '')}. The functions of a protocol object are copied into a sandbox, without the variables and functions around them. ${PASS_THE_TEXT_ADVICE}`
+}

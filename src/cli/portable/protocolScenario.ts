@@ -1,0 +1,64 @@
+import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
+import { validationError, withSpellingSuggestions } from '../../engine/scenario/validationError.ts'
+import type { ProtocolOptions } from '../../libraryTypes.ts'
+import type { ProtocolModule } from '../../protocols/custom/runtime/types.ts'
+import { InputError } from './inputError.ts'
+
+/** Whether a text is a JavaScript module, as opposed to the JSON of a scenario. */
+export const isProtocolSource = (text: string): boolean => !/^\s*[{[]/.test(text) && /\bexport\b/.test(text)
+
+/**
+ * Returns the JSON of a scenario that runs a protocol. The source is evaluated only in the sandbox. Throws a
+ * ProtocolCodeError if the source is invalid, and an InputError if a command is unknown.
+ *
+ * @param optionPrefix the text before the name of an option in an error message, such as `--`.
+ */
+export async function createProtocolScenarioText(
+  text: string,
+  { commands = [], fifo, seed }: ProtocolOptions,
+  { title = 'Protocol', optionPrefix = '' } = {},
+): Promise<string> {
+  // The same file must give the same result on Windows.
+  const source = text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
+  const sandbox = await import('../../protocols/custom/runtime/protocolSandbox.ts')
+  await sandbox.loadProtocolSandbox()
+  return JSON.stringify({
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab: 'custom',
+    title: title.slice(-60),
+    seed,
+    network: { fifo },
+    config: { source },
+    actions: toCommandActions(commands, sandbox.loadProtocolModule(source), `${optionPrefix}commands`),
+  })
+}
+
+function toCommandActions(commands: readonly string[], module: ProtocolModule, path: string): object[] {
+  const actions = new Map(
+    module.commands.flatMap(({ name, nodes }) =>
+      nodes.map((node) => [`${node}:${name}`, { do: 'command', node, name }] as const),
+    ),
+  )
+  const known = [...actions.keys()]
+  if (!Array.isArray(commands)) throw new InputError([validationError(path, 'a list of commands', commands)])
+  const unknown = commands.filter((command) => !actions.has(command))
+  if (unknown.length === 0) return commands.map((command) => actions.get(command) as object)
+  if (known.length === 0) throw new InputError([{ path, text: 'this protocol has no commands' }])
+  const expected = `a node and one of its commands, such as ${known[0]}`
+  throw new InputError(
+    withSpellingSuggestions(unknown.map((command) => validationError(path, expected, command, known))),
+  )
+}
+
+const SCENARIO_FIELDS = { commands: 'actions', fifo: 'network.fifo', seed: 'seed' } as const
+
+/** Throws an InputError if an option is set, because a scenario has its own fields for these settings. */
+export function rejectProtocolOptions(options: ProtocolOptions, optionPrefix: string): void {
+  const errors = Object.entries(SCENARIO_FIELDS)
+    .filter(([name]) => options[name as keyof ProtocolOptions] !== undefined)
+    .map(([name, field]) => ({
+      path: `${optionPrefix}${name}`,
+      text: `this option is only for a protocol in JavaScript. In a scenario, set the field "${field}".`,
+    }))
+  if (errors.length > 0) throw new InputError(errors)
+}

@@ -1,0 +1,45 @@
+import { basename } from 'node:path'
+import type { ProtocolOptions } from '../libraryTypes.ts'
+import { ProtocolCodeError } from '../protocols/custom/runtime/codeError.ts'
+import type { CliOptionValues } from './arguments.ts'
+import { readInputText } from './input.ts'
+import { InputError } from './portable/inputError.ts'
+import { createProtocolScenarioText, isProtocolSource, rejectProtocolOptions } from './portable/protocolScenario.ts'
+
+/**
+ * Reads a scenario file or a protocol file, and runs a verb on the scenario's JSON. The verb gets only its own options.
+ * An error in a protocol file is reported as `protocol.js:12: …`, which editors and terminals turn into a link.
+ */
+export async function runVerbOnScenario(
+  file: string,
+  { commands, seed, ...otherOptions }: CliOptionValues,
+  runVerb: (scenarioText: string, options: CliOptionValues) => Promise<number>,
+): Promise<number> {
+  const { fifo: _fifo, ...verbOptions } = otherOptions
+  const options: ProtocolOptions = {
+    commands: commands?.split(',').map((command) => command.trim()),
+    seed: seed === undefined ? undefined : parseSeed(seed),
+    fifo: 'fifo' in otherOptions || undefined,
+  }
+  const text = await readInputText(file)
+  if (/\.[cm]?ts$/i.test(file)) {
+    throw new InputError([{ path: file, text: 'the sandbox runs only JavaScript. Compile this file first.' }])
+  }
+  if (!/\.[cm]?js$/i.test(file) && !isProtocolSource(text)) {
+    rejectProtocolOptions(options, '--')
+    return runVerb(text, verbOptions)
+  }
+  const name = file === '-' ? 'standard input' : file
+  try {
+    const scenarioText = await createProtocolScenarioText(text, options, { title: basename(name), optionPrefix: '--' })
+    return await runVerb(scenarioText, verbOptions)
+  } catch (error) {
+    if (!(error instanceof ProtocolCodeError)) throw error
+    throw new InputError([{ path: error.line === null ? name : `${name}:${error.line}`, text: error.reason }])
+  }
+}
+
+function parseSeed(text: string): number {
+  if (/^\d{1,15}$/.test(text)) return Number(text)
+  throw new InputError([{ path: '--seed', text: `expected a whole number of at most 15 digits, got ${text}` }])
+}

@@ -1,0 +1,16 @@
+import { createShivizLog } from '../engine/logical-time/shivizLog.ts'
+import { getLoadedProtocol } from '../protocols/registry.ts'
+import { writeStdout } from './output.ts'
+import { InputError } from './portable/inputError.ts'
+import { loadScenarioFromText } from './portable/loadScenario.ts'
+
+/** `shiviz FILE`: prints the events of a run as a log file for the tool ShiViz. */
+export async function runShivizCommand(source: string): Promise<number> {
+  const scenario = await loadScenarioFromText(source, { hasTimeLimit: true })
+  const { text, steps, isTruncated } = createShivizLog(getLoadedProtocol(scenario.lab), scenario)
+  if (text === undefined)
+    throw new InputError([{ path: '', text: 'The run has no events, so the log would be empty.' }])
+  await writeStdout(text)
+  if (isTruncated) console.error(`Warning: the run is too large for ShiViz, so the log ends after step ${steps}.`)
+  return 0
+}

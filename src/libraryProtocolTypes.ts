@@ -1,0 +1,66 @@
+// The public types for writing a protocol. This file is published unchanged, so it must not import anything.
+
+/** A value that a state or a message may contain. */
+export type PlainValue =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly PlainValue[]
+  | { readonly [key: string]: PlainValue }
+
+/** The type of a protocol's messages, unless the protocol names its own type. */
+export interface DefaultMessage {
+  /** The label of the message in the figure. */
+  readonly type: string
+  readonly [field: string]: PlainValue
+}
+
+/** The last argument of every handler. A handler can affect the rest of the system only through this object. */
+export interface ProtocolContext<Message = DefaultMessage> {
+  /** The name of the node that runs the handler. */
+  readonly self: string
+  /** The names of all nodes. */
+  readonly nodes: readonly string[]
+  /** The names of all other nodes. */
+  readonly peers: readonly string[]
+  /** Sends a copy of the message to one node. */
+  send(to: string, message: Message): void
+  /** Sends a copy of the message to every other node. */
+  broadcast(message: Message): void
+  /** Calls `onTimer` once, after `ms` milliseconds of simulated time. Replaces a timer with the same name. */
+  setTimer(name: string, ms: number): void
+  clearTimer(name: string): void
+  /** Returns one of the options. A run chooses at random, and the model checker tries every option. */
+  choose<const Option extends PlainValue>(options: readonly Option[]): Option
+  /** Sets the text that describes this step. */
+  say(text: string): void
+}
+
+/** Code that runs when a user clicks the command's button. */
+export type ProtocolCommandHandler<State, Message> = (state: State, ctx: ProtocolContext<Message>) => void
+
+/** The default export of a protocol file. The handlers change `state` in place. */
+export interface ProtocolDefinition<State extends object = object, Message = DefaultMessage> {
+  readonly nodes: readonly string[]
+  /** Returns the initial state of a node, as plain JSON data. */
+  init(id: string): State
+  /** The fields that survive a crash. A crash resets all other fields to their initial values. */
+  readonly durable?: readonly NoInfer<State extends unknown ? keyof State & string : never>[]
+  /** Runs once at every node, before anything else happens. */
+  onStart?(state: NoInfer<State>, ctx: ProtocolContext<Message>): void
+  onMessage?(state: NoInfer<State>, message: Message, from: string, ctx: ProtocolContext<Message>): void
+  onTimer?(state: NoInfer<State>, name: string, ctx: ProtocolContext<Message>): void
+  /** Runs when a crashed node restarts. */
+  onRecover?(state: NoInfer<State>, ctx: ProtocolContext<Message>): void
+  /** Every node offers a command that is a plain function. */
+  readonly commands?: Readonly<
+    Record<
+      string,
+      | ProtocolCommandHandler<NoInfer<State>, Message>
+      | { readonly nodes?: readonly string[]; readonly run: ProtocolCommandHandler<NoInfer<State>, Message> }
+    >
+  >
+  /** Conditions that must be true after every step. `all` lists the states in the order of `nodes`. */
+  readonly invariants?: Readonly<Record<string, (all: readonly Readonly<NoInfer<State>>[]) => boolean>>
+}
