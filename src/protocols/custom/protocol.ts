@@ -3,6 +3,7 @@ import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { customScenarioFormat } from './format.ts'
 import { createCustomListing } from './listing.ts'
 import { formatCustomMessageLabel } from './messages.ts'
+import { customModelChecking } from './modelCheckSpec.ts'
 import { describeCustomEvent } from './narration.ts'
 import { customProgress } from './progress.ts'
 import { customPropertySuite } from './properties.ts'
@@ -51,6 +52,7 @@ const customProtocol: CustomProtocol = {
         : [],
   },
   progress: customProgress,
+  checking: customModelChecking,
   narration: { describeEvent: describeCustomEvent },
 }
 
