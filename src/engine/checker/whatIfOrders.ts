@@ -39,6 +39,10 @@ export const MAX_REORDERED_MESSAGES = 5
  */
 const MAX_STEPS = 5_000
 
+/** Whether no message overtakes an earlier message with the same sender and receiver. */
+const isFifoOrder = (order: readonly ReorderedMessage[]): boolean =>
+  order.every((a, i) => order.slice(i + 1).every((b) => a.from !== b.from || a.to !== b.to || a.id < b.id))
+
 /**
  * Tries every order in which the messages in flight at a step can arrive, for the what-if feature. Messages that are
  * sent later keep their normal delays.
@@ -77,7 +81,7 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
       .slice(0, MAX_REORDERED_MESSAGES)
       .map(({ id, from, to, label, kind }) => ({ id, from, to, label, kind }))
     this.others = all.length - this.messages.length
-    const allOrders = permutationsOf(this.messages)
+    const allOrders = permutationsOf(this.messages).filter((order) => !scenario.network.fifo || isFifoOrder(order))
     this.total = allOrders.length
     this.#orders = allOrders.values()
   }

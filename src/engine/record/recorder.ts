@@ -68,6 +68,8 @@ export class Recorder<S, M, T, C> {
    * crash of several nodes, where checks are skipped.
    */
   #lastChecked: readonly PropertyVerdict[]
+  /** The error that interrupted a step. The step is only half done, so the run must not continue. */
+  #failure: unknown
   #topologyChange: StepEvent | undefined
   readonly #verdictsDuringCrashes: readonly PropertyVerdict[]
   readonly #incrementalChecker: IncrementalChecker | undefined
@@ -105,8 +107,14 @@ export class Recorder<S, M, T, C> {
 
   /** Records up to `count` further steps. Returns whether the run has ended. */
   advance(count: number): boolean {
-    for (let i = 0; i < count && !this.recording.complete; i++) {
-      if (!this.#run.step()) this.recording.complete = true
+    if (this.#failure !== undefined) throw this.#failure
+    try {
+      for (let i = 0; i < count && !this.recording.complete; i++) {
+        if (!this.#run.step()) this.recording.complete = true
+      }
+    } catch (error) {
+      this.#failure = error
+      throw error
     }
     return this.recording.complete
   }

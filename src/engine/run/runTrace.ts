@@ -64,12 +64,13 @@ export function findDelayedArrivalTimes<S, M, T, C>(
   const count = scenario.actions.filter((action) => action.do === 'delay').length
   if (count === 0) return arrivals
   const run = new ScenarioRun(protocol, scenario)
-  let found = 0
+  // On a FIFO channel, one delay may reschedule several messages in the same step.
+  const delaySteps = new Set<number>()
   const rescheduled = (id: MessageId, dueAt: Microseconds) => {
     arrivals.set(id, dueAt)
-    found++
+    delaySteps.add(run.kernel.steps)
   }
   run.kernel.attach({ ...noopObserver(), rescheduled })
-  while (found < count && run.step());
+  while (delaySteps.size < count && run.step());
   return arrivals
 }

@@ -156,7 +156,11 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
         v.record(v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')), v.union([v.string(), v.number()])),
       ),
     }),
-    defineActionSchema('recover', 'Restarts a crashed node with the state that it had before the crash.', { node }),
+    defineActionSchema(
+      'recover',
+      'Restarts a crashed node with the state that it had before the crash. In your own protocol, only the durable fields keep their values.',
+      { node },
+    ),
     defineActionSchema('partition', 'Partitions the network, so that messages are delivered only within a group.', {
       groups: withDescription(
         'Two nodes can communicate if a group contains both. Groups may overlap. A node in no group is isolated.',

@@ -4,6 +4,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import { ProtocolCodeError } from '../../protocols/custom/runtime/codeError.ts'
 import { type AnyProtocol, getLoadedProtocol } from '../../protocols/registry.ts'
 import { getCachedBuiltInScenario, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../notices.ts'
@@ -111,7 +112,17 @@ export interface SessionState {
 const frameOf = (recording: Recording<unknown>, cursor: number) =>
   recording.frame(cursor, useView.getState().revealsFuture)
 
-/** Reports an error in the simulation, which indicates a bug in Clusterscope. The recorded steps stay on screen. */
+/** Applying a change may already run a protocol that the user wrote. If that code fails, the change is refused. */
+function catchProtocolCodeError(applyChange: () => SessionChangeResult): SessionChangeResult {
+  try {
+    return applyChange()
+  } catch (error) {
+    if (error instanceof ProtocolCodeError) return { ok: false, faults: [{ path: '', text: error.message }] }
+    throw error
+  }
+}
+
+/** Reports an error in the user's protocol or a bug in Clusterscope. The recorded steps stay on screen. */
 function showSimulationError(error: unknown): void {
   showErrorNotice('The simulation stopped because of an error', [thrownErrorMessage(error)])
 }
@@ -219,7 +230,8 @@ export const createSessionStore = (initial?: LoadedRun) =>
     }
 
     /** Shows the result of a user's action or edit, and adds it to the undo history. */
-    function finish(outcome: SessionChangeResult, what: UndoEntry['change']): readonly ValidationError[] {
+    function finish(applyChange: () => SessionChangeResult, what: UndoEntry['change']): readonly ValidationError[] {
+      const outcome = catchProtocolCodeError(applyChange)
       const { opened, undoHistory } = get()
       if (!outcome.ok) return outcome.faults
       if (opened === undefined) return []
@@ -263,7 +275,9 @@ export const createSessionStore = (initial?: LoadedRun) =>
         const { opened } = get()
         // Default to the step that the user last asked for. The previous run may have been too short to show that step,
         // but the edited run may be long enough.
-        return opened === undefined ? [] : finish(applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
+        return opened === undefined
+          ? []
+          : finish(() => applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
       },
 
       goTo(step) {
@@ -281,7 +295,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
       act(action, steps = 1) {
         const { opened } = get()
         const actions = 'do' in action ? [action] : action
-        return opened === undefined ? [] : finish(applyUserActions(opened, actions, steps), actions)
+        return opened === undefined ? [] : finish(() => applyUserActions(opened, actions, steps), actions)
       },
 
       addBranch(origin) {
@@ -290,7 +304,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
         const { action, later = [] } = origin
         const tree = opened.tree.addBranch(origin)
         const position = { tree, branch: tree.branches.length - 1, cursor: action.at_step ?? 0 }
-        finish({ ok: true, next: { ...toSessionSnapshot(opened), ...position } }, [action, ...later])
+        finish(() => ({ ok: true, next: { ...toSessionSnapshot(opened), ...position } }), [action, ...later])
       },
 
       undo() {

@@ -96,6 +96,11 @@ export function applyUserActions(
   if (first === undefined) return { ok: true, next: opened }
   const refused = validateChallengeActions(opened, actions)
   if (refused.length > 0) return { ok: false, faults: refused }
+  if (first.do === 'deliver' && opened.scenario.network.fifo && hasEarlierMessageInChannel(opened, first.message))
+    return {
+      ok: false,
+      faults: [{ path: '', text: 'The channel is FIFO, so its earlier messages must arrive first.' }],
+    }
   const preconditionErrors = protocol.script?.checkPreconditions?.(first, frame) ?? []
   if (isAtEndOfScenario(opened)) {
     if (preconditionErrors.length > 0) return { ok: false, faults: preconditionErrors }
@@ -120,6 +125,11 @@ export function applyUserActions(
     : opened.tree.addBranch({ parent: opened.branch, action })
   const next = { ...toSessionSnapshot(opened), tree, branch, cursor: cursor + steps }
   return others.length === 0 ? { ok: true, next } : actWhenSettled(next, others)
+}
+
+function hasEarlierMessageInChannel({ frame }: LoadedRun, messageId: unknown): boolean {
+  const message = frame.inFlight.find(({ id }) => id === messageId)
+  return frame.inFlight.some(({ id, from, to }) => from === message?.from && to === message.to && id < message.id)
 }
 
 /**
