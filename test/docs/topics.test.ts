@@ -12,6 +12,10 @@ const PAGE_NAMES: Readonly<Record<string, string>> = {
   overlays: 'other-dhts',
   threads: 'concurrency',
   tiers: 'cloud-tiers',
+  'logical-clocks': 'example-protocols',
+  'two-phase-commit': 'example-protocols',
+  paxos: 'example-protocols',
+  custom: 'example-protocols',
 }
 
 const OUTLINE = [
@@ -48,8 +52,10 @@ describe.each(TOPICS)('the page of the topic $id', ({ id, lab }) => {
     const introduction = page.text.slice(0, page.text.indexOf('\n## '))
     expect(introduction).toContain('](../#/')
     expect(introduction).toContain(`](images/${PAGE_NAMES[id] ?? id}.webp)`)
-    expect(sectionOf(page, 'Configuration').text).toContain(`<!-- generated: config ${id} -->`)
-    expect(sectionOf(page, 'Actions').text).toContain(`<!-- generated: actions ${id} -->`)
+    // The topics of the lab `custom` share one page.
+    const region = lab === 'custom' ? lab : id
+    expect(sectionOf(page, 'Configuration').text).toContain(`<!-- generated: config ${region} -->`)
+    expect(sectionOf(page, 'Actions').text).toContain(`<!-- generated: actions ${region} -->`)
   })
 
   test('names the result fields and invariants of its scenarios', { tags: ['slow'] }, () => {

@@ -71,7 +71,7 @@ export function HomePage() {
           ))}
         </ul>
       </section>
-      <section className={styles.strip}>
+      <section className={`${styles.strip} ${styles.moreTopics}`}>
         <h2>More topics</h2>
         <ul>
           {TOPICS.filter(({ isCore }) => !isCore).map(({ id, title, path }) => (

@@ -4,6 +4,7 @@ import { clusterscopeGlossaryTerms } from './clusterscope.ts'
 import { commonGlossaryTerms } from './common.ts'
 import { concurrencyGlossaryTerms } from './concurrency.ts'
 import { dhtGlossaryTerms } from './dht.ts'
+import { exampleProtocolGlossaryTerms } from './exampleProtocols.ts'
 import { hdfsGlossaryTerms } from './hdfs.ts'
 import { mapReduceGlossaryTerms } from './mapReduce.ts'
 import { mesosGlossaryTerms } from './mesos.ts'
@@ -26,4 +27,5 @@ export const GLOSSARY_TOPICS: readonly { readonly title: string; readonly terms:
   { title: 'HDFS', terms: hdfsGlossaryTerms },
   { title: 'Concurrency', terms: concurrencyGlossaryTerms },
   { title: 'Cloud tiers', terms: cloudGlossaryTerms },
+  { title: 'Example protocols', terms: exampleProtocolGlossaryTerms },
 ]

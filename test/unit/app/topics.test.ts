@@ -33,6 +33,11 @@ test('an own scenario without a job belongs to HDFS', () => {
   expect(topicOf('chord', {})).toBe('chord')
 })
 
+test('an example protocol belongs to the topic in its name, and any other protocol to "Write a protocol"', () => {
+  const names = ['custom-paxos-dueling', 'custom-two-phase-commit', 'custom-gossip', undefined]
+  expect(names.map((name) => findTopic('custom', name).id)).toEqual(['paxos', 'two-phase-commit', 'custom', 'custom'])
+})
+
 describe.each(TOPICS)('the topic $id', (topic) => {
   test('opens one of its own lessons', () => {
     expect(findTopic(...resolve(topic.path))).toBe(topic)
@@ -43,10 +48,12 @@ describe.each(TOPICS)('the topic $id', (topic) => {
     else expect(TOPIC_SUBTITLES).toHaveProperty(topic.id)
   })
 
-  test('comes first in the picker, which lists each scenario and page of the lab once', () => {
+  test('comes first in the picker, which lists each of its scenarios and pages once', () => {
     const sections = buildScenarioPickerSections(labOf(topic.lab), topic)
     const names = sections.flatMap(({ entries }) => entries.map(({ name }) => name))
-    expect(names.toSorted()).toEqual(namesIn(topic.lab).toSorted())
+    // MapReduce and HDFS also list each other's lessons.
+    const listed = namesIn(topic.lab).filter((name) => topic.lab === 'mapreduce' || findTopic(topic.lab, name) === topic)
+    expect(names.toSorted()).toEqual(listed.toSorted())
     expect(names[0]).toBe(resolve(topic.path)[1])
     const isOwn = names.map((name) => findTopic(topic.lab, name) === topic)
     expect(isOwn.slice(isOwn.lastIndexOf(true) + 1)).toEqual(isOwn.filter((own) => !own))
