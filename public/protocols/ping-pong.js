@@ -2,6 +2,7 @@
 export default {
   nodes: ['A', 'B'],
   init: () => ({ pings: 0, pongs: 0 }), // the state of each node
+  durable: ['pings', 'pongs'], // these fields survive a crash
 
   onStart(state, ctx) {
     if (ctx.self === 'A') ping(state, ctx)

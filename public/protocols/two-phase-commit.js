@@ -40,7 +40,7 @@ export default {
       if (ctx.self === 'C') ctx.broadcast({ type: state.decision })
       ctx.say(`${ctx.self} restarts with the decision to ${state.decision}.`)
     } else if (state.vote === 'yes') askCoordinator(state, ctx)
-    else decide(state, 'abort', 'it finds no yes vote on its disk', ctx)
+    else decide(state, 'abort', 'its disk has no vote or decision', ctx)
   },
 
   invariants: {

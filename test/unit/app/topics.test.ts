@@ -52,7 +52,9 @@ describe.each(TOPICS)('the topic $id', (topic) => {
     const sections = buildScenarioPickerSections(labOf(topic.lab), topic)
     const names = sections.flatMap(({ entries }) => entries.map(({ name }) => name))
     // MapReduce and HDFS also list each other's lessons.
-    const listed = namesIn(topic.lab).filter((name) => topic.lab === 'mapreduce' || findTopic(topic.lab, name) === topic)
+    const listed = namesIn(topic.lab).filter(
+      (name) => topic.lab === 'mapreduce' || findTopic(topic.lab, name) === topic,
+    )
     expect(names.toSorted()).toEqual(listed.toSorted())
     expect(names[0]).toBe(resolve(topic.path)[1])
     const isOwn = names.map((name) => findTopic(topic.lab, name) === topic)
