@@ -1,4 +1,5 @@
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { exampleProtocolGlossaryTerms } from '../../scene/glossary/exampleProtocols.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
@@ -16,7 +17,7 @@ export const customViews: LabViews = {
   lessons: customLessons,
   // An invariant returns only true or false, so the notice names the invariant without a reason.
   describeViolation: () => undefined,
-  glossary: commonGlossaryTerms,
+  glossary: { ...commonGlossaryTerms, ...exampleProtocolGlossaryTerms },
   legend: customLegend,
   ...defaultTimelineLaneProvider,
   // A node that takes no part in the run keeps its lane, so that the lanes match the cards.
