@@ -1,4 +1,5 @@
 import { challengeFeature } from '../features/challenge/challengeFeature.ts'
+import { logicalTimeFeature } from '../features/logical-time/logicalTimeFeature.tsx'
 import { modelCheckFeature } from '../features/model-check/modelCheckFeature.tsx'
 import { predictionQuizFeature } from '../features/predict/predictFeature.tsx'
 import { whatIfFeature } from '../features/what-if/whatIfFeature.tsx'
@@ -11,5 +12,6 @@ export const RUN_PAGE_FEATURES: readonly RunPageFeature[] = [
   whyPanelFeature,
   modelCheckFeature,
   whatIfFeature,
+  logicalTimeFeature,
   challengeFeature,
 ]

@@ -1,9 +1,9 @@
 import { cancelDrag } from './dragStore.ts'
 import { sendRequestToOpenMenu } from './menuRequest.ts'
-import { abortPlayback } from './player/player.ts'
+import { abortPlayback, usePlayer } from './player/player.ts'
 import { mainSession, type SessionState } from './session/session.ts'
 import { resetSidebarForNewLesson } from './sidebar.ts'
-import { mainView, type ViewState } from './view.ts'
+import { LOGICAL_TIME_CLOSED, mainView, type ViewState } from './view.ts'
 
 /**
  * Makes the stores react to changes of the main run. Each entry point calls this before it opens a run. Further calls
@@ -22,6 +22,11 @@ function onSessionChange({ opened }: SessionState, { opened: before }: SessionSt
   cancelDrag()
   sendRequestToOpenMenu(undefined)
   if (mainView.getState().switchesChangedAtStep.length > 0) mainView.setState({ switchesChangedAtStep: [] })
+  // The next key step sets up the logical time diagram for its own headline.
+  const followsKeySteps =
+    usePlayer.getState().steppingMode === 'beats' && opened?.scenario.beats?.some((beat) => beat.logical_time)
+  if (followsKeySteps && opened?.cursor !== before?.cursor && mainView.getState().logicalTime !== LOGICAL_TIME_CLOSED)
+    mainView.setState({ logicalTime: undefined })
 }
 
 function onViewChange(view: ViewState, before: ViewState): void {

@@ -7,6 +7,7 @@ export type PaneId =
   | 'Block'
   | 'Checks'
   | 'Code'
+  | 'Events'
   | 'Futures'
   | 'Goal'
   | 'History'

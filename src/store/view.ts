@@ -68,6 +68,11 @@ export interface ViewState {
   readonly layers: Readonly<Record<string, boolean>>
   /** The layers, and `pseudocode`, that the user switched at this step. They take priority over a key step's `show`. */
   readonly switchesChangedAtStep: readonly string[]
+  /**
+   * The user's settings for the logical time diagram, as a URL segment such as `clocks-vector`. If undefined, the
+   * scenario's key steps decide whether the diagram is open.
+   */
+  readonly logicalTime: string | undefined
   select: (address: Address | undefined) => void
   hoverMessage: (id: MessageId | undefined) => void
   markMessages: (ids: readonly MessageId[]) => void
@@ -78,6 +83,9 @@ export interface ViewState {
   showPage: (page: PageRoute | undefined) => void
   setLayer: (name: string, on: boolean) => void
 }
+
+/** The value of `logicalTime` after the user has closed a diagram that the scenario opens with. */
+export const LOGICAL_TIME_CLOSED = 'clocks-closed'
 
 const NONE: ReadonlySet<MessageId> = new Set()
 
@@ -102,6 +110,7 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
     followedWord: undefined,
     layers: {},
     switchesChangedAtStep: [],
+    logicalTime: undefined,
     select: (selected) => set({ selected }),
     hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
     markMessages: (ids) => set({ markedMessages: ids.length === 0 ? NONE : new Set(ids) }),

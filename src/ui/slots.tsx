@@ -23,6 +23,8 @@ export interface FeatureSlotProps {
   NarrationAction: object
   /** Below the panes of the sidebar's Step tab. */
   SidebarFooter: object
+  /** The last row of the figure's View menu. */
+  ViewMenuItem: object
   /** SVG on top of the timeline. `trackY` is the y coordinate for a node that has no lane. */
   TimelineOverlay: { axis: StepAxis; layout: SpaceTimeLayout; trackY: number }
   /** SVG that moves with a message in the figure. `x` and `y` are relative to the message's center. */

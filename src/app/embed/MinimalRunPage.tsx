@@ -1,5 +1,6 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect } from 'react'
+import { LogicalTimeSwitch } from '../../features/logical-time/logicalTimeFeature.tsx'
 import type { LabViews } from '../../labs/lab.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -101,7 +102,9 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
         <div className={styles.figure}>
           <KeyStepSwitchesScope>
             <InFlightScope>
-              <views.Stage />
+              <LogicalTimeSwitch>
+                <views.Stage />
+              </LogicalTimeSwitch>
             </InFlightScope>
           </KeyStepSwitchesScope>
         </div>

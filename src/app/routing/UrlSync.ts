@@ -87,15 +87,10 @@ export class UrlSync {
         this.#onRunChange(opened)
       }),
       usePlayer.subscribe(({ steppingMode }, before) => {
-        if (
-          steppingMode !== before.steppingMode &&
-          !this.#loading &&
-          !this.#isReplacingView &&
-          useView.getState().page === undefined
-        )
-          this.#writeSoon()
+        if (steppingMode !== before.steppingMode) this.#onViewSettingChange()
       }),
-      useView.subscribe(({ page, lens }, before) => {
+      useView.subscribe(({ page, lens, logicalTime }, before) => {
+        if (logicalTime !== before.logicalTime) this.#onViewSettingChange()
         if (lens !== before.lens) this.#onLayerChange(lens?.id)
         if (getPageKey(page) !== getPageKey(before.page)) useNotices.getState().clearPageNotices()
       }),
@@ -300,6 +295,10 @@ export class UrlSync {
     }
   }
 
+  #onViewSettingChange(): void {
+    if (!this.#loading && !this.#isReplacingView && useView.getState().page === undefined) this.#writeSoon()
+  }
+
   #writeSoon(): void {
     this.#writeTimer ??= setTimeout(() => this.flush(), URL_WRITE_INTERVAL_ms)
   }
@@ -338,7 +337,7 @@ export class UrlSync {
   }
 
   #pathOf(opened: LoadedRun): string {
-    const path = formatLink(opened, this.#layer, steppingModeForLink(opened))
+    const path = formatLink(opened, this.#layer, steppingModeForLink(opened), useView.getState().logicalTime)
     if (path !== undefined) return path
     if (this.#warned !== opened.scenario) {
       this.#warned = opened.scenario

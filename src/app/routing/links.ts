@@ -60,10 +60,12 @@ export function savePageStateInUrl(lab: string, id: string, rest: string): void 
  * link.
  */
 export function getCurrentLink(): string | undefined {
-  const { page, lens } = useView.getState()
+  const { page, lens, logicalTime } = useView.getState()
   const { opened } = useSession.getState()
   const path =
-    page === undefined ? opened && formatLink(opened, lens?.id, steppingModeForLink(opened)) : formatPagePath(page)
+    page === undefined
+      ? opened && formatLink(opened, lens?.id, steppingModeForLink(opened), logicalTime)
+      : formatPagePath(page)
   return path === undefined ? undefined : toAbsoluteLink(path)
 }
 

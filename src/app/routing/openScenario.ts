@@ -43,8 +43,9 @@ export async function openScenario(
     // normal view.
     setActiveProtocolLayer(undefined)
     const opening = useSession.getState().open(placed.scenario, source, place)
-    // Clear the selected node and the word that the user followed through MapReduce. Both belong to the previous
-    // scenario.
+    // Clear the selected node, the word that the user followed through MapReduce, and the logical time diagram. They
+    // belong to the previous scenario.
+    useView.setState({ logicalTime: undefined })
     useView.getState().select(undefined)
     useView.getState().followWord(undefined)
     useView.getState().showPage(undefined)

@@ -50,6 +50,7 @@ export async function showLinkTarget(
   if ('kind' in place) return place
   const { cursor, event, hasUnmatchedActions } = place
   let opening: ReturnType<typeof openScenario> | undefined
+  const showLinkedDiagram = () => useView.setState({ logicalTime: link.logicalTime })
   const wasApplied = applyIfCurrent(() => {
     if ('tree' in place) opening = openScenario(place.scenario, source, place)
     else {
@@ -63,6 +64,7 @@ export async function showLinkTarget(
     // Select the linked layer only if the run was opened. After a failure, the previous run is still on screen and may
     // have no layers.
     if (useSession.getState().opened?.scenario.lab === scenario.lab) setActiveProtocolLayer(target.lens)
+    showLinkedDiagram()
   })
   const failedToOpen = opening !== undefined && (await opening) === undefined
   const { recording, cursor: reached } = useSession.getState().opened ?? {}
@@ -76,6 +78,8 @@ export async function showLinkTarget(
   if (found !== undefined && found !== cursor && now.cursor === reached)
     applyIfCurrent(() => useSession.getState().goTo(found))
   await setMode(target)
+  // Moving to the linked step may have reset the diagram to the settings of a key step.
+  if (link.logicalTime !== undefined) applyIfCurrent(showLinkedDiagram)
   if (found === undefined || hasUnmatchedActions) notifyRunChanged(found === undefined ? cursor : undefined)
   else if (found > recording.length) notifyStepMissing(found)
   return { hasMoved: link.usesV1Numbering && found !== undefined && found !== link.cursor }

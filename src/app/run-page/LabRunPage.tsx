@@ -1,5 +1,7 @@
 import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef } from 'react'
 import { createPortal } from 'react-dom'
+import { LogicalTimeSwitch } from '../../features/logical-time/logicalTimeFeature.tsx'
+import { useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { Lab, LabContents, LabViews } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -19,7 +21,7 @@ import { InFlightScope, KeyStepSwitchesScope } from '../presenter/KeyStepScope.t
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import sidebar from '../sidebar/Sidebar.module.css'
 import { Sidebar } from '../sidebar/Sidebar.tsx'
-import { selectSidebarPanes } from '../sidebar/selectPanes.ts'
+import { selectSidebarPanes, withChosenEventsPane } from '../sidebar/selectPanes.ts'
 import { SummaryCard } from '../summary/SummaryCard.tsx'
 import { SUMMARY_PANE, useSummaryCardContainer } from '../summary/useSummaryCardContainer.ts'
 import styles from './LabRunPage.module.css'
@@ -69,6 +71,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const pane = useView((view) => view.pane)
   // When presenting in Key steps mode, only the key step's headline is shown, so `StuckRunNotice` is hidden.
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const logicalTime = useLogicalTimeSettings()
   const pageZoom = usePresenterZoom()
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
@@ -82,7 +85,8 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const currentLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
   if (opened === undefined) return <main className={styles.page} />
   const { scenario } = opened
-  const labPanes = selectSidebarPanes(views, scenario, presenting, pane, isLayer)
+  const ownPanes = selectSidebarPanes(views, scenario, presenting, pane, isLayer)
+  const labPanes = logicalTime?.events?.length && !presenting ? withChosenEventsPane(ownPanes) : ownPanes
   // In presenter mode, the last step keeps the full width. The summary appears after one more key press.
   const hasSummary = summaryTarget === 'sidebar' && (!presenting || pane === 'Summary')
   const panes = panel ? [panel] : hasSummary ? [SUMMARY_PANE, ...labPanes] : labPanes
@@ -92,7 +96,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const SidebarWrapper = panel ? WholeRunScope : Fragment
   const isFullWidth = panes.length === 0
   const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
-  const hasIntro = opened.cursor === 0 && revealsFuture && !panel && views.intro?.isFor(opened)
+  const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
   const topicLine = (
     <RunOriginLink opened={opened}>
@@ -146,7 +150,9 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
                 >
                   <FigureZoomContext value={zoom}>
                     <InFlightScope>
-                      <views.Stage />
+                      <LogicalTimeSwitch>
+                        <views.Stage />
+                      </LogicalTimeSwitch>
                     </InFlightScope>
                   </FigureZoomContext>
                 </div>
@@ -161,7 +167,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
             )}
             {(presenting || !Intro) && (
               <div className={styles.timeline} data-part="timeline">
-                {presenting ? <PresenterBar /> : <Timeline lab={views} />}
+                {presenting ? <PresenterBar /> : <Timeline lab={views} hidesDiagram={logicalTime !== undefined} />}
               </div>
             )}
             <HoverHighlight opened={opened} />

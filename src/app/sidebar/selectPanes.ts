@@ -1,6 +1,8 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { CHOSEN_EVENTS_PANE } from '../../features/logical-time/logicalTimeFeature.tsx'
 import type { LabViews } from '../../labs/lab.ts'
 import type { PaneId } from '../../store/paneId.ts'
+import { sidebarTabOf } from '../../store/sidebar.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { TRY_IT_PANE } from '../try-it/TryItPane.tsx'
 
@@ -29,4 +31,9 @@ export function selectSidebarPanes(
     ...(isLayer ? [] : [TRY_IT_PANE]),
     { id: 'Settings', label: 'Settings', Content: views.Parameters, kind: 'state', onlyNarrow: true },
   ]
+}
+
+/** Replaces the lab's panes in the Step tab with the events that the user has chosen in the logical time diagram. */
+export function withChosenEventsPane(panes: readonly SidebarPane[]): readonly SidebarPane[] {
+  return [CHOSEN_EVENTS_PANE, ...panes.filter(({ id }) => id === 'Settings' || sidebarTabOf(id) !== 'step')]
 }

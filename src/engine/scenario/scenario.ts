@@ -55,6 +55,16 @@ export interface ScenarioKeyStep {
   readonly show?: Readonly<Record<string, boolean>>
   /** Whether to stop halfway through the step, while its message is still in flight. */
   readonly in_flight?: boolean
+  readonly logical_time?: KeyStepLogicalTime
+}
+
+/** The settings with which a key step shows the logical time diagram. */
+export interface KeyStepLogicalTime {
+  readonly timestamps: 'none' | 'lamport' | 'vector'
+  /** The letters of at most two chosen events. */
+  readonly events?: readonly string[]
+  /** For each node, the number of its events inside the cut. */
+  readonly cut?: readonly number[]
 }
 
 export interface ExpectedResultValue {

@@ -229,6 +229,20 @@ export const keyStepSchema = strictObjectSchema({
     v.pipe(v.record(textSchema(40), v.boolean()), v.maxEntries(20, 'at most 20 parts')),
   ),
   in_flight: optionalField('If true, the key step stops while its message is still in flight.', v.boolean()),
+  logical_time: optionalField(
+    'Shows the logical time diagram in place of the figure.',
+    strictObjectSchema({
+      timestamps: withDescription('The timestamps beside the events.', v.picklist(['none', 'lamport', 'vector'])),
+      events: optionalField(
+        'The letters of one or two events to choose, such as ["i", "k"].',
+        v.pipe(v.array(textSchema(3)), v.maxLength(2, 'at most 2 events')),
+      ),
+      cut: optionalField(
+        'For each node from top to bottom, the number of its events inside the cut.',
+        v.pipe(v.array(integerSchema(0, 1e6)), v.maxLength(128, 'at most 128 numbers')),
+      ),
+    }),
+  ),
 })
 
 const goal = strictObjectSchema({

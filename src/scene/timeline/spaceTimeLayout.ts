@@ -359,7 +359,17 @@ function layOutMessageArrow(
   const to = isLostInTransit || endStep === sentStep ? lossPoint(from, arrives, endStep > sentStep) : arrives
   const bump = y1 === y2 ? Math.min(8, spacing * 0.45) : 0
   const marks = { id, sentStep, endStep, lost, from, to, bump }
-  return { ...marks, line: linePath(marks, scale), head: lost ? crossPath(to, 4 * scale) : headPath(marks, scale) }
+  return { ...marks, ...messageArrowPaths(marks, scale) }
+}
+
+export type MessageArrowPaths = Pick<MessageArrow, 'line' | 'head'>
+
+/** Returns the SVG paths of a message's line and its end: an arrowhead, or a cross if the message is lost. */
+export function messageArrowPaths(
+  marks: Pick<MessageArrow, 'from' | 'to' | 'bump' | 'lost'>,
+  scale: number,
+): MessageArrowPaths {
+  return { line: linePath(marks, scale), head: marks.lost ? crossPath(marks.to, 4 * scale) : headPath(marks, scale) }
 }
 
 /**

@@ -40,7 +40,8 @@ type LinkedScenario =
 
 /**
  * The contents of a link. Its path is `/LAB/SCENARIO/STEP`, optionally followed by `/EVENT` (an event hash) or
- * `/BRANCHES` (compressed data that also contains the event hash). `/in-LAYER` and a stepping mode may follow.
+ * `/BRANCHES` (compressed data that also contains the event hash). `/in-LAYER`, a stepping mode and
+ * `/clocks-SETTINGS` may follow.
  */
 export interface ParsedLink {
   /** Undefined for the empty link. */
@@ -63,6 +64,8 @@ export interface ParsedLink {
   readonly layer?: string
   /** The stepping mode, if the link names one. */
   readonly pace?: SteppingMode
+  /** The settings of the logical time diagram (`ViewState.logicalTime`). */
+  readonly logicalTime?: string
 }
 
 /** The reason that a link cannot be opened, as text for a notice. */
@@ -88,7 +91,12 @@ export interface SessionStateInLink {
 }
 
 /** Returns the URL path for a session state, or undefined if the scenario or the branches are too large for a link. */
-export function formatLink(session: SessionStateInLink, layer?: string, pace?: SteppingMode): string | undefined {
+export function formatLink(
+  session: SessionStateInLink,
+  layer?: string,
+  pace?: SteppingMode,
+  logicalTime?: string,
+): string | undefined {
   const { source, scenario, tree, branch, cursor, recording } = session
   const name = source.builtIn ?? packedScenario(scenario)
   if (name === undefined) return undefined
@@ -96,7 +104,15 @@ export function formatLink(session: SessionStateInLink, layer?: string, pace?: S
   if (!areBranchesWithinSizeLimits(scenario, origins)) return undefined
   const event = recording && eventHashOfStep(recording, cursor)
   const rest = origins.length === 0 ? event : compressForUrl({ v: VERSION, branches: origins, current: branch, event })
-  const parts = [scenario.lab, name, cursor, rest, layer && `in-${layer}`, pace && STEPPING_MODE_SEGMENTS[pace]]
+  const parts = [
+    scenario.lab,
+    name,
+    cursor,
+    rest,
+    layer && `in-${layer}`,
+    pace && STEPPING_MODE_SEGMENTS[pace],
+    logicalTime,
+  ]
   const path = `/${parts.filter((part) => part !== undefined).join('/')}`
   return path.length <= MAX_LINK_LENGTH ? path : undefined
 }
@@ -117,12 +133,16 @@ export function parseLink(path: string): LinkParseResult {
     )
   }
   try {
-    const [, place = path, mode] = /^((?:\/[^/]*){3,5})\/(key-steps|all-messages)$/.exec(path) ?? []
+    const [, view = path, logicalTime] = /^((?:\/[^/]*){3,6})\/(clocks-[a-z\d-]{1,999})$/.exec(path) ?? []
+    const [, place = view, mode] = /^((?:\/[^/]*){3,5})\/(key-steps|all-messages)$/.exec(view) ?? []
     const [, run = place, layer] = /^((?:\/[^/]*){3,4})\/in-([a-z]{1,20})$/.exec(place) ?? []
     const found = parseRunPath(run)
     if (!found.ok) return found
     const pace = mode === STEPPING_MODE_SEGMENTS.beats ? 'beats' : 'events'
-    return { ok: true, link: { ...found.link, ...(layer && { layer }), ...(mode && { pace }) } }
+    return {
+      ok: true,
+      link: { ...found.link, ...(layer && { layer }), ...(mode && { pace }), ...(logicalTime && { logicalTime }) },
+    }
   } catch (error) {
     if (error instanceof LinkParseException) return { ok: false, problem: error.problem }
     return failure('invalid')

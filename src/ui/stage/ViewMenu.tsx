@@ -2,6 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import { useView } from '../../store/view.ts'
 import { Button } from '../controls/Button.tsx'
 import { Popup } from '../menus/Popup.tsx'
+import { FeatureSlot } from '../slots.tsx'
 import styles from './ViewMenu.module.css'
 
 /** A part of a figure that the user can show or hide. */
@@ -61,6 +62,7 @@ function LayerCheckboxes({ layers }: { layers: readonly ToggleableFigureLayer[] 
           {label}
         </label>
       ))}
+      <FeatureSlot name="ViewMenuItem" />
     </fieldset>
   )
 }

@@ -50,8 +50,9 @@ function StepCounter({ opened }: { opened: LoadedRun }) {
  * and the scrubber are on the right and share one axis.
  *
  * @param lab Provides the lanes. Every `Lab` is a `TimelineLaneProvider`.
+ * @param hidesDiagram Set while the stage shows a space-time diagram of its own.
  */
-export function Timeline({ lab }: { lab: TimelineLaneProvider }) {
+export function Timeline({ lab, hidesDiagram = false }: { lab: TimelineLaneProvider; hidesDiagram?: boolean }) {
   const opened = useSession((session) => session.opened)
   const mode = usePlayer((player) => player.steppingMode)
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />
@@ -63,6 +64,7 @@ export function Timeline({ lab }: { lab: TimelineLaneProvider }) {
       data-steps={opened.length}
       data-pace={mode}
       data-branch={opened.branch}
+      data-no-diagram={hidesDiagram || undefined}
     >
       <div className={styles.left}>
         <div className={styles.count}>
@@ -79,7 +81,7 @@ export function Timeline({ lab }: { lab: TimelineLaneProvider }) {
         </div>
       </div>
       <RecordingProgress opened={opened} />
-      <TimelinePlot opened={opened} lab={lab} />
+      <TimelinePlot opened={opened} lab={lab} hidesDiagram={hidesDiagram} />
     </section>
   )
 }

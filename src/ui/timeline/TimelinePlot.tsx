@@ -38,8 +38,14 @@ const PHONE_TRACK_SIZES = { height: 5, dot: 5, thumb: 10 }
 /** Dots that are closer than this many pixels would overlap. */
 const MIN_DOT_GAP = 13
 
+interface TimelinePlotProps {
+  opened: LoadedRun
+  lab: TimelineLaneProvider
+  hidesDiagram: boolean
+}
+
 /** The right part of the timeline: the space-time diagram, the overview and the scrubber on a shared axis. */
-export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: TimelineLaneProvider }) {
+export function TimelinePlot({ opened, lab, hidesDiagram }: TimelinePlotProps) {
   const { recording, isRecording, length, protocol, tree, branch } = opened
   const { config } = tree.branch(branch).scenario
   const box = useRef<HTMLDivElement>(null)
@@ -47,6 +53,7 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
   const width = size?.width || DEFAULT_PLOT_SIZE.width
   const height = size?.height || DEFAULT_PLOT_SIZE.height
   const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const hasDiagram = !phone && !hidesDiagram
   const isCompact = useMediaQuery(COMPACT_MEDIA_QUERY)
   const touch = useMediaQuery(TOUCH_MEDIA_QUERY)
   const fontsLoaded = useFontsLoaded()
@@ -68,12 +75,12 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
   const bars = useMemo(() => lab.bars?.(recording, lastRevealedStep), [lab, recording, lastRevealedStep])
   const isGantt = bars !== undefined
   const layout = useMemo(() => {
-    if (phone) return EMPTY_LAYOUT
+    if (!hasDiagram) return EMPTY_LAYOUT
     const drawnAxis = { ...axis, first: window.first, last: window.last }
     const extent = { recorded, isRecording }
     const full = layOutSpaceTimeDiagram(recording, extent, shown.addresses, drawnAxis, rows.lanes, lab)
     return isGantt ? withoutMessages(full) : full
-  }, [phone, recording, recorded, isRecording, shown.addresses, axis, window, rows.lanes, lab, isGantt])
+  }, [hasDiagram, recording, recorded, isRecording, shown.addresses, axis, window, rows.lanes, lab, isGantt])
   const gantt = useMemo(
     () => bars && layOutGanttBars(bars, shown.addresses, axis, rows.lanes, lastOnAxis),
     [bars, shown.addresses, axis, rows.lanes, lastOnAxis],
@@ -107,7 +114,7 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
       <TimelineSlider
         opened={opened}
         axis={axis}
-        rows={{ ...rows, lineTop: phone ? undefined : rows.lanes.top - (isCompact ? 8 : 10) }}
+        rows={{ ...rows, lineTop: hasDiagram ? rows.lanes.top - (isCompact ? 8 : 10) : undefined }}
         sizes={phone ? PHONE_TRACK_SIZES : DESKTOP_TRACK_SIZES}
         milestones={milestones.filter(({ step }) => step <= lastRevealedStep)}
         forks={shownForks}
@@ -127,7 +134,7 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
         }
       >
         {isPartial && <TimelineOverview opened={opened} axis={axis} y={rows.overviewY} />}
-        {!phone && (
+        {hasDiagram && (
           <SpaceTimeDiagram
             opened={opened}
             axis={axis}
@@ -142,7 +149,7 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
         )}
         <FeatureSlot name="TimelineOverlay" axis={axis} layout={layout} trackY={rows.trackY} />
       </TimelineSlider>
-      {!phone && lastRevealedStep < length && (
+      {hasDiagram && lastRevealedStep < length && (
         <HiddenAnswerPlaceholder
           className={styles.cover}
           style={{ left: playheadX + 10, height: rows.lanes.bottom + 4 }}
@@ -150,8 +157,10 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
           Hidden while you predict
         </HiddenAnswerPlaceholder>
       )}
-      {!phone && <CurrentStepDetailsButton opened={opened} x={playheadX} tipId={tipId} onTargetChange={hover.point} />}
-      {!phone && <DiagramTable recording={recording} first={window.first} last={recorded} names={protocol} />}
+      {hasDiagram && (
+        <CurrentStepDetailsButton opened={opened} x={playheadX} tipId={tipId} onTargetChange={hover.point} />
+      )}
+      {hasDiagram && <DiagramTable recording={recording} first={window.first} last={recorded} names={protocol} />}
       {hover.target && tipAt && (
         <DiagramTooltip id={tipId} opened={opened} target={hover.target} at={tipAt} width={width} />
       )}

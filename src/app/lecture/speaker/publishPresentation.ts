@@ -124,7 +124,16 @@ function findPathOfNextKeyStep(run: LoadedRun): string | undefined {
 
 function getMirroredViewState(): MirroredViewState {
   const view = useView.getState()
-  const { selected, presenting, revealsFuture, posedQuestion, narrationOverride, followedWord } = view
+  const { selected, presenting, revealsFuture, posedQuestion, narrationOverride, followedWord, logicalTime } = view
   const switches = { pane: view.pane, layers: view.layers, switchesChangedAtStep: view.switchesChangedAtStep }
-  return { selected, presenting, revealsFuture, posedQuestion, narrationOverride, followedWord, ...switches }
+  return {
+    selected,
+    presenting,
+    revealsFuture,
+    posedQuestion,
+    narrationOverride,
+    followedWord,
+    logicalTime,
+    ...switches,
+  }
 }

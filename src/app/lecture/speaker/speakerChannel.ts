@@ -13,6 +13,7 @@ export type MirroredViewState = Pick<
   | 'narrationOverride'
   | 'followedWord'
   | 'layers'
+  | 'logicalTime'
   | 'switchesChangedAtStep'
 >
 

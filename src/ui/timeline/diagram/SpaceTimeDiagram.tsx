@@ -28,10 +28,14 @@ import { GanttBars } from './GanttBars.tsx'
 import styles from './SpaceTimeDiagram.module.css'
 import type { DiagramHover } from './useDiagramHover.ts'
 
-type MessageProps = { message: MessageArrow; tense: TimeRelativeToCursor; highlighted: boolean }
+type MessageProps = {
+  message: Pick<MessageArrow, 'id' | 'lost' | 'line' | 'head'>
+  tense: TimeRelativeToCursor
+  highlighted: boolean
+}
 
 /** Draws a message as an arrow. It re-renders only when its tense (past, now, future) or its highlight changes. */
-const DiagramMessage = memo(function DiagramMessage({ message, tense, highlighted }: MessageProps) {
+export const DiagramMessage = memo(function DiagramMessage({ message, tense, highlighted }: MessageProps) {
   return (
     <g
       className={styles.message}

@@ -1,0 +1,37 @@
+import type { EventHistory, LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
+import { happensBefore } from '../../engine/logical-time/happensBefore.ts'
+import { EVENT_RADIUS, type EventDiagramLayout, pathAcrossLanes } from './diagramLayout.ts'
+import styles from './EventDiagram.module.css'
+
+interface CausalRegionsProps {
+  history: EventHistory
+  layout: EventDiagramLayout
+  event: LogicalEvent
+}
+
+const PADDING = EVENT_RADIUS + 10
+
+/** Shades the causal past and the causal future of an event. The events between the regions are concurrent with it. */
+export function CausalRegions({ history, layout, event }: CausalRegionsProps) {
+  const edgeOnLane = (lane: number, neighbor: LogicalEvent | undefined, offset: number, fallbackX: number) => {
+    if (lane === event.nodeIndex) return layout.placeOf(event).x
+    return neighbor === undefined ? fallbackX : layout.placeOf(neighbor).x + offset
+  }
+  const pastXs = history.eventsByNode.map((events, lane) =>
+    edgeOnLane(lane, events[(event.vector[lane] as number) - 1], PADDING, 0),
+  )
+  const futureXs = history.eventsByNode.map((events, lane) => {
+    const firstEffect = events.find((other) => happensBefore(event, other))
+    return edgeOnLane(lane, firstEffect, -PADDING, layout.width)
+  })
+  const regionTo = (edgeX: number, xs: readonly number[]) => {
+    const boundary = pathAcrossLanes(layout, xs)
+    return `M${boundary}H${edgeX}V${layout.top}Z`
+  }
+  return (
+    <g>
+      <path className={styles.past} d={regionTo(0, pastXs)} />
+      <path className={styles.future} d={regionTo(layout.width, futureXs)} />
+    </g>
+  )
+}

@@ -1,0 +1,91 @@
+import { type KeyboardEvent, type PointerEvent, useState } from 'react'
+import type { EventCut } from '../../engine/logical-time/consistentCut.ts'
+import type { EventHistory } from '../../engine/logical-time/eventHistory.ts'
+import { clamp } from '../../scene/graphics/geometry.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
+import { getPointerPosition } from '../../ui/dom/pointerPosition.ts'
+import { type EventDiagramLayout, layOutCut, pathAcrossLanes } from './diagramLayout.ts'
+import { eventLetters } from './diagramModel.ts'
+import styles from './EventDiagram.module.css'
+
+interface DraggableCutProps {
+  history: EventHistory
+  layout: EventDiagramLayout
+  cut: EventCut
+  onChange(cut: EventCut): void
+  /** Called with the new position of a handle that a key has moved. */
+  onReveal(x: number): void
+}
+
+const KEY_OFFSETS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+  Home: Number.NEGATIVE_INFINITY,
+  End: Number.POSITIVE_INFINITY,
+}
+
+/** A cut as a dashed line, with one handle on each lane. A handle is a slider over the events of its node. */
+export function DraggableCut({ history, layout, cut, onChange, onReveal }: DraggableCutProps) {
+  // The positions after the user's last move, so that moving one handle does not shift the others.
+  const [moved, setMoved] = useState<{ layout: EventDiagramLayout; cut: EventCut; xs: readonly number[] }>()
+  const isAsMoved = moved?.layout === layout && moved.cut.join() === cut.join()
+  const xs = layOutCut(history, layout, cut, isAsMoved ? moved.xs : undefined)
+
+  function move(lane: number, count: number, x: number): number {
+    const next = cut.with(lane, count)
+    const nextXs = layOutCut(history, layout, next, xs.with(lane, x))
+    setMoved({ layout, cut: next, xs: nextXs })
+    if (count !== cut[lane]) onChange(next)
+    return nextXs[lane] as number
+  }
+
+  return (
+    <>
+      <svg className={styles.cut} width={layout.width} height={layout.height} aria-hidden="true">
+        <path d={`M${pathAcrossLanes(layout, xs)}`} />
+      </svg>
+      {history.eventsByNode.map((events, lane) => {
+        const count = cut[lane] as number
+        const last = events[count - 1]
+        const onPointerMove = ({ currentTarget, pointerId, clientX, clientY }: PointerEvent<HTMLElement>) => {
+          if (!currentTarget.hasPointerCapture(pointerId)) return
+          const { x } = getPointerPosition({
+            currentTarget: currentTarget.parentElement as HTMLElement,
+            clientX,
+            clientY,
+          })
+          move(lane, events.findLastIndex((event) => layout.placeOf(event).x < x) + 1, x)
+        }
+        const onKeyDown = (event: KeyboardEvent) => {
+          const offset = KEY_OFFSETS[event.key]
+          if (offset === undefined) return
+          event.preventDefault()
+          onReveal(move(lane, clamp(count + offset, 0, events.length), xs[lane] as number))
+        }
+        return (
+          <div
+            key={lane}
+            className={styles.handle}
+            style={{ left: xs[lane], top: layout.laneYs[lane] }}
+            role="slider"
+            tabIndex={0}
+            aria-label={`Cut at ${formatNodeName(history.nodes[lane] ?? null)}`}
+            aria-valuemin={0}
+            aria-valuemax={events.length}
+            aria-valuenow={count}
+            aria-valuetext={last === undefined ? 'before the first event' : `after event ${eventLetters(last)}`}
+            onPointerDown={(event) => {
+              // Without the focus, the arrow keys still step through the run after a drag.
+              event.preventDefault()
+              event.currentTarget.setPointerCapture(event.pointerId)
+            }}
+            onPointerMove={onPointerMove}
+            onKeyDown={onKeyDown}
+          />
+        )
+      })}
+    </>
+  )
+}

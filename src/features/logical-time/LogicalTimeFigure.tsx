@@ -1,0 +1,160 @@
+import type { ReactNode } from 'react'
+import { checkCut, largestConsistentCut } from '../../engine/logical-time/consistentCut.ts'
+import type { LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { SegmentedControl } from '../../ui/controls/SegmentedControl.tsx'
+import { MAX_LABELED_VECTOR_LENGTH } from './diagramLayout.ts'
+import {
+  buildLogicalTimeModel,
+  cutAfterStep,
+  eventLetters,
+  type LogicalTimeModel,
+  MAX_DIAGRAM_NODES,
+} from './diagramModel.ts'
+import { EventDiagram } from './EventDiagram.tsx'
+import { describeLogicalEvent, type ExplainedAnswer, explainCausalOrder, explainCut } from './eventText.ts'
+import styles from './LogicalTimeFigure.module.css'
+import {
+  closeLogicalTime,
+  type LogicalTimeSettings,
+  showLogicalTime,
+  type TimestampKind,
+  useKeyStepLogicalTime,
+} from './settings.ts'
+
+const TIMESTAMP_LABELS: Readonly<Record<TimestampKind, string>> = { none: 'None', lamport: 'Lamport', vector: 'Vector' }
+
+/** The logical time diagram with its controls above it and its answers below it. It replaces the lab's figure. */
+export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings }) {
+  const opened = useSession((session) => session.opened)
+  const presenting = useView((view) => view.presenting)
+  const isAtKeyStep = useKeyStepLogicalTime() !== undefined
+  if (opened === undefined) return null
+  const model = buildLogicalTimeModel(opened, settings)
+  const { history, chosen, cut } = model
+  const verdict = cut && checkCut(history, cut)
+  const update = (change: Partial<LogicalTimeSettings>) => showLogicalTime({ ...settings, ...change })
+  // A third event replaces the second one, so that the user can compare one event with several others.
+  const choose = (event: LogicalEvent) => {
+    const next = chosen.includes(event) ? chosen.filter((other) => other !== event) : [...chosen.slice(0, 1), event]
+    update({ events: next.map(eventLetters) })
+  }
+  return (
+    <section className={styles.figure} aria-label="Logical time diagram">
+      <div className={styles.toolbar}>
+        {!presenting && (
+          <>
+            <div className={styles.timestamps} data-control>
+              <span aria-hidden="true">Timestamps</span>
+              <SegmentedControl
+                label="Timestamps"
+                options={TIMESTAMP_LABELS}
+                value={settings.timestamps}
+                onChange={(timestamps) => update({ timestamps })}
+              />
+            </div>
+            <label className={styles.checkbox} data-control>
+              <input
+                type="checkbox"
+                checked={cut !== undefined}
+                onChange={() => update({ cut: cut ? undefined : cutAfterStep(history, opened.cursor) })}
+              />
+              Cut
+            </label>
+          </>
+        )}
+        {chosen[0] && (
+          <p className={styles.legend}>
+            <span data-region="past">Causal past of {eventLetters(chosen[0])}</span>
+            <span data-region="future">Causal future of {eventLetters(chosen[0])}</span>
+          </p>
+        )}
+        {!presenting && (
+          <Button weight="quiet" className={styles.close} onClick={closeLogicalTime} data-control>
+            Show the nodes
+          </Button>
+        )}
+      </div>
+      <EventDiagram
+        opened={opened}
+        model={model}
+        timestamps={settings.timestamps}
+        hidesFutureTimestamps={isAtKeyStep}
+        verdict={verdict}
+        onChoose={choose}
+        onCutChange={(moved) => update({ cut: moved })}
+      />
+      <div className={styles.answers} aria-live="polite">
+        {chosen.length > 0 && (
+          <Answer kind="order" text={explainChosenEvents(opened, model)}>
+            {!presenting && <Button onClick={() => update({ events: [] })}>Clear selection</Button>}
+          </Answer>
+        )}
+        {cut && verdict && (
+          <Answer
+            kind={verdict.isConsistent ? 'consistent' : 'inconsistent'}
+            text={explainCut(verdict, opened.protocol)}
+          >
+            {!verdict.isConsistent && !presenting && (
+              <Button onClick={() => update({ cut: largestConsistentCut(history, cut) })}>Make it consistent</Button>
+            )}
+          </Answer>
+        )}
+        {chosen.length === 0 && !cut && !presenting && (
+          <p className={styles.hint}>
+            {history.events.length === 0
+              ? 'No node has an event yet.'
+              : 'Choose two events to see whether one happens before the other.'}
+          </p>
+        )}
+        {describeLimits(opened, model, settings.timestamps).map((text) => (
+          <p key={text} className={styles.hint} data-diagram-limit>
+            {text}
+          </p>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+interface AnswerProps {
+  kind: 'order' | 'consistent' | 'inconsistent'
+  text: ExplainedAnswer
+  children: ReactNode
+}
+
+function Answer({ kind, text, children }: AnswerProps) {
+  return (
+    <div className={styles.answer} data-logical-answer={kind}>
+      <p>
+        <b>{text.answer}</b> {text.reason}
+      </p>
+      {children}
+    </div>
+  )
+}
+
+function explainChosenEvents(opened: LoadedRun, { history, chosen }: LogicalTimeModel): ExplainedAnswer {
+  const [first, second] = chosen as [LogicalEvent, LogicalEvent?]
+  if (second !== undefined) return explainCausalOrder(history, first, second)
+  return {
+    answer: `Event ${eventLetters(first)}: ${describeLogicalEvent(first, opened)}.`,
+    reason: 'The events outside both shaded regions are concurrent with it.',
+  }
+}
+
+function describeLimits(opened: LoadedRun, { history, limit }: LogicalTimeModel, timestamps: TimestampKind): string[] {
+  const texts: string[] = []
+  if (limit !== undefined) {
+    const lastStep = formatStepNumber(opened.recording, history.events.at(-1)?.step ?? 0)
+    const reason = limit === 'steps' ? 'the run is too long' : `it can show at most ${MAX_DIAGRAM_NODES} nodes`
+    texts.push(`The diagram ends at step ${lastStep}, because ${reason}.`)
+  }
+  if (timestamps === 'vector' && history.nodes.length > MAX_LABELED_VECTOR_LENGTH)
+    texts.push(`Vectors with ${history.nodes.length} entries do not fit here. Choose an event to see its vector.`)
+  return texts
+}

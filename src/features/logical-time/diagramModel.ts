@@ -1,0 +1,74 @@
+import type { EventCut } from '../../engine/logical-time/consistentCut.ts'
+import { buildEventHistory, type EventHistory, type LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import type { LogicalTimeSettings } from './settings.ts'
+
+// Every event stores one number per node, so both limits are needed to bound time and memory.
+export const MAX_DIAGRAM_STEPS = 2000
+export const MAX_DIAGRAM_NODES = 128
+
+/** The part of a run that the diagram shows. */
+interface LimitedHistory {
+  readonly history: EventHistory
+  /** The limit that ends the diagram before the end of the run, if any. */
+  readonly limit: 'steps' | 'nodes' | undefined
+}
+
+/** The history, with the settings resolved against it. */
+export interface LogicalTimeModel extends LimitedHistory {
+  /** At most two events, in the order in which the user chose them. */
+  readonly chosen: readonly LogicalEvent[]
+  readonly cut: EventCut | undefined
+}
+
+const ALPHABET = 'abcdefghijklmnopqrstuvwxyz'
+
+/** Names the events like the columns of a spreadsheet: a to z, and then aa, ab and so on. */
+export function eventLetters({ index }: Pick<LogicalEvent, 'index'>): string {
+  const prefix = index < ALPHABET.length ? '' : eventLetters({ index: Math.floor(index / ALPHABET.length) - 1 })
+  return prefix + ALPHABET[index % ALPHABET.length]
+}
+
+export function buildLogicalTimeModel(
+  { recording, length, cursor, frame }: Pick<LoadedRun, 'recording' | 'length' | 'cursor' | 'frame'>,
+  settings: LogicalTimeSettings,
+): LogicalTimeModel {
+  const { history, limit } = limitedHistoryOf(recording, frame.revealsFuture ? length : cursor)
+  const chosen = [...new Set(settings.events)].flatMap(
+    (letters) => history.events.find((event) => eventLetters(event) === letters) ?? [],
+  )
+  const counts = settings.cut
+  const cut = counts && history.eventsByNode.map((events, node) => Math.min(counts[node] ?? 0, events.length))
+  return { history, limit, chosen, cut }
+}
+
+/** Returns the cut of all events up to a step. It is consistent, because the run passed through this state. */
+export function cutAfterStep(history: EventHistory, step: number): EventCut {
+  return history.eventsByNode.map((events) => events.findLastIndex((event) => event.step <= step) + 1)
+}
+
+// The figure and the sidebar share one history, which is not rebuilt when the user steps.
+const histories = new WeakMap<Recording<unknown>, LimitedHistory & { readonly stepCount: number }>()
+
+function limitedHistoryOf(recording: Recording<unknown>, length: number): LimitedHistory {
+  const stepCount = Math.min(length, MAX_DIAGRAM_STEPS + 1)
+  const known = histories.get(recording)
+  if (known?.stepCount === stepCount) return known
+  const lastStep = lastStepWithinLimits(recording, stepCount)
+  const limit = lastStep === stepCount ? undefined : lastStep === MAX_DIAGRAM_STEPS ? 'steps' : 'nodes'
+  const limited = { history: buildEventHistory(recording, lastStep), limit, stepCount } as const
+  histories.set(recording, limited)
+  return limited
+}
+
+function lastStepWithinLimits(recording: Recording<unknown>, length: number): number {
+  const steps = recording.steps.slice(0, Math.min(length, MAX_DIAGRAM_STEPS))
+  const nodes = new Set<unknown>()
+  for (const { index, node, sent } of steps) {
+    if (node !== null) nodes.add(node)
+    for (const id of sent) nodes.add(recording.message(id)?.to)
+    if (nodes.size > MAX_DIAGRAM_NODES) return index - 1
+  }
+  return steps.length
+}

@@ -1,0 +1,50 @@
+import { Clock } from 'lucide-react'
+import { lazy, type ReactNode, Suspense } from 'react'
+import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
+import type { RunPageFeature } from '../../ui/slots.tsx'
+import { showLogicalTime, useLogicalTimeSettings } from './settings.ts'
+
+const LazyFigure = lazy(async () => ({ default: (await import('./LogicalTimeFigure.tsx')).LogicalTimeFigure }))
+const LazyPane = lazy(async () => ({ default: (await import('./ChosenEventsPane.tsx')).ChosenEventsPane }))
+
+/** "Logical time": timestamps, happens-before and cuts on a large space-time diagram of the run. */
+export const logicalTimeFeature: RunPageFeature = {
+  tryIt: [
+    {
+      id: 'logical-time',
+      title: 'Show logical time',
+      description: 'See timestamps, concurrent events and cuts.',
+      Icon: Clock,
+      plan: ({ views }) => (views.tryIt?.hasNoNetwork ? undefined : { start: () => showLogicalTime() }),
+    },
+  ],
+  ViewMenuItem: () => (
+    <label>
+      <input type="checkbox" checked={false} onChange={() => showLogicalTime()} />
+      Logical time diagram
+    </label>
+  ),
+}
+
+/** Replaces the panes of the Step tab while the user has chosen events in the diagram. */
+export const CHOSEN_EVENTS_PANE: SidebarPane = {
+  id: 'Events',
+  label: 'Events',
+  kind: 'state',
+  Content: () => (
+    <Suspense>
+      <LazyPane />
+    </Suspense>
+  ),
+}
+
+/** Shows the logical time diagram while it is open, and otherwise its children: the lab's own figure. */
+export function LogicalTimeSwitch({ children }: { children: ReactNode }) {
+  const settings = useLogicalTimeSettings()
+  if (settings === undefined) return children
+  return (
+    <Suspense fallback={<div aria-busy="true" />}>
+      <LazyFigure settings={settings} />
+    </Suspense>
+  )
+}

@@ -1,0 +1,58 @@
+import type { KeyStepLogicalTime } from '../../engine/scenario/scenario.ts'
+import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { useSession } from '../../store/session/session.ts'
+import { LOGICAL_TIME_CLOSED, useView } from '../../store/view.ts'
+
+/** The choices in the logical time diagram. They come from a key step or a link, so they may not fit the run. */
+export type LogicalTimeSettings = KeyStepLogicalTime
+
+export type TimestampKind = LogicalTimeSettings['timestamps']
+
+const DEFAULT_SETTINGS: LogicalTimeSettings = { timestamps: 'lamport' }
+
+/** Formats the settings as a URL segment, such as `clocks-vector-i-k-4-4-4-3`: timestamps, events, and then the cut. */
+export function formatLogicalTimeSettings({ timestamps, events = [], cut = [] }: LogicalTimeSettings): string {
+  return ['clocks', timestamps, ...events, ...cut].join('-')
+}
+
+/** Parses an untrusted URL segment, and ignores the parts that it does not understand. */
+export function parseLogicalTimeSettings(segment: string): LogicalTimeSettings {
+  const [, kind, ...parts] = segment.split('-')
+  const cut = parts.filter((part) => /^\d{1,9}$/.test(part)).map(Number)
+  return {
+    timestamps: kind === 'none' || kind === 'vector' ? kind : 'lamport',
+    events: parts.filter((part) => /^[a-z]{1,3}$/.test(part)).slice(0, 2),
+    cut: cut.length > 0 ? cut : undefined,
+  }
+}
+
+export function showLogicalTime(settings: LogicalTimeSettings = DEFAULT_SETTINGS): void {
+  useView.setState({ logicalTime: formatLogicalTimeSettings(settings) })
+}
+
+export function closeLogicalTime(): void {
+  const isOpenByDefault = useSession.getState().opened?.scenario.beats?.some((beat) => beat.logical_time)
+  useView.setState({ logicalTime: isOpenByDefault ? LOGICAL_TIME_CLOSED : undefined })
+}
+
+/** Returns the settings of the displayed key step, if it has any. */
+export function useKeyStepLogicalTime(): LogicalTimeSettings | undefined {
+  const opened = useSession((session) => session.opened)
+  const steppingMode = usePlayer((player) => player.steppingMode)
+  const targetKeyStep = usePlayer((player) => player.targetKeyStep)
+  return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })?.beat.logical_time
+}
+
+/**
+ * Returns the user's settings, or else those of the key step. Returns undefined if the diagram is closed. A scenario
+ * whose key steps use the diagram opens with it.
+ */
+export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
+  const segment = useView((view) => view.logicalTime)
+  const isOpenByDefault = useSession((session) => session.opened?.scenario.beats?.some((beat) => beat.logical_time))
+  const ofKeyStep = useKeyStepLogicalTime()
+  if (segment === LOGICAL_TIME_CLOSED) return undefined
+  if (segment !== undefined) return parseLogicalTimeSettings(segment)
+  return ofKeyStep ?? (isOpenByDefault ? DEFAULT_SETTINGS : undefined)
+}
