@@ -7,7 +7,6 @@ const TOPIC_PAGES: Readonly<Record<string, string>> = {
   overlays: 'other-dhts',
   threads: 'concurrency',
   tiers: 'cloud-tiers',
-  'logical-clocks': 'example-protocols',
   'two-phase-commit': 'example-protocols',
   paxos: 'example-protocols',
   custom: 'own-protocols',

@@ -28,6 +28,12 @@ export const customContents: LabContents = {
     { name: 'custom-paxos', title: 'Two proposers choose one value', keywords: 'consensus single-decree synod' },
     { name: 'custom-paxos-dueling', title: 'Dueling proposers delay the choice', keywords: 'livelock liveness' },
     { name: 'custom-paxos-broken', title: 'Bug: a proposer ignores the accepted value' },
+    {
+      name: 'custom-logical-clocks',
+      title: 'Lamport clocks, vector clocks and cuts',
+      keywords: 'happens-before concurrent causality timestamp',
+      opensInKeySteps: true,
+    },
   ],
   pages: [],
   blankScenario: 'custom-new',

@@ -149,8 +149,25 @@ const exampleLessons = addNextLessonLinks(
   TWO_PHASE_COMMIT,
 )
 
+const logicalClockLessons = addNextLessonLinks(
+  'custom',
+  {
+    'custom-logical-clocks': {
+      subject: 'Happens-before and cuts',
+      summary:
+        'Lamport timestamps respect happens-before, but only vector timestamps reveal concurrent events. A cut is consistent if every message received inside it is also sent inside it.',
+      suggestion: {
+        question: 'How can running processes record a consistent cut without stopping?',
+        label: 'Take a snapshot',
+        path: '/custom/custom-snapshot',
+      },
+    },
+  },
+  TWO_PHASE_COMMIT,
+)
+
 export const customLessons: LabLessons = {
-  byScenario: { ...twoPhaseCommitLessons, ...paxosLessons, ...exampleLessons },
+  byScenario: { ...logicalClockLessons, ...twoPhaseCommitLessons, ...paxosLessons, ...exampleLessons },
   fallback: {
     suggestion: {
       question: 'Does your protocol survive a crash? See how a forgotten vote breaks two-phase commit.',

@@ -1,5 +1,6 @@
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { exampleProtocolGlossaryTerms } from '../../scene/glossary/exampleProtocols.ts'
+import { logicalClockGlossaryTerms } from '../../scene/glossary/logicalClocks.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
@@ -17,7 +18,7 @@ export const customViews: LabViews = {
   lessons: customLessons,
   // An invariant returns only true or false, so the notice names the invariant without a reason.
   describeViolation: () => undefined,
-  glossary: { ...commonGlossaryTerms, ...exampleProtocolGlossaryTerms },
+  glossary: { ...commonGlossaryTerms, ...exampleProtocolGlossaryTerms, ...logicalClockGlossaryTerms },
   legend: customLegend,
   ...defaultTimelineLaneProvider,
   // A node that takes no part in the run keeps its lane, so that the lanes match the cards.

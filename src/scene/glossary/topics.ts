@@ -6,6 +6,7 @@ import { concurrencyGlossaryTerms } from './concurrency.ts'
 import { dhtGlossaryTerms } from './dht.ts'
 import { exampleProtocolGlossaryTerms } from './exampleProtocols.ts'
 import { hdfsGlossaryTerms } from './hdfs.ts'
+import { logicalClockGlossaryTerms } from './logicalClocks.ts'
 import { mapReduceGlossaryTerms } from './mapReduce.ts'
 import { mesosGlossaryTerms } from './mesos.ts'
 import { otherDhtGlossaryTerms } from './otherDhts.ts'
@@ -21,6 +22,7 @@ export const GLOSSARY_TOPICS: readonly { readonly title: string; readonly terms:
   { title: 'Chord', terms: chordGlossaryTerms },
   { title: 'Other DHTs', terms: otherDhtGlossaryTerms },
   { title: 'Quorums', terms: quorumGlossaryTerms },
+  { title: 'Logical clocks', terms: logicalClockGlossaryTerms },
   { title: 'Raft', terms: raftGlossaryTerms },
   { title: 'Mesos', terms: mesosGlossaryTerms },
   { title: 'MapReduce', terms: mapReduceGlossaryTerms },
