@@ -160,6 +160,13 @@ export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLan
     isFor(opened: LoadedRun): boolean
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
+  /** A code editor beside the figure. Presenter mode shows neither part. */
+  readonly editor?: {
+    /** A child of the page's grid. While the editor is open, its style sheet arranges the other parts of the page. */
+    readonly Panel: ComponentType
+    /** Appears beside the topic line. */
+    readonly OpenButton: ComponentType
+  }
   /**
    * Returns a short explanation of why a property is violated, which appears below the narration. Define it if the
    * lab's figure does not make the violation visible.

@@ -98,6 +98,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
+  const editor = presenting ? undefined : views.editor
   const topicLine = (
     <RunOriginLink opened={opened}>
       <TopicBreadcrumb opened={opened} lessons={views.lessons} />
@@ -126,6 +127,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
             </p>
             {children}
             <SharedSvgDefs />
+            {editor && <editor.Panel />}
             {Intro ? (
               <Intro topicLine={topicLine} />
             ) : (
@@ -133,6 +135,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
                 <div className={styles.narration}>
                   <div className={styles.topic}>
                     {topicLine}
+                    {editor && <editor.OpenButton />}
                     {!presenting && <FeatureSlot name="NarrationAction" />}
                   </div>
                   <div className={styles.sentence}>

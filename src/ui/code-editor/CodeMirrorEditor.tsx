@@ -1,22 +1,23 @@
 import type { EditorView } from '@codemirror/view'
 import { useEffect, useEffectEvent, useRef } from 'react'
-import { createJavaScriptEditor, markErrorLine } from './createJavaScriptEditor.ts'
+import { createJavaScriptEditor } from './createJavaScriptEditor.ts'
+import { type CodeErrorMark, markErrorLine, markRunningCode, type RunningCodeMark } from './lineMarks.ts'
 
 export interface CodeEditorProps {
   /** The name of the field for screen readers. */
   readonly label: string
   readonly text: string
-  /**
-   * The error to mark. Each new object marks its line (the first is 1) and moves the cursor there, so keep the same
-   * object between renders. The caller shows the error message.
-   */
-  readonly error?: { readonly line: number | null } | undefined
+  /** Each new object marks its line again and may move the cursor there, so keep the same object between renders. */
+  readonly error?: CodeErrorMark | undefined
+  readonly running?: RunningCodeMark | undefined
+  /** Whether the editor has the height of its parent and scrolls. By default, it grows with the text. */
+  readonly fillsParent?: boolean
   /** Called for the user's edits, but not when the `text` prop changes. */
   onChange(text: string): void
 }
 
 /** The implementation of `CodeEditor`. Use that component, which loads this file on demand. */
-export function CodeMirrorEditor({ label, text, error, onChange }: CodeEditorProps) {
+export function CodeMirrorEditor({ label, text, error, running, fillsParent = false, onChange }: CodeEditorProps) {
   const host = useRef<HTMLDivElement>(null)
   const editor = useRef<EditorView>(undefined)
   const isReplacingText = useRef(false)
@@ -26,7 +27,7 @@ export function CodeMirrorEditor({ label, text, error, onChange }: CodeEditorPro
   useEffect(() => {
     const element = host.current
     if (element === null) return
-    const view = createJavaScriptEditor(element, label, getText(), (edited) => {
+    const view = createJavaScriptEditor(element, { label, text: getText(), fillsParent }, (edited) => {
       if (!isReplacingText.current) reportChange(edited)
     })
     editor.current = view
@@ -40,7 +41,7 @@ export function CodeMirrorEditor({ label, text, error, onChange }: CodeEditorPro
       element.removeEventListener('keydown', stopShortcuts)
       view.destroy()
     }
-  }, [label])
+  }, [label, fillsParent])
 
   useEffect(() => {
     const view = editor.current
@@ -51,8 +52,12 @@ export function CodeMirrorEditor({ label, text, error, onChange }: CodeEditorPro
   }, [text])
 
   useEffect(() => {
-    if (editor.current !== undefined) markErrorLine(editor.current, error?.line ?? undefined)
+    if (editor.current !== undefined) markErrorLine(editor.current, error)
   }, [error])
+
+  useEffect(() => {
+    if (editor.current !== undefined) markRunningCode(editor.current, running)
+  }, [running])
 
   return <div ref={host} />
 }

@@ -1,43 +1,21 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
 import { javascript } from '@codemirror/lang-javascript'
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language'
-import { StateEffect, StateField } from '@codemirror/state'
-import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers } from '@codemirror/view'
+import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
+import { LINE_MARK_EXTENSIONS } from './lineMarks.ts'
 
 const editorTheme = EditorView.theme({
   '&': { border: '1px solid var(--line-2)', borderRadius: 'var(--r2)', background: 'var(--paper)' },
   '&.cm-focused': { outline: '2px solid var(--ink)', outlineOffset: '1px' },
+  '&[data-fills-parent]': { height: '100%', border: 'none', borderRadius: '0', background: 'none' },
+  '&[data-fills-parent].cm-focused': { outlineOffset: '-2px' },
   // A ligature would hide which keys to press for `=>` or `!==`.
-  '.cm-scroller': { font: '400 14px / 1.5 var(--font-code)', fontVariantLigatures: 'none' },
+  '.cm-scroller': { font: '400 var(--fs-editor, 14px) / 1.5 var(--font-code)', fontVariantLigatures: 'none' },
   '.cm-content': { caretColor: 'var(--ink)', color: 'var(--ink)', padding: '6px 0' },
   '.cm-gutters': { border: 'none', background: 'none', color: 'var(--ink-3)' },
   '&.cm-focused .cm-matchingBracket': { background: 'var(--line)' },
-  '.cm-line[data-error-line]': { background: 'var(--fail-tint)', boxShadow: 'inset 3px 0 var(--fail)' },
 })
-
-const setErrorLine = StateEffect.define<number | undefined>()
-
-/** The mark of the line with an error. It moves with its line when the user edits the text above it. */
-const errorLineMark = StateField.define<DecorationSet>({
-  create: () => Decoration.none,
-  update(marks, { changes, effects, newDoc }) {
-    const effect = effects.find((effect) => effect.is(setErrorLine))
-    if (effect === undefined) return marks.map(changes)
-    if (effect.value === undefined) return Decoration.none
-    // An error such as a missing closing brace can be reported after the last line.
-    const { from, number } = newDoc.line(Math.min(Math.max(effect.value, 1), newDoc.lines))
-    return Decoration.set(Decoration.line({ attributes: { 'data-error-line': String(number) } }).range(from))
-  },
-  provide: (field) => EditorView.decorations.from(field),
-})
-
-/** Marks a line (the first is 1) and puts the cursor there. Removes the mark if `line` is undefined. */
-export function markErrorLine(view: EditorView, line: number | undefined): void {
-  view.dispatch({ effects: setErrorLine.of(line) })
-  const { value, from } = view.state.field(errorLineMark).iter()
-  if (value !== null) view.dispatch({ selection: { anchor: from }, scrollIntoView: true })
-}
 
 const syntaxColors = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--ink-3)', fontStyle: 'italic' },
@@ -53,8 +31,7 @@ const syntaxColors = HighlightStyle.define([
  */
 export function createJavaScriptEditor(
   host: HTMLElement,
-  label: string,
-  text: string,
+  { label, text, fillsParent }: { label: string; text: string; fillsParent: boolean },
   onChange: (text: string) => void,
 ): EditorView {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
@@ -65,14 +42,16 @@ export function createJavaScriptEditor(
     extensions: [
       lineNumbers(),
       EditorView.lineWrapping,
-      errorLineMark,
+      LINE_MARK_EXTENSIONS,
       history(),
       indentOnInput(),
       bracketMatching(),
       javascript(),
       syntaxHighlighting(syntaxColors),
       keymap.of([...defaultKeymap, ...historyKeymap]),
-      EditorView.contentAttributes.of({ 'aria-label': label }),
+      // A scrolling area needs an explicit tab stop for accessibility checkers, which overlook `contenteditable`.
+      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      EditorView.editorAttributes.of(fillsParent ? { 'data-fills-parent': '' } : {}),
       EditorView.updateListener.of((update) => {
         if (update.docChanged) onChange(update.state.doc.toString())
       }),
