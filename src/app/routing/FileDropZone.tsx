@@ -5,7 +5,7 @@ import styles from './FileDropZone.module.css'
 import { openFirstFile, setFileInput } from './scenarioFiles.ts'
 
 /**
- * Accepts scenarios, lectures, text files, and histories of reads and writes. The user can drop a file anywhere on
+ * Accepts scenarios, lectures, protocols, text files, and histories of reads and writes. The user can drop a file anywhere on
  * the page, or choose it in the file picker (see `openFilePicker`). Render this component once per page.
  */
 export function FileDropZone() {
@@ -15,7 +15,7 @@ export function FileDropZone() {
       <input
         ref={setFileInput}
         type="file"
-        accept=".json,application/json,.txt,text/plain,.jsonl,.ndjson,.edn,.log"
+        accept=".json,application/json,.txt,text/plain,.jsonl,.ndjson,.edn,.log,.js,.mjs"
         hidden
         aria-label="Scenario file"
         onChange={(event) => {
@@ -29,7 +29,7 @@ export function FileDropZone() {
         <div className={styles.target}>
           <div className={styles.frame}>
             <FileJson size={32} aria-hidden="true" />
-            <p>Drop a scenario or lecture file, a history to check, or a text file for word count</p>
+            <p>Drop a scenario or lecture file, a protocol (.js), a history to check, or a text file for word count</p>
           </div>
         </div>
       )}

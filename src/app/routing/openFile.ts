@@ -42,6 +42,11 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     ])
   }
   try {
+    if (/\.m?js$/i.test(file.name)) {
+      const { openProtocolFile } = await import('../../labs/custom/editor/openProtocolFile.ts')
+      const errors = isCurrent() ? await openProtocolFile(file.name, text) : []
+      return errors.length > 0 ? showError(errors) : undefined
+    }
     if (looksLikeLectureFile(text)) {
       const errors = await (await import('../lecture/lectureRoute.ts')).openLectureFile(text, isCurrent)
       return errors.length > 0 && isCurrent() ? showError(errors) : undefined

@@ -1,5 +1,6 @@
 import { create } from 'zustand'
 import type { ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
+import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { BranchId } from '../../store/session/branchTree.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -35,8 +36,8 @@ interface ModelCheckState {
   readonly faultBudget: FaultBudget
   /** The worker's latest report. Undefined until the first report arrives. */
   readonly report: ModelCheckWorkerReport | undefined
-  /** Starts a search for a violation of the property, beginning at the current step. */
-  startCheck: (property: string) => void
+  /** Starts a search for a violation of the property, beginning at the current step unless `from` is given. */
+  startCheck: (property: string, from?: 'start') => void
   setFaultBudget: (change: Partial<FaultBudget>) => void
   stop: () => void
   /** Resumes the search where it stopped. */
@@ -77,7 +78,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
     faultBudget: NO_FAULTS,
     report: undefined,
 
-    startCheck(property) {
+    startCheck(property, from) {
       const { opened } = useSession.getState()
       if (opened === undefined) return
       if (get().target === undefined) {
@@ -89,7 +90,8 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
       const { defaultBounds } = opened.protocol.checking ?? {}
       const faultBudget = defaultBounds === labDefaults ? get().faultBudget : { ...NO_FAULTS, ...defaultBounds }
       labDefaults = defaultBounds
-      search({ property, branch: opened.branch, step: opened.cursor }, faultBudget)
+      const position = from === 'start' ? { branch: 0, step: 0 } : { branch: opened.branch, step: opened.cursor }
+      search({ property, ...position }, faultBudget)
     },
 
     setFaultBudget(change) {
@@ -138,8 +140,11 @@ function watchOpenCheck(): () => void {
     if (target === undefined) return
     const branchExists = opened?.tree.branches[target.branch] !== undefined
     if (branchExists && opened.scenario === before.opened?.scenario) return
-    if (undoHistory.entries.length > 0 && opened?.protocol === before.opened?.protocol) startCheck(target.property)
-    else close()
+    const isEdit = undoHistory.entries.length > 0 && opened?.protocol === before.opened?.protocol
+    // An edit of the user's own protocol can remove the invariant.
+    const properties = opened && isEdit ? propertySuiteOf(opened.protocol, opened.scenario).properties : []
+    if (!properties.some(({ name }) => name === target.property)) close()
+    else startCheck(target.property, target.step === 0 ? 'start' : undefined)
   })
   // When presenter mode starts, keep the check visible beside the figure.
   const stopView = useView.subscribe(({ presenting, showPane }, before) => {

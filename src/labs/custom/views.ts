@@ -6,6 +6,7 @@ import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { CustomParameters } from './components/CustomParameters.tsx'
 import { CustomStage } from './components/CustomStage.tsx'
+import { EDIT_PROTOCOL_COMMAND, PROTOCOL_EDITOR_VIEWS } from './editor/protocolEditorViews.tsx'
 import { customLegend } from './legend.tsx'
 import { customLessons } from './lessons.ts'
 import { CustomStatePane } from './panes/CustomStatePane.tsx'
@@ -13,6 +14,8 @@ import { CustomStatePane } from './panes/CustomStatePane.tsx'
 /** The views of a protocol that is written in JavaScript. They know nothing about any particular protocol. */
 export const customViews: LabViews = {
   Stage: CustomStage,
+  editor: PROTOCOL_EDITOR_VIEWS,
+  commands: [EDIT_PROTOCOL_COMMAND],
   Parameters: CustomParameters,
   panes: [createCodePane(), createSidebarPane('State', CustomStatePane), createInvariantsPane()],
   lessons: customLessons,

@@ -40,9 +40,21 @@ export function explainCustomHandler(module: ProtocolModule, call: HandlerCall):
   // The engine adds the period at the end of each sentence.
   const texts = effects.flatMap((effect) => (effect.kind === 'say' && effect.text.trim().replace(/\.$/, '')) || [])
   return [
-    ...[...lines].flatMap((line) => (typeof line === 'number' ? { line: customSourceLineId(line) } : [])),
+    ...[...lines].flatMap((line) => (typeof line === 'number' ? explainLine(line, effects) : [])),
     ...(texts.length > 0 ? texts.map((text) => ({ says: [text] })) : [generateNarration(call)]),
   ]
+}
+
+/** The text beside a line shows the values that the code does not: the messages sent and the results of choices. */
+function explainLine(line: number, effects: readonly ProtocolEffect[]): StepExplanation {
+  const texts = effects
+    .filter((effect) => effect.line === line)
+    .flatMap((effect) => {
+      if (effect.kind === 'send') return `sends ${formatCustomMessageLabel({ body: effect.message })}`
+      return effect.kind === 'choose' ? `chooses ${formatValue(effect.options[effect.index] as ProtocolJson)}` : []
+    })
+  const value = shortenWithEllipsis([...new Set(texts)].join(', '), MAX_VALUE_CHARACTERS)
+  return { line: customSourceLineId(line), ...(value && { value }) }
 }
 
 export function explainCustomCrash(node: string, before: CustomNodeState, after: CustomNodeState): StepExplanation {

@@ -50,7 +50,10 @@ export function markErrorLine(view: EditorView, error: CodeErrorMark | undefined
     return
   }
   const { from, number } = nearestLine(view.state.doc, error.line)
-  const attributes = { 'data-error-line': String(number), ...(error.inlineMessage && { 'data-message': error.inlineMessage }) }
+  const attributes = {
+    'data-error-line': String(number),
+    ...(error.inlineMessage && { 'data-message': error.inlineMessage }),
+  }
   view.dispatch({ effects: errorMarks.replace.of([markLine(view.state.doc, number, attributes)]) })
   if (!error.keepsCursor) view.dispatch({ selection: { anchor: from }, scrollIntoView: true })
   else if (!view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(from, { yMargin: 80 }) })

@@ -1,0 +1,68 @@
+import { useLayoutEffect, useMemo, useState } from 'react'
+import { useSession } from '../../../store/session/session.ts'
+import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { userManualUrl } from '../../../ui/manualUrl.ts'
+import { ProtocolDraftOffer, ProtocolExamplesMenu, ProtocolFileMenu } from './draftAndFileControls.tsx'
+import { editProtocolText, hasRunStoppedEarly, syncEditorWithRun, useProtocolEditor } from './editorStore.ts'
+import { exampleNameOf, protocolSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
+import styles from './ProtocolEditor.module.css'
+import { ProtocolEditorStatus } from './ProtocolEditorStatus.tsx'
+import { ProtocolInvariantBar } from './ProtocolInvariantBar.tsx'
+import { findRunningCode } from './runningCode.ts'
+
+function closeEditor(): void {
+  setProtocolEditorOpen(false)
+  requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-open-editor]')?.focus())
+}
+
+/** The content of the editor's panel. */
+export function ProtocolEditor() {
+  const opened = useSession((session) => session.opened)
+  const example = exampleNameOf(opened)
+  const source = opened && protocolSourceOf(opened.scenario)
+  const stoppedRecording = opened && hasRunStoppedEarly(opened) ? opened.recording : undefined
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the function reads these values from the session
+  useLayoutEffect(syncEditorWithRun, [example, source, stoppedRecording])
+  const { text, error, example: shownExample } = useProtocolEditor()
+  const [jump, setJump] = useState<{ readonly to: unknown }>()
+  const errorMark = useMemo(
+    () => error && { line: error.line, inlineMessage: error.reason, keepsCursor: jump?.to !== error },
+    [error, jump],
+  )
+  // The line numbers of the run are wrong for a text that has not run yet.
+  const frame = text === source ? opened?.frame : undefined
+  const running = useMemo(() => frame && findRunningCode(frame), [frame])
+  const coversFigure = useMediaQuery('(max-width: 599px)')
+  if (opened === undefined || shownExample === undefined) return null
+  return (
+    <>
+      <div className={styles.toolbar}>
+        <ProtocolExamplesMenu opened={opened} />
+        <ProtocolFileMenu opened={opened} />
+        <a href={userManualUrl('own-protocols')} target="_blank" rel="noreferrer">
+          API reference
+        </a>
+        <Button onClick={closeEditor} data-close-editor>
+          {coversFigure ? 'Show figure' : 'Close editor'}
+        </Button>
+      </div>
+      <ProtocolDraftOffer opened={opened} />
+      <div className={styles.code}>
+        {/* The key gives each example its own undo history. */}
+        <CodeEditor
+          key={shownExample}
+          label="Code of the protocol"
+          text={text}
+          error={errorMark}
+          running={running}
+          fillsParent
+          onChange={editProtocolText}
+        />
+      </div>
+      <ProtocolEditorStatus opened={opened} onShowError={() => setJump({ to: error })} />
+      <ProtocolInvariantBar opened={opened} />
+    </>
+  )
+}

@@ -1,0 +1,37 @@
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
+import { useProtocolEditor } from './editorStore.ts'
+import styles from './ProtocolEditor.module.css'
+
+/** Says whether the figure shows the code in the editor. */
+export function ProtocolEditorStatus({ opened, onShowError }: { opened: LoadedRun; onShowError(): void }) {
+  const { text, runSource, error, leftOut, isDraftSaved } = useProtocolEditor()
+  const skipped = leftOut?.of === opened.scenario ? leftOut.all.length - opened.scenario.actions.length : 0
+  const language = error && detectOtherLanguage(text)
+  const state = error ? 'error' : text === runSource ? 'current' : 'pending'
+  return (
+    <p className={styles.status} role="status" data-editor-status={state}>
+      {error === undefined ? (
+        'No errors. The protocol runs again after each edit.'
+      ) : (
+        <>
+          {error.line !== null && (
+            <button type="button" className={styles.errorLink} onClick={onShowError}>
+              Error in line {error.line}.
+            </button>
+          )}{' '}
+          {/* The editor shows the reason at its line. */}
+          <b className={error.line === null ? undefined : 'visually-hidden'}>{error.reason.replace(/\.?$/, '.')}</b>{' '}
+          {language && `This looks like ${language}, but a protocol must be JavaScript. `}
+          {text === runSource
+            ? 'The run stops at this error.'
+            : 'The figure and shared links show the last run without errors.'}
+        </>
+      )}
+      {skipped > 0 &&
+        ` This run leaves out ${formatCount(skipped, 'action')} for nodes or commands that the code no longer has.`}
+      {!isDraftSaved && <b> The browser cannot save your draft. Download it from the File menu.</b>}
+    </p>
+  )
+}

@@ -1,0 +1,74 @@
+import { useEffect, useMemo, useState } from 'react'
+import { propertySuiteOf } from '../../../engine/run/protocol.ts'
+import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
+import { findFirstViolations } from '../../../scene/firstViolations.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
+import { useCurrentPanel } from '../../../store/panel.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { useSidebar } from '../../../store/sidebar.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
+import styles from './ProtocolEditor.module.css'
+import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
+
+const CHECK_LABEL = 'Run the model checker'
+
+/** The verdict on the run, the button for the model checker, and the switch for the sidebar below the editor. */
+export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
+  const { properties } = propertySuiteOf(opened.protocol, opened.scenario)
+  const [isSidebarWanted, setSidebarWanted] = useState(() => useModelCheckStore.getState().target !== undefined)
+  // Why?, What if? and Predict appear in place of the sidebar.
+  const hasPanel = useCurrentPanel(({ id }) => id !== undefined) || !opened.frame.revealsFuture
+  useEffect(() => useSidebar.subscribe(({ pane }) => pane !== undefined && setSidebarWanted(true)), [])
+  const items = properties.map(({ name, label }) => ({
+    label,
+    run() {
+      useModelCheckStore.getState().startCheck(name, 'start')
+      useSidebar.getState().reveal('Checks')
+    },
+  }))
+  const [first, second] = items
+  return (
+    <div className={styles.invariants} data-shows-sidebar={isSidebarWanted || hasPanel || undefined}>
+      <RunVerdict opened={opened} />
+      {second !== undefined ? (
+        <ProtocolEditorMenu label={CHECK_LABEL} weight="solid" getSections={() => ({ 'Invariant to check': items })} />
+      ) : (
+        first && (
+          <Button weight="solid" onClick={first.run}>
+            {CHECK_LABEL}
+          </Button>
+        )
+      )}
+      {!hasPanel && (
+        <Button weight="quiet" className={styles.sidebarSwitch} onClick={() => setSidebarWanted(!isSidebarWanted)}>
+          {isSidebarWanted ? 'Hide details' : 'Show details'}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+function RunVerdict({ opened: { protocol, scenario, recording, isRecording, frame } }: { opened: LoadedRun }) {
+  const { properties } = propertySuiteOf(protocol, scenario)
+  const violation = useMemo(
+    () => (isRecording ? undefined : findFirstViolations(recording, properties)[0]),
+    [recording, properties, isRecording],
+  )
+  if (properties.length === 0) return <p>Add an invariant to use the model checker.</p>
+  // In Predict mode, the verdict would reveal later steps.
+  if (isRecording || !frame.revealsFuture) return <p />
+  return (
+    <p data-run-verdict={violation ? 'violated' : 'holds'}>
+      <InvariantStatusIcon state={violation ? 'violated' : 'holds'} />
+      {violation === undefined ? (
+        'No violation in this run'
+      ) : (
+        <button type="button" className={styles.violation} onClick={() => usePlayer.getState().seek(violation.step)}>
+          {violation.property.label} is violated at step {formatStepNumber(recording, violation.step)}
+        </button>
+      )}
+    </p>
+  )
+}

@@ -1,0 +1,58 @@
+import { Recorder } from '../../../engine/record/recorder.ts'
+import { validateScenario } from '../../../engine/scenario/parse.ts'
+import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { ProtocolCodeError } from '../../../protocols/custom/runtime/codeError.ts'
+import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../protocols/registry.ts'
+import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
+import { recordingStepLimit } from '../../../store/session/session.ts'
+
+/**
+ * Returns the scenario with other code, and without the parts that no longer fit, such as an action for a removed node.
+ * Throws a `ProtocolCodeError` if the code cannot be loaded.
+ */
+export function withProtocolSource(scenario: Scenario, source: string): Scenario {
+  // Validation would also report an error in the code, but without its line number.
+  loadProtocolModule(source)
+  const { beats, ...rest } = toScenarioDocument(scenario)
+  const edited = {
+    ...rest,
+    config: { ...(scenario.config as object), source },
+    summary: '',
+    expect: [],
+    // The player replaces the headlines of an edited example, but it would show those of any other scenario.
+    ...(beats && scenario.basedOn !== undefined && { beats }),
+  }
+  const first = validateScenario(edited, scenarioFormats)
+  if (first.ok) return first.scenario
+  const keepValid = (field: string, actions: readonly ScenarioAction[]) =>
+    actions.filter((_, i) => !first.faults.some(({ path }) => path.startsWith(`${field}[${i}]`)))
+  const { actions, may, solution } = edited
+  const second = validateScenario(
+    {
+      ...edited,
+      actions: keepValid('actions', actions),
+      ...(may && { may: keepValid('may', may) }),
+      ...(solution && { solution: keepValid('solution', solution) }),
+    },
+    scenarioFormats,
+  )
+  if (!second.ok) throw new ProtocolCodeError(formatErrorLines(second.faults).join(' '))
+  return second.scenario
+}
+
+/**
+ * Runs a scenario without showing it, in short time slices so that the user can keep typing. Rejects with the error of
+ * the protocol's code. Never settles after an abort.
+ */
+export function tryProtocolRun(scenario: Scenario, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const protocol = getLoadedProtocol(scenario.lab)
+    const stop = recordRunIncrementally(new Recorder(protocol, scenario), recordingStepLimit(protocol), {
+      onProgress: (inProgress) => inProgress || resolve(),
+      onError: reject,
+    })
+    signal.addEventListener('abort', stop)
+  })
+}

@@ -1,0 +1,45 @@
+import { create } from 'zustand'
+import { persist } from 'zustand/middleware'
+import type { CustomConfig } from '../../../protocols/custom/state.ts'
+import { storageUnlessEmbedded } from '../../../store/embedded.ts'
+import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
+import { builtInScenarioNameOf, type SessionSnapshot } from '../../../store/session/openRun.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { customContents } from '../contents.ts'
+
+export const protocolSourceOf = ({ config }: { readonly config: unknown }): string => (config as CustomConfig).source
+
+/** Returns the name of the built-in scenario that a run comes from, or '' if there is none. */
+export const exampleNameOf = (run: SessionSnapshot | undefined): string => (run && builtInScenarioNameOf(run)) ?? ''
+
+/** Returns the unedited code of the example that a run comes from. */
+export function exampleSourceOf(run: SessionSnapshot): string | undefined {
+  const example = getCachedBuiltInScenario(builtInScenarioNameOf(run))
+  return example?.lab === run.scenario.lab ? protocolSourceOf(example) : undefined
+}
+
+/** Whether the user has opened or closed the editor, by example. A choice survives a reload. */
+const useEditorChoices = create<{ readonly isOpen: Readonly<Record<string, boolean | undefined>> }>()(
+  persist(() => ({ isOpen: {} }), {
+    name: 'clusterscope.protocolEditor',
+    storage: storageUnlessEmbedded(() => sessionStorage),
+  }),
+)
+
+/** @param isOpen undefined restores the default. */
+export function setProtocolEditorOpen(
+  isOpen: boolean | undefined,
+  example = exampleNameOf(useSession.getState().opened),
+): void {
+  if (useEditorChoices.getState().isOpen[example] === isOpen) return
+  useEditorChoices.setState((choices) => ({ isOpen: { ...choices.isOpen, [example]: isOpen } }))
+}
+
+/** By default, the editor is closed in a lesson, and open for the blank protocol and for the user's own code. */
+export function useIsProtocolEditorOpen(): boolean {
+  const example = useSession(({ opened }) => exampleNameOf(opened))
+  const isOwnCode = useSession(
+    ({ opened }) => opened !== undefined && protocolSourceOf(opened.scenario) !== exampleSourceOf(opened),
+  )
+  return useEditorChoices(({ isOpen }) => isOpen[example]) ?? (isOwnCode || example === customContents.blankScenario)
+}

@@ -1,0 +1,62 @@
+import { Code } from 'lucide-react'
+import { lazy, Suspense, useEffect } from 'react'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import type { LabCommand, LabViews } from '../../lab.ts'
+import { exampleNameOf, setProtocolEditorOpen, useIsProtocolEditorOpen } from './editorVisibility.ts'
+import styles from './ProtocolEditor.module.css'
+
+// A lesson does not need this code until the user opens the editor.
+const LazyProtocolEditor = lazy(async () => ({ default: (await import('./ProtocolEditor.tsx')).ProtocolEditor }))
+
+function Panel() {
+  const isOpen = useIsProtocolEditorOpen()
+  const example = useSession(({ opened }) => exampleNameOf(opened))
+  // After the user leaves a lesson, it opens without the editor again. Presenter mode only hides the editor.
+  useEffect(
+    () => () => {
+      const hasLeft = useView.getState().page !== undefined || exampleNameOf(useSession.getState().opened) !== example
+      if (hasLeft) setProtocolEditorOpen(undefined, example)
+    },
+    [example],
+  )
+  if (!isOpen) return null
+  return (
+    <section className={styles.editor} aria-label="Protocol editor" tabIndex={-1} data-protocol-editor>
+      <Suspense fallback={<p className={styles.status}>Loading the editor…</p>}>
+        <LazyProtocolEditor />
+      </Suspense>
+    </section>
+  )
+}
+
+function openAndFocusEditor(): void {
+  setProtocolEditorOpen(true)
+  // The button that had the focus disappears.
+  requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-protocol-editor]')?.focus())
+}
+
+function OpenButton() {
+  if (useIsProtocolEditorOpen()) return null
+  return (
+    <div className={styles.opener}>
+      <Button onClick={openAndFocusEditor} data-open-editor>
+        <Code size={15} aria-hidden="true" />
+        Edit the code
+      </Button>
+    </div>
+  )
+}
+
+export const PROTOCOL_EDITOR_VIEWS: NonNullable<LabViews['editor']> = { Panel, OpenButton }
+
+export const EDIT_PROTOCOL_COMMAND: LabCommand = {
+  id: 'edit-protocol',
+  title: 'Edit the code',
+  run() {
+    useView.getState().present(false)
+    openAndFocusEditor()
+  },
+  enabled: () => useView.getState().page === undefined,
+}

@@ -1,0 +1,21 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import { customSourceLineNumber } from '../../../protocols/custom/listing.ts'
+import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
+import type { RunningCodeMark } from '../../../ui/code-editor/lineMarks.ts'
+import { protocolSourceOf } from './editorVisibility.ts'
+
+/** Returns the handler that ran in the frame's last step, and the lines in which it called a method of `ctx`. */
+export function findRunningCode(frame: Frame<unknown>): RunningCodeMark | undefined {
+  const step = frame.last
+  const lines = (step?.notes ?? []).flatMap(({ line, value = '' }) =>
+    line === undefined ? [] : [[customSourceLineNumber(line), value] as const],
+  )
+  const { handlers, commands } = loadProtocolModule(protocolSourceOf(frame))
+  // A step reports the first line of its handler before any other line.
+  const handler = [...Object.values(handlers), ...commands.map(({ lines }) => lines)].find(
+    ({ from }) => from === lines[0]?.[0],
+  )
+  if (step === undefined || handler === undefined) return undefined
+  const notes = new Map(lines.filter(([line]) => line !== handler.from))
+  return { ...handler, label: `ran at ${step.node}`, notes }
+}

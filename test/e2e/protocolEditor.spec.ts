@@ -1,0 +1,206 @@
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import { protocolEditor as editor } from './locators/protocolEditor.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { enterPresenterMode, expect, open, setHash, setPreferences, test } from './support/fixtures.ts'
+
+test.use({ fresh: true })
+
+const BLANK = '#/custom/custom-new'
+const BLOCKING = '#/custom/custom-two-phase-commit-blocking'
+
+/** A protocol in which node X sends `count` messages to node Y. `onMessage` is in lines 7 to 10. */
+const counting = (count: number, handler = 'state.seen++', invariant = 'true') => `export default {
+  nodes: ['X', 'Y'],
+  init: () => ({ seen: 0 }),
+  onStart(state, ctx) {
+    for (let n = 1; n <= ${count}; n++) if (ctx.self === 'X') ctx.send('Y', { type: 'item', n })
+  },
+  onMessage(state, message, from, ctx) {
+    ${handler}
+    ctx.say('counted')
+  },
+  invariants: { Mine: (all) => ${invariant} },
+}`
+
+const main = (page: Page) => page.locator('main')
+const expectSteps = (page: Page, steps: number) => expect(main(page)).toHaveAttribute('data-steps', String(steps))
+
+async function enter(page: Page, code: string, outcome: 'current' | 'error' = 'current') {
+  await editor.code(page).press('ControlOrMeta+a')
+  await page.keyboard.insertText(code)
+  await expect(editor.status(page)).toHaveAttribute('data-editor-status', outcome)
+}
+
+test('edits rerun the protocol at the same step, as one history entry and one undo entry', async ({ page }) => {
+  await open(page, `${BLANK}/3`)
+  const entries = await page.evaluate(() => history.length)
+  for (const count of [3, 4, 5]) {
+    await enter(page, counting(count))
+    await expectSteps(page, 2 + count)
+  }
+  await expect(main(page)).toHaveAttribute('data-step', '3')
+  expect(await page.evaluate(() => history.length)).toBe(entries + 1)
+  await editor.examples(page).press('ControlOrMeta+z')
+  await expect(page).toHaveURL(/custom-new\/3/)
+  await expect(editor.code(page)).toContainText('pongs')
+})
+
+for (const [kind, handler] of [
+  ['a syntax error', 'state.seen = = 1'],
+  ['an exception in the middle of the run', 'if (message.n === 2) state.missing.field = 1'],
+  ['an endless loop', 'while (true) {}'],
+] as const) {
+  test(`${kind} is shown at its line, and the last run stays`, async ({ page }) => {
+    await open(page, BLANK)
+    await enter(page, counting(3))
+    await enter(page, counting(6, handler), 'error')
+    await expect(editor.errorLine(page)).toHaveAttribute('data-error-line', '8')
+    await expectSteps(page, 5)
+    // The error has not moved the cursor away from the end of the text.
+    await page.keyboard.type('//z')
+    await expect(editor.code(page)).toContainText('}//z')
+    await enter(page, counting(6))
+    await expectSteps(page, 8)
+    await expect(editor.errorLine(page)).toHaveCount(0)
+  })
+}
+
+test('stepping marks the running handler and the lines with an effect', async ({ page }) => {
+  await open(page, BLANK)
+  await enter(page, counting(2))
+  await editor.examples(page).press('End')
+  const running = page.locator('[data-running-line]')
+  await expect(running).toHaveCount(4)
+  await expect(running.first()).toHaveAttribute('data-running-line', '7')
+  await expect(page.locator('[data-effect]')).toContainText('ctx.say')
+  await page.keyboard.press('Home')
+  await page.keyboard.press('ArrowRight')
+  await expect(running.first()).toHaveAttribute('data-running-line', '4')
+})
+
+test('a draft with an error survives a reload, another example and a link to other code', async ({ page }) => {
+  await open(page, BLANK)
+  await enter(page, counting(2))
+  const otherLink = new URL(page.url()).hash
+  await enter(page, counting(3))
+  await enter(page, counting(3, 'my unfinished idea'), 'error')
+  await page.reload()
+  await expect(editor.errorLine(page)).toContainText('my unfinished idea')
+  await expectSteps(page, 5)
+
+  await setHash(page, otherLink)
+  await expectSteps(page, 4)
+  await enter(page, counting(7))
+  await editor.examples(page).click()
+  await editor.paxosExample(page).click()
+  await expect(page).toHaveURL(/custom-paxos/)
+  await editor.examples(page).click()
+  await expect(editor.drafts(page)).toHaveCount(2)
+  await editor.drafts(page).last().click()
+  await expect(editor.errorLine(page)).toContainText('my unfinished idea')
+  await expectSteps(page, 5)
+})
+
+test('Reset to the example keeps the draft, also one that has never run', async ({ page }) => {
+  await open(page, BLANK)
+  for (const [handler, outcome] of [
+    ['my unfinished idea', 'error'],
+    ['state.seen += 42', 'current'],
+  ] as const) {
+    await enter(page, counting(3, handler), outcome)
+    await editor.fileMenu(page).click()
+    await editor.reset(page).click()
+    await expect(page).toHaveURL(/custom-new/)
+    await page.reload()
+    await expect(editor.code(page)).toContainText('pongs')
+    await editor.restoreDraft(page).click()
+    await expect(editor.code(page)).toContainText(handler)
+  }
+})
+
+test('a lesson opens the editor on request, and its actions wait for their node to return', async ({ page }) => {
+  await open(page, BLOCKING)
+  await expect(editor.panel(page)).toHaveCount(0)
+  await editor.open(page).click()
+  await enter(page, counting(3))
+  await expectSteps(page, 5)
+  // The lesson crashes node C and recovers it.
+  await enter(page, counting(3).replace("'Y'],", "'Y', 'C'],"))
+  await expectSteps(page, 8)
+  await setHash(page, '#/custom/custom-paxos')
+  await expect(editor.open(page)).toBeVisible()
+  await setHash(page, BLOCKING)
+  await expect(page).toHaveURL(/blocking\/\d/)
+  await expect(editor.panel(page)).toHaveCount(0)
+})
+
+test('the counterexample replays beside the editor, and a fix is checked again', async ({ page }) => {
+  await open(page, BLANK)
+  const inOrder = 'all[1].seen !== 21'
+  await enter(page, counting(2, 'state.seen = state.seen * 10 + message.n', inOrder))
+  const verdict = page.locator('[data-run-verdict]')
+  await expect(verdict).toHaveAttribute('data-run-verdict', 'holds')
+  await editor.check(page).click()
+  await editor.showCounterexample(page).click()
+  await expect(verdict).toHaveAttribute('data-run-verdict', 'violated')
+  await enter(page, counting(2, 'state.seen += message.n', inOrder))
+  await expect(page.locator('[data-outcome]')).toHaveAttribute('data-outcome', /holds|bounded/)
+  await enter(page, counting(2).replace('Mine', 'Renamed'))
+  await expect(page.locator('[data-pane=Checks]')).toContainText('Renamed')
+})
+
+test('the link opens the edited code in a new browser profile', async ({ page, browser }) => {
+  await open(page, BLANK)
+  await enter(page, counting(4, 'state.seen += 42'))
+  const context = await browser.newContext()
+  const other = await context.newPage()
+  await other.goto(page.url())
+  await expect(editor.code(other)).toContainText('state.seen += 42')
+  await expectSteps(other, 6)
+  await context.close()
+})
+
+test('a .js file can be opened and downloaded, and an error in it is shown', async ({ page }) => {
+  const file = (code: string) => ({ name: 'mine.js', mimeType: 'text/javascript', buffer: Buffer.from(code) })
+  await open(page, '#/chord/chord-join-50')
+  await page.locator('input[type=file]').setInputFiles(file(counting(7)))
+  await expect(editor.code(page)).toContainText('n <= 7')
+  await expectSteps(page, 9)
+  await editor.fileMenu(page).click()
+  const [download] = await Promise.all([page.waitForEvent('download'), editor.download(page).click()])
+  expect(download.suggestedFilename()).toBe('protocol.js')
+  expect(readFileSync(await download.path(), 'utf8')).toBe(counting(7))
+  await editor.fileInput(page).setInputFiles(file(counting(1, 'not valid code')))
+  await expect(editor.errorLine(page)).toHaveAttribute('data-error-line', '8')
+})
+
+test('keys edit the code without stepping, Tab leaves it, and presenter mode hides it', async ({ page }) => {
+  await open(page, `${BLANK}/1`)
+  await editor.code(page).press('ControlOrMeta+Home')
+  await page.keyboard.type('// p b q ')
+  for (const key of ['ArrowRight', 'End', 'Tab']) await page.keyboard.press(key)
+  await expect(editor.code(page)).not.toBeFocused()
+  await expect(editor.status(page)).toHaveAttribute('data-editor-status', 'current')
+  await expect(main(page)).toHaveAttribute('data-step', '1')
+  await enterPresenterMode(page)
+  await expect(editor.panel(page)).toHaveCount(0)
+  await page.keyboard.press('Escape')
+  await expect(editor.code(page)).toContainText('// p b q')
+  await editor.close(page).press('Enter')
+  await expect(editor.open(page)).toBeFocused()
+})
+
+test('on a phone in the dark theme, one tap switches between the editor and the figure', async ({ page }) => {
+  await setPreferences(page, { theme: 'dark' })
+  await page.setViewportSize({ width: 390, height: 844 })
+  await open(page, `${BLANK}/1`)
+  await expect(page.locator('[data-running-label]')).toBeInViewport()
+  await expect(editor.check(page)).toBeInViewport({ ratio: 1 })
+  await expect(editor.manual(page)).toHaveAttribute('href', 'manual/own-protocols.html')
+  await expectNoViolations(page, 'the protocol editor')
+  await editor.close(page).click()
+  await expect(page.locator('[data-figure]')).toBeVisible()
+  await editor.open(page).click()
+  await expect(editor.code(page)).toBeVisible()
+})
