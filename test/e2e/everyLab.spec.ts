@@ -22,6 +22,7 @@ const runs = samplesByLab<{ scenario: string; node?: string }>(
     mapreduce: { scenario: 'mapreduce-word-count', node: 'w1' },
     // The first scenario of this lab ends after fewer than eight steps.
     threads: { scenario: 'threads-philosophers' },
+    custom: { scenario: 'custom-two-phase-commit', node: 'P1' },
     // The Chord node of machine w1.
     stack: { scenario: 'stack-word-count', node: '20' },
   },

@@ -23,8 +23,8 @@ export default {
     return (
       <g transform={`translate(${MARGIN} ${MARGIN}) scale(${zoom})`}>
         <SvgGroupWithHiddenText>
-          {layout.nodes.map((box, index) => {
-            const card = cards[index] as NodeCard
+          {layout.nodes.map((box) => {
+            const card = cards.find(({ node }) => node === box.node) as NodeCard
             const rect = box.card
             const fields = card.fields.slice(0, MAX_BARS)
             return (

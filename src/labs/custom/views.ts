@@ -9,6 +9,7 @@ import { CustomStage } from './components/CustomStage.tsx'
 import { EDIT_PROTOCOL_COMMAND, PROTOCOL_EDITOR_VIEWS } from './editor/protocolEditorViews.tsx'
 import { customLegend } from './legend.tsx'
 import { customLessons } from './lessons.ts'
+import { CustomCodePane } from './panes/CustomCodePane.tsx'
 import { CustomStatePane } from './panes/CustomStatePane.tsx'
 
 /** The views of a protocol that is written in JavaScript. They know nothing about any particular protocol. */
@@ -17,7 +18,7 @@ export const customViews: LabViews = {
   editor: PROTOCOL_EDITOR_VIEWS,
   commands: [EDIT_PROTOCOL_COMMAND],
   Parameters: CustomParameters,
-  panes: [createCodePane(), createSidebarPane('State', CustomStatePane), createInvariantsPane()],
+  panes: [createCodePane(CustomCodePane), createSidebarPane('State', CustomStatePane), createInvariantsPane()],
   lessons: customLessons,
   // An invariant returns only true or false, so the notice names the invariant without a reason.
   describeViolation: () => undefined,

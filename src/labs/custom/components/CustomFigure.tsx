@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import type { CustomFigureLayout } from '../layout/customLayout.ts'
+import type { CustomFigureLayout } from '../layout/nodeBoxes.ts'
 import { layOutPartitionBorder } from '../layout/partitionLayout.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
 import type { CustomViewModel } from '../model/useCustomViewModel.ts'
@@ -62,8 +62,8 @@ export function CustomFigure({ model, layout, chosen, selected }: CustomFigurePr
           data-cut
         />
       )}
-      {nodes.map((box, index) => {
-        const card = cards[index] as NodeCard
+      {nodes.map((box) => {
+        const card = cards.find(({ node }) => node === box.node) as NodeCard
         return (
           <g key={box.node} className={styles.node} data-node={box.node}>
             <CustomNodeShape box={box} card={card} isChosen={box.node === chosen} />

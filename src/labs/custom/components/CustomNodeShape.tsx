@@ -6,7 +6,7 @@ import {
   getNodeBoxRect,
   NODE_CAPTION_LINE_HEIGHT,
   NODE_NAME_FONT_SIZE,
-} from '../layout/customLayout.ts'
+} from '../layout/nodeBoxes.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
 import { FieldTooltip, FieldValueText, measureValueLine } from './cardParts.tsx'
 import styles from './figure.module.css'

@@ -16,12 +16,14 @@ import {
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
-import { type CustomFigureLayout, type CustomNodeBox, getNodeBoxRect } from './customLayout.ts'
+import { type CustomFigureLayout, type CustomNodeBox, getNodeBoxRect } from './nodeBoxes.ts'
 
 /** How far a path may curve to its right, in order of preference. The curve keeps a request and its reply apart. */
 const CURVE_OFFSETS = [12, 46, -46, 90, -90, 140, -140]
 const PROBES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
 const MAX_LABELS = 8
+/** Among many nodes, a label covers the captions. */
+const MAX_LABELS_IN_GRID = 2
 
 /** Returns the point near the outline of a node that faces `target`. */
 function findPointOnOutline(box: CustomNodeBox, target: Point, gap: number): Point {
@@ -80,7 +82,7 @@ export function layOutCustomMessages(
   return placeMessages(routes, {
     obstacles: nodes.flatMap((box) => [getNodeBoxRect(box), ...(box.caption ? [{ ...box.caption, weight: 1 }] : [])]),
     area: { left: network.x, right: network.x + network.width, top: network.y, bottom: network.y + network.height },
-    maxLabels: nodes.some(({ card }) => card) ? MAX_LABELS : 3,
+    maxLabels: nodes.length > MAX_LABELS ? MAX_LABELS_IN_GRID : MAX_LABELS,
     maxLabelLength: 18,
   })
 }

@@ -1,6 +1,6 @@
 import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
 import { distance, interpolatePoints, type Point } from '../../../scene/graphics/geometry.ts'
-import type { CustomFigureLayout } from './customLayout.ts'
+import type { CustomFigureLayout } from './nodeBoxes.ts'
 
 type Segment = readonly [Point, Point]
 

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Step } from '../../../engine/record/step.ts'
-import type { ProtocolHandlerName, ProtocolModule, ProtocolNodeState } from '../../../protocols/custom/runtime/types.ts'
-import type { CustomCommand, CustomTimer } from '../../../protocols/custom/state.ts'
+import type { ProtocolModule, ProtocolNodeState } from '../../../protocols/custom/runtime/types.ts'
+import type { CustomTimer } from '../../../protocols/custom/state.ts'
 import { formatProtocolValue } from './formatValue.ts'
+import { findHandlerOfStep } from './handlerExcerpt.ts'
 
 export interface NodeCardField {
   readonly name: string
@@ -28,14 +28,6 @@ export interface NodeCard {
 }
 
 export const LOST_FIELD_TEXT = 'lost in the crash'
-
-const HANDLERS_BY_STEP_KIND: Partial<Record<Step<unknown>['kind'], ProtocolHandlerName>> = {
-  command: 'onStart',
-  message: 'onMessage',
-  deliver: 'onMessage',
-  timer: 'onTimer',
-  recover: 'onRecover',
-}
 
 const formatMs = (us: number): string => `${Number((us / 1000).toFixed(us < 10_000 ? 1 : 0))} ms`
 
@@ -67,21 +59,13 @@ function describeCrash({ recording, cursor }: Frame<unknown>, node: string): str
   return 'crashed'
 }
 
-/** Returns the name of the module's function that ran in a step, if any. */
-function findHandlerName({ kind, input }: Step<unknown>, { handlers }: ProtocolModule): string | undefined {
-  const command = kind === 'command' ? (input as CustomCommand) : undefined
-  if (command?.handler === 'command') return command.do
-  const name = HANDLERS_BY_STEP_KIND[kind]
-  return name && handlers[name] && name
-}
-
 export function buildNodeCards(frame: Frame<ProtocolNodeState>, module: ProtocolModule): NodeCard[] {
   const { last, timers, now_us } = frame
   return module.nodes.map((node) => {
     const step = last?.node === node ? last : undefined
     const isDown = frame.status(node) !== 'up'
     const isActive = step?.after !== undefined && !isDown
-    const handler = isActive ? findHandlerName(step, module) : undefined
+    const handler = isActive ? findHandlerOfStep(step, module)?.name : undefined
     return {
       node,
       isDown,

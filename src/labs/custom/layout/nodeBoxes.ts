@@ -1,0 +1,73 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
+import type { NodeCardSamples } from '../model/cardSamples.ts'
+import { countFieldLines, measureFieldRow, NODE_CARD_SIZES } from './cardLines.ts'
+
+/** The position of a node. Its shape is a circle, which is stretched to a capsule if the name is long. */
+export interface CustomNodeBox extends Point {
+  readonly node: string
+  readonly width: number
+  readonly radius: number
+  /** The card with the node's state, if the figure has space for a card per node. */
+  readonly card?: PixelRect
+  /** The area below a node without a card, which shows a few fields. */
+  readonly caption?: PixelRect
+}
+
+export interface CustomFigureLayout {
+  readonly nodes: readonly CustomNodeBox[]
+  /** The area of the nodes and the messages. */
+  readonly network: PixelRect
+  /** The line that reports a violated invariant or a network partition. */
+  readonly note: PixelRect
+  /** The card of the selected node, if the nodes have no cards of their own. */
+  readonly selectedCard?: PixelRect
+}
+
+const { line, header, padding, bottom } = NODE_CARD_SIZES
+export const NODE_CARD_GAP = 8
+export const NODE_CAPTION_LINE_HEIGHT = 17
+export const NODE_NAME_FONT_SIZE = 15
+/** Wide enough for a name and a status such as "crashed at 100 ms". */
+const PREFERRED_CARD_WIDTH = 210
+
+export const getCardHeightForLines = (count: number): number => header + count * line + bottom
+
+export function createNodeShape(node: string, radius: number, maxWidth: number): Omit<CustomNodeBox, keyof Point> {
+  const width = clamp(estimateTextWidth(node, NODE_NAME_FONT_SIZE) + 12, 2 * radius, Math.max(2 * radius, maxWidth))
+  return { node, radius, width }
+}
+
+export const getNodeBoxRect = ({ x, y, width, radius }: CustomNodeBox): PixelRect => ({
+  x: x - width / 2,
+  y: y - radius,
+  width,
+  height: 2 * radius,
+})
+
+/** Returns the height at which a card shows all of its node's state in every step. */
+export function measureCardHeight({ fieldLists, hasTimers }: NodeCardSamples, width: number): number {
+  const lines = Math.max(...fieldLists.map((fields) => countFieldLines(fields, width - 2 * padding)))
+  return getCardHeightForLines(lines + Number(hasTimers))
+}
+
+export function measureCardWidth(samples: readonly NodeCardSamples[]): number {
+  const rows = samples.flatMap(({ fieldLists }) => fieldLists.flat())
+  // The extra pixel keeps a rounding error from wrapping the widest row.
+  return rows.reduce(
+    (widest, field) => Math.max(widest, measureFieldRow(field) + 2 * padding + 1),
+    PREFERRED_CARD_WIDTH,
+  )
+}
+
+/** Shrinks the tallest cards until the column fits. */
+export function fitCardHeights(heights: readonly number[], available: number): number[] {
+  let remaining = available - NODE_CARD_GAP * (heights.length - 1)
+  const sorted = heights.toSorted((a, b) => a - b)
+  for (const [index, height] of sorted.entries()) {
+    const share = remaining / (sorted.length - index)
+    if (height > share) return heights.map((wanted) => Math.min(wanted, share))
+    remaining -= height
+  }
+  return [...heights]
+}

@@ -1,0 +1,63 @@
+import type { Step } from '../../../engine/record/step.ts'
+import type { PseudocodeLine, PseudocodeProcedure } from '../../../engine/run/protocol.ts'
+import type { ProtocolHandlerName, ProtocolModule, SourceLineRange } from '../../../protocols/custom/runtime/types.ts'
+import type { CustomCommand } from '../../../protocols/custom/state.ts'
+
+const HANDLERS_BY_STEP_KIND: Partial<Record<Step<unknown>['kind'], ProtocolHandlerName>> = {
+  command: 'onStart',
+  message: 'onMessage',
+  deliver: 'onMessage',
+  timer: 'onTimer',
+  recover: 'onRecover',
+}
+
+/** The listing has styles for this many levels of indentation. */
+const MAX_INDENT = 3
+
+/** Returns the handler or command that ran in a step. Undefined if the module does not define one for the step. */
+export function findHandlerOfStep(
+  { kind, input, after }: Step<unknown>,
+  { handlers, commands }: ProtocolModule,
+): { readonly name: string; readonly lines: SourceLineRange } | undefined {
+  if (after === undefined) return undefined
+  const command = kind === 'command' ? (input as CustomCommand) : undefined
+  if (command?.handler === 'command') return commands.find(({ name }) => name === command.do)
+  const name = HANDLERS_BY_STEP_KIND[kind]
+  const lines = name && handlers[name]
+  return lines && { name, lines }
+}
+
+/** Returns the top-level statement that contains a line, judging by the indentation. */
+function findStatementAround(lines: readonly PseudocodeLine[], index: number): readonly PseudocodeLine[] {
+  const isStart = ({ indent, text }: PseudocodeLine) => indent === 0 && /^[^})\]]/.test(text)
+  const start = Math.max(0, lines.slice(0, index + 1).findLastIndex(isStart))
+  const end = lines.findIndex((line, other) => other > index && isStart(line))
+  return lines.slice(start, end < 0 ? undefined : end)
+}
+
+function removeCommonIndent(lines: readonly PseudocodeLine[]): PseudocodeLine[] {
+  const filled = lines.filter(({ text }) => text !== '')
+  const common = Math.min(...filled.map(({ indent }) => indent))
+  return filled.map((line) => ({ ...line, indent: Math.min(MAX_INDENT, Math.ceil(line.indent - common)) }))
+}
+
+/**
+ * Returns the code that a step ran: its handler, followed by the other functions that called a method of `ctx`. Without
+ * a handler, returns the whole module.
+ */
+export function excerptCodeOfStep(
+  whole: PseudocodeProcedure,
+  module: ProtocolModule,
+  step: Step<unknown> | undefined,
+): PseudocodeProcedure {
+  const handler = step && findHandlerOfStep(step, module)
+  if (step === undefined || handler === undefined) return { ...whole, lines: removeCommonIndent(whole.lines) }
+  const own = whole.lines.slice(handler.lines.from - 1, handler.lines.to)
+  const parts: (readonly PseudocodeLine[])[] = [own]
+  for (const { line } of step.notes) {
+    const index = whole.lines.findIndex(({ id }) => id === line)
+    if (index < 0 || parts.flat().some(({ id }) => id === line)) continue
+    parts.push(findStatementAround(whole.lines, index).filter((other) => !own.includes(other)))
+  }
+  return { name: handler.name, signature: handler.name, lines: parts.flatMap(removeCommonIndent) }
+}

@@ -1,0 +1,32 @@
+import { useMemo } from 'react'
+import { useSession } from '../../../store/session/session.ts'
+import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
+import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
+import { excerptCodeOfStep } from '../model/handlerExcerpt.ts'
+import { useCustomViewModel } from '../model/useCustomViewModel.ts'
+import styles from './panes.module.css'
+
+/** Shows the handler that ran in this step, or the whole module if no handler ran. */
+export function CustomCodePane() {
+  const model = useCustomViewModel()
+  const whole = useSession(({ opened }) => opened?.listing[0])
+  const toneOf = useNodeChipStyle()
+  const shown = useMemo(() => {
+    if (model === undefined || whole === undefined) return undefined
+    const { last } = model.frame
+    const excerpt = excerptCodeOfStep(whole, model.module, last)
+    // The narration already shows the text of `ctx.say`, so another line is more useful as the highlighted line.
+    const isSay = (id: string | undefined) =>
+      excerpt.lines.some((line) => line.id === id && line.text.includes('.say('))
+    const notes = last?.notes.filter(({ line }) => line !== undefined) ?? []
+    const others = notes.filter(({ line }) => !isSay(line))
+    return { excerpt, step: last && { node: last.node, notes: others.length > 1 ? others : notes } }
+  }, [model, whole])
+  if (shown === undefined) return null
+  const { excerpt, step } = shown
+  return (
+    <div className={styles.code}>
+      <PseudocodeListing lastStep={step} listing={[excerpt]} toneOf={toneOf} idleProcedure={excerpt.name} />
+    </div>
+  )
+}
