@@ -40,13 +40,16 @@ export interface ProtocolContext<Message = DefaultMessage> {
 /** Code that runs when a user clicks the command's button. */
 export type ProtocolCommandHandler<State, Message> = (state: State, ctx: ProtocolContext<Message>) => void
 
+/** A field of any node's state. TypeScript first checks `durable` with a state that has no fields yet. */
+type StateField<State> = State extends unknown ? (keyof State extends never ? string : keyof State & string) : never
+
 /** The default export of a protocol file. The handlers change `state` in place. */
 export interface ProtocolDefinition<State extends object = object, Message = DefaultMessage> {
   readonly nodes: readonly string[]
   /** Returns the initial state of a node, as plain JSON data. */
   init(id: string): State
   /** The fields that survive a crash. A crash resets all other fields to their initial values. */
-  readonly durable?: readonly NoInfer<State extends unknown ? keyof State & string : never>[]
+  readonly durable?: readonly NoInfer<StateField<State>>[]
   /** Runs once at every node, before anything else happens. */
   onStart?(state: NoInfer<State>, ctx: ProtocolContext<Message>): void
   onMessage?(state: NoInfer<State>, message: Message, from: string, ctx: ProtocolContext<Message>): void

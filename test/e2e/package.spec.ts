@@ -107,8 +107,6 @@ test('defineProtocol infers the state and the messages, and check accepts its re
     defineProtocol({
       nodes: ['A'],
       init: () => ({ sum: 0 }),
-      // @ts-expect-error: the state has no such field
-      durable: ['total'],
       onMessage(state, message: Message, from, ctx) {
         // @ts-expect-error: the sum is a number
         state.sum = 'one'
@@ -127,6 +125,8 @@ test('defineProtocol infers the state and the messages, and check accepts its re
       onStart: (state, ctx) => ctx.broadcast({ type: 'any message with a type', values: [1] }),
       onMessage: (state, message, from, ctx) => ctx.say(message.type.toUpperCase()),
     })
+    // @ts-expect-error: the state has no such field
+    defineProtocol({ nodes: ['A'], init: (id) => ({ name: id }), durable: ['total'] })
     const result: CheckResult = await check(protocol, { crashes: 1 })
     export const outcome: 'violated' | 'holds' | 'bounded' = result.outcome`
   writeFileSync(join(folder, 'typed.ts'), source)
