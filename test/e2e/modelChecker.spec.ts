@@ -144,3 +144,21 @@ test('an early timeout breaks a sloppy quorum, and the counterexample fires the 
   for (const step of [3, 4]) await pressTo(page, 'ArrowRight', step)
   await expect(page.locator('[data-property="EveryPutOnWReplicas"]')).toHaveAttribute('data-holds', 'false')
 })
+
+test('a user’s protocol is checked with two timeouts and one crash, and its counterexample replays', async ({
+  page,
+}) => {
+  const result = modelChecker.result(page)
+  const name = 'custom-two-phase-commit-broken'
+  await open(page, `#/custom/${name}/0`)
+  await showInvariants(page)
+  await modelChecker.check(page, 'Agreement').click()
+  await expect(result).toHaveAttribute('data-outcome', 'holds')
+  await modelChecker.allowCrash(page).click()
+  await expect(result).toHaveAttribute('data-outcome', 'violated', { timeout: 30_000 })
+  const model = await modelOf(name)
+  const { trace, branch } = counterexample(model, 'Agreement', 0, { crashes: 1 })
+  await modelChecker.replay(page).click()
+  await pressTo(page, 'ArrowRight', trace.steps.at(-1).step)
+  await expectNarration(page, branch, trace.steps.at(-1).step)
+})

@@ -6,6 +6,7 @@ export const modelChecker = {
   result: (scope: Scope) => scope.locator('div[data-outcome]'),
   replay: button('Show counterexample'),
   allowEarlyTimeout: button('increase Early timeouts'),
+  allowCrash: button('increase Crashes'),
   stop: button('Stop'),
   resume: button('Continue search'),
   back: button('Back to all invariants'),

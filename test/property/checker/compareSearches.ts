@@ -5,7 +5,7 @@ import type { ModelCheckResult } from '../../../src/engine/checker/modelCheckRes
 import type { ModelCheckQuery } from '../../../src/engine/checker/stateSpace.ts'
 import { convertTraceToScenario } from '../../../src/engine/checker/traceToScenario.ts'
 import type { World } from '../../../src/engine/kernel/world.ts'
-import type { Protocol } from '../../../src/engine/run/protocol.ts'
+import { type Protocol, propertySuiteOf } from '../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 
@@ -57,6 +57,6 @@ function expectReplay<S, M, T, C>(
   const { scenario, steps } = convertTraceToScenario(query, checker.counterexampleTrace())
   const run = new ScenarioRun(query.protocol, scenario)
   run.toEnd(steps)
-  const { holds, outside } = query.protocol.suite.checkProperty(run.kernel, property as string)
+  const { holds, outside } = propertySuiteOf(query.protocol, scenario).checkProperty(run.kernel, property as string)
   expect({ holds, outside }, `the replayed counterexample to ${property}`).toEqual({ holds: false })
 }

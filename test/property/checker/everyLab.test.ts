@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { RandomStream } from '../../../src/engine/kernel/random.ts'
+import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { actionsBeforeStep } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
@@ -42,7 +43,7 @@ function randomQuestion(scenarios, random, disablesLine) {
   const any = (list) => list[random.below(list.length)]
   const original = any(scenarios)
   const protocol = getLoadedProtocol(original.lab)
-  const { suite } = protocol
+  const suite = propertySuiteOf(protocol, original)
   const lines = (protocol.format.mutations ?? [])
     .filter(({ canDisable, whyUnavailable }) => canDisable && whyUnavailable?.(original.config) === undefined)
     .map(({ line }) => line)
