@@ -24,6 +24,14 @@ const DHT_NODES = [4, 8, 15, 20, 32, 35, 44, 58]
 const dhtActions = (count: number) =>
   repeat(count, (i) => ({ ...putOrGet(i, (index) => 3 * index), from: DHT_NODES[i % DHT_NODES.length] }))
 
+const COUNTER_PROTOCOL = `export default {
+  nodes: ['A', 'B', 'C'],
+  init: () => ({ count: 0 }),
+  commands: { add(state, ctx) { ctx.broadcast({ type: 'set', count: ++state.count }) } },
+  onMessage(state, { count }) { state.count = count },
+  invariants: { NotAhead: ([a, b]) => b.count <= a.count },
+}`
+
 export const LONG_RUN_WORKLOADS: readonly LongRunWorkload[] = [
   {
     name: 'Chord: puts and gets',
@@ -123,5 +131,15 @@ export const LONG_RUN_WORKLOADS: readonly LongRunWorkload[] = [
         { do: 'submit' },
         ...repeat(count, () => ({ do: 'get', key: 'rose' })),
       ]),
+  },
+  {
+    name: 'Own protocol: commands',
+    operations: 100,
+    scenario: (count) =>
+      scenarioOf(
+        'custom',
+        { source: COUNTER_PROTOCOL },
+        repeat(count, () => ({ do: 'command', node: 'A', name: 'add' })),
+      ),
   },
 ]

@@ -70,6 +70,7 @@ test.each([
   ['tiers', undefined, 'indx', 'index'],
   ['threads', undefined, 'a', 'A'],
   ['stack', undefined, 'W1', 'w1'],
+  ['custom', { source: "export default { nodes: ['Oak', 'Elm'], init: () => ({}) }" }, 'Elk', 'Elm'],
 ])('a misspelled node in %s gets a suggestion', (lab, config, node, meant) => {
   const document = (action) => ({
     ...chordDocument([action]),
