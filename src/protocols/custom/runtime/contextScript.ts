@@ -30,7 +30,7 @@ const createContext = (self, nodes, choices, effects) => {
   const timerName = (name) => {
     if (typeof name === 'string' && name !== '' && name.length <= LIMITS.nameCharacters && !(name in Object.prototype))
       return '"name":' + stringify(name)
-    refuse('A timer cannot have the name ' + formatArgument(name), 'Use a string of 1 to ' + LIMITS.nameCharacters + ' characters, such as "timeout".')
+    refuse('The name of a timer cannot be ' + formatArgument(name), 'Use a string of 1 to ' + LIMITS.nameCharacters + ' characters, such as "timeout".')
   }
   return Object.freeze({
     self,
