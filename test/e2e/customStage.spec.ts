@@ -18,7 +18,13 @@ const SOURCE = `export default {
 
 async function openProtocol(page: Page) {
   await open(page, '#/custom/custom-paxos/0')
-  const scenario = { schema: 'clusterscope/1', lab: 'custom', config: { source: SOURCE }, actions: [] }
+  const scenario = {
+    schema: 'clusterscope/1',
+    lab: 'custom',
+    title: 'Counter',
+    config: { source: SOURCE },
+    actions: [],
+  }
   const file = { name: 'counter.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(scenario)) }
   await page.locator('input[type="file"]').first().setInputFiles(file)
   await expect(customStage.field(page, 'A', 'total')).toBeVisible()

@@ -13,7 +13,7 @@ export const customLegend: readonly LegendEntry[] = [
     ),
     name: 'Card',
     meaning:
-      'The state of one node. A bold outline marks the node that ran a handler in this step. To see a shortened value in full, point at it or open the table view.',
+      'The state of one node. A bold outline marks the node that ran a handler in this step. To see a shortened value in full, select the node or open the table view.',
   },
   {
     drawing: (

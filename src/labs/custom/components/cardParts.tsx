@@ -60,7 +60,10 @@ export function FieldValueText({ field, line, x, y }: { field: NodeCardField; li
         )}
         <tspan data-value-is={isChanged && text !== '' ? 'new' : undefined}>{text}</tspan>
       </text>
-      {oldText !== undefined && <path className={styles.strike} d={`M${x - width} ${y}h${measureCardText(oldText)}`} />}
+      {/* A line through a pair of brackets would make them unreadable. */}
+      {oldText !== undefined && !['[]', '{}'].includes(oldText) && (
+        <path className={styles.strike} d={`M${x - width} ${y}h${measureCardText(oldText)}`} />
+      )}
     </>
   )
 }

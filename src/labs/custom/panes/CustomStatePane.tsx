@@ -1,3 +1,5 @@
+import { useView } from '../../../store/view.ts'
+import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { CustomActions } from '../components/CustomActions.tsx'
@@ -10,6 +12,9 @@ import styles from './panes.module.css'
 export function CustomStatePane() {
   const model = useCustomViewModel()
   const selected = useSelectedNode()
+  const isChosen = useView((view) => view.selected !== undefined)
+  // On a wide screen, the fields would repeat the node's card and take space from the code, so they wait for a click.
+  const showsFields = useMediaQuery('(max-width: 919px)') || isChosen
   if (model === undefined) return null
   const card = model.cards.find(({ node }) => node === selected)
   const actions = <CustomActions model={model} />
@@ -22,13 +27,14 @@ export function CustomStatePane() {
         actions={getCustomNodeMenu(card.node, model).slice(-1)}
         smallScreenActions={actions}
       >
-        {card.fields.map((field) => (
-          <InspectorField key={field.name} title={field.name} name={field.name} wraps>
-            <FullFieldValue field={field} />
-            {field.isDurable && <small>durable</small>}
-          </InspectorField>
-        ))}
-        {card.timers.length > 0 && (
+        {showsFields &&
+          card.fields.map((field) => (
+            <InspectorField key={field.name} title={field.name} name={field.name} wraps>
+              <FullFieldValue field={field} />
+              {field.isDurable && <small>durable</small>}
+            </InspectorField>
+          ))}
+        {showsFields && card.timers.length > 0 && (
           <>
             <dt>Timers</dt>
             <dd>{card.timers.map(({ name, remaining }) => `${name} ${remaining}`).join(', ')}</dd>

@@ -38,7 +38,7 @@ const actions = [
 ]
 const recording = recorded(
   protocol,
-  read({ schema: 'clusterscope/1', lab: 'custom', config: { source: SOURCE }, actions }),
+  read({ schema: 'clusterscope/1', lab: 'custom', title: 'Counter', config: { source: SOURCE }, actions }),
 )
 const module = loadProtocolModule(SOURCE)
 
