@@ -13,7 +13,7 @@ import { actionsAcceptedBySchema } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { ProtocolCodeError } from './runtime/codeError.ts'
 import { PROTOCOL_LIMITS } from './runtime/limits.ts'
-import { loadProtocolModule } from './runtime/protocolSandbox.ts'
+import { checkProtocolInvariants, loadProtocolModule } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
 
 const nodeSchema = textSchema(PROTOCOL_LIMITS.nodeNameCharacters)
@@ -43,6 +43,8 @@ export const customScenarioFormat: ScenarioFormat = {
     if (!isObject(document.config) || !isValidAt(['config'])) return []
     try {
       const module = loadProtocolModule(document.config.source as string)
+      // If an invariant throws for the initial states, the page would have no first frame to show.
+      checkProtocolInvariants(module, module.initialStates)
       return [
         ...actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution']).flatMap(({ action, path }) =>
           validateAction(module, action, path),

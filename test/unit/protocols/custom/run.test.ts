@@ -198,3 +198,8 @@ test('validation checks the names of nodes, commands and invariants against the 
     'expect[0].property',
   ])
 })
+
+test('validation refuses an invariant that throws for the initial states', () => {
+  const errors = validationErrors(customDocument('invariants: { Safe: (all) => all[5].log }'))
+  expect(errors).toEqual([expect.stringMatching(/^config\.source: .*line 2/)])
+})
