@@ -48,10 +48,10 @@ export class StepStream<S, M, T, C> {
   /** The current status of each node whose status has ever changed. */
   readonly #statuses = new Map<number, NodeStatus>()
   /**
-   * Whether any property puts a milestone on the step where it becomes true again (`Property.restored`). If so, the
-   * properties must be checked after every change.
+   * Whether any property puts a milestone on the step where its verdict changes (`Property.restored` and `lost`). If
+   * so, the properties must be checked after every change.
    */
-  readonly #hasRestorable: boolean
+  readonly #hasVerdictMilestones: boolean
   readonly #incrementalChecker: IncrementalChecker | undefined
   readonly #tracker: ViolationTracker<S>
   #verdicts: readonly PropertyVerdict[]
@@ -75,11 +75,11 @@ export class StepStream<S, M, T, C> {
     this.#suite = propertySuiteOf(protocol, scenario)
     this.#delays = findDelayedArrivalTimes(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#hasRestorable = this.#suite.properties.some(({ restored }) => restored !== undefined)
+    this.#hasVerdictMilestones = this.#suite.properties.some(({ restored, lost }) => (restored ?? lost) !== undefined)
     this.#tracker = createViolationTracker(protocol, scenario, this.#run, options)
     this.#run.kernel.attach(this.#tracker.observe(this.#createObserver()))
     this.#verdicts = this.#suite.check(this.#run.kernel)
-    this.#incrementalChecker = this.#hasRestorable
+    this.#incrementalChecker = this.#hasVerdictMilestones
       ? this.#suite.createIncrementalChecker?.(this.#run.kernel)
       : undefined
   }
@@ -163,7 +163,7 @@ export class StepStream<S, M, T, C> {
     // Simultaneous crashes are checked only after the last crash.
     const isOneOfMany = event.kind === 'crash' && this.#notes.some(({ routine }) => routine)
     const verdictsBefore = this.#verdicts
-    if (this.#hasRestorable && isChange && !isOneOfMany) this.#checkProperties()
+    if (this.#hasVerdictMilestones && isChange && !isOneOfMany) this.#checkProperties()
     if (changesTopology({ kind: event.kind, statusAfter: this.#statusAfter })) this.#topologyChange = event
     const notes = this.#notesWithRemark()
     const step: Step<S> = {
@@ -208,7 +208,7 @@ export class StepStream<S, M, T, C> {
   #notesWithRemark(): readonly StepNote[] {
     const remark = this.#protocol.narration?.remark
     if (this.#answered === undefined || remark === undefined) return this.#notes
-    if (!this.#hasRestorable) this.#checkProperties()
+    if (!this.#hasVerdictMilestones) this.#checkProperties()
     const sentence = remark(this.#answered, this.#run.kernel)
     return sentence === undefined ? this.#notes : appendRemarkToNotes(this.#notes, sentence)
   }

@@ -35,7 +35,9 @@ const labsWithPartitions = Object.keys(scenarioFormats).filter((lab) => lab !== 
 
 test.each(labsWithPartitions)('%s accepts and applies overlapping groups', (lab) => {
   const name =
-    { chord: 'chord-join-50', overlays: 'overlays-can-lookup', mesos: 'mesos-two-frameworks' }[lab] ?? `${lab}-new`
+    { chord: 'chord-join-50', overlays: 'overlays-can-lookup', mesos: 'mesos-two-frameworks', custom: 'custom-paxos' }[
+      lab
+    ] ?? `${lab}-new`
   const [a, b, c] = new ScenarioRun(getLoadedProtocol(lab), publicScenario(name)).kernel.addresses
   const actions = [
     {

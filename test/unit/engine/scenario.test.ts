@@ -455,7 +455,8 @@ describe('serialization and error formatting', () => {
 
   test('the properties allowed in expect are the properties of the protocol', () => {
     for (const [lab, { properties }] of Object.entries(scenarioFormats)) {
-      expect(properties).toEqual(getLoadedProtocol(lab).suite.properties.map(({ name }) => name))
+      // If the suite depends on the scenario, neither has a fixed list.
+      expect(properties).toEqual(getLoadedProtocol(lab).suite.properties?.map(({ name }) => name))
     }
   })
 })
