@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { parseOperationHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { formatErrorLines, formatErrorSentences } from '../../../src/engine/scenario/validationError.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { scenarioFormats } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
 import { chordDocument, publicText } from '../../support/scenarios.ts'
 
 function errorsOf(document) {
@@ -48,7 +49,7 @@ describe.each(Object.keys(scenarioFormats))('in %s', (lab) => {
   })
 
   test('the lab, an action and a property get a suggestion', () => {
-    const [property] = scenarioFormats[lab].properties
+    const [{ name: property }] = propertySuiteOf(getLoadedProtocol(lab), firstScenario(lab)).properties
     expect(suggestionsOf({ ...firstScenario(lab), lab: lab.toUpperCase() })).toEqual([[lab]])
     expect(suggestionsOf({ ...firstScenario(lab), actions: [{ do: 'recovr' }] })).toEqual([['recover']])
     expect(
