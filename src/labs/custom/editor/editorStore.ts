@@ -180,10 +180,8 @@ export function openProtocolDraft(draft: ProtocolDraft): void {
   setProtocolEditorOpen(true, draft.example)
   const run = getOpenProtocolRun()
   pendingRerun?.abort()
-  if (run === undefined || belongsTo(run, draft)) {
-    // The open run will not change, so make the editor look for its draft again.
-    setState({ runSource: undefined })
-    syncEditorWithRun()
-  }
-  if (run === undefined || !belongsTo(run, draft)) location.hash = draft.runPath
+  // The editor looks for a draft only when it gets other code.
+  if (getState().runSource === draft.runSource) setState({ runSource: undefined })
+  if (run !== undefined && belongsTo(run, draft)) syncEditorWithRun()
+  else location.hash = draft.runPath
 }
