@@ -24,6 +24,18 @@ const syntaxColors = HighlightStyle.define([
 ])
 
 /**
+ * Handles typing over a selection. Chromium would copy the colors of the selected text into a style attribute, which
+ * the Content Security Policy forbids.
+ */
+const replaceSelectionWithoutStyles = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
+    return true
+  },
+})
+
+/**
  * Creates a JavaScript editor inside `host`. The Tab key moves the focus out of the editor, as in any other field.
  *
  * The editor is placed in a shadow root because of the Content Security Policy. Outside a shadow root, CodeMirror would
@@ -43,6 +55,7 @@ export function createJavaScriptEditor(
       lineNumbers(),
       EditorView.lineWrapping,
       LINE_MARK_EXTENSIONS,
+      replaceSelectionWithoutStyles,
       history(),
       indentOnInput(),
       bracketMatching(),
