@@ -212,6 +212,8 @@ interface ProtocolDisplay {
    * from the original.
    */
   parameters?(scenario: Scenario): Readonly<Record<string, string>>
+  /** Returns the code that the user can edit, so that the title of an edited run can report a change to it. */
+  editableCode?(scenario: Scenario): string
   /** Returns result fields that describe the scenario itself, such as the names behind its numeric identifiers. */
   legend?(scenario: Scenario): Record<string, unknown>
 }

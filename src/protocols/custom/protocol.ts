@@ -52,6 +52,7 @@ const customProtocol: CustomProtocol = {
         : [],
   },
   progress: customProgress,
+  display: { editableCode: ({ config }) => (config as CustomConfig).source },
   checking: customModelChecking,
   narration: { describeEvent: describeCustomEvent },
 }

@@ -22,6 +22,10 @@ interface ParameterChange {
 export function withEditDescription(protocol: AnyProtocol, edited: Scenario, original: Scenario): Scenario {
   const changes = [...findParameterChanges(protocol, edited, original), ...restoredLines(protocol, edited, original)]
   const from = `“${original.title}”`
+  if (protocol.display?.editableCode?.(edited) !== protocol.display?.editableCode?.(original)) {
+    const title = `Your code, based on ${from}`
+    return { ...edited, title, summary: 'This run shows your code. Step forward to watch the nodes run it.' }
+  }
   if (changes.length === 0) {
     return { ...edited, title: `${from} with your actions`, summary: `This is ${from} with your own actions added.` }
   }
