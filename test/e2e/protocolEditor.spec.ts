@@ -46,16 +46,17 @@ test('edits rerun the protocol at the same step, as one history entry and one un
   await expect(editor.code(page)).toContainText('pongs')
 })
 
-for (const [kind, handler] of [
-  ['a syntax error', 'state.seen = = 1'],
-  ['an exception in the middle of the run', 'if (message.n === 2) state.missing.field = 1'],
-  ['an endless loop', 'while (true) {}'],
+for (const [kind, handler, line] of [
+  ['a syntax error', 'state.seen = = 1', '8'],
+  ['an exception in the middle of the run', 'if (message.n === 2) state.missing.field = 1', '8'],
+  // A limit is reported at the first line of the handler.
+  ['an endless loop', 'while (true) {}', '7'],
 ] as const) {
   test(`${kind} is shown at its line, and the last run stays`, async ({ page }) => {
     await open(page, BLANK)
     await enter(page, counting(3))
     await enter(page, counting(6, handler), 'error')
-    await expect(editor.errorLine(page)).toHaveAttribute('data-error-line', '8')
+    await expect(editor.errorLine(page)).toHaveAttribute('data-error-line', line)
     await expectSteps(page, 5)
     // The error has not moved the cursor away from the end of the text.
     await page.keyboard.type('//z')
@@ -65,6 +66,21 @@ for (const [kind, handler] of [
     await expect(editor.errorLine(page)).toHaveCount(0)
   })
 }
+
+test('an error in a command that the user runs is shown at its line, and can be fixed', async ({ page }) => {
+  await open(page, BLANK)
+  const withCommand = (body: string) =>
+    counting(1).replace(
+      '  invariants',
+      `  commands: { explode: { nodes: ['X'], run(state) { ${body} } } },\n  invariants`,
+    )
+  await enter(page, withCommand('state.missing.field = 1'))
+  await editor.examples(page).press('End')
+  await page.locator('[data-stage]').getByRole('button', { name: 'explode' }).click()
+  await expect(editor.errorLine(page)).toHaveAttribute('data-error-line', '11')
+  await enter(page, withCommand('state.seen = 9'))
+  await expectSteps(page, 4)
+})
 
 test('stepping marks the running handler and the lines with an effect', async ({ page }) => {
   await open(page, BLANK)

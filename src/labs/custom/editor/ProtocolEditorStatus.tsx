@@ -11,27 +11,30 @@ export function ProtocolEditorStatus({ opened, onShowError }: { opened: LoadedRu
   const language = error && detectOtherLanguage(text)
   const state = error ? 'error' : text === runSource ? 'current' : 'pending'
   return (
-    <p className={styles.status} role="status" data-editor-status={state}>
-      {error === undefined ? (
-        'No errors. The protocol runs again after each edit.'
-      ) : (
-        <>
-          {error.line !== null && (
-            <button type="button" className={styles.errorLink} onClick={onShowError}>
-              Error in line {error.line}.
-            </button>
-          )}{' '}
-          {/* The editor shows the reason at its line. */}
-          <b className={error.line === null ? undefined : 'visually-hidden'}>{error.reason.replace(/\.?$/, '.')}</b>{' '}
-          {language && `This looks like ${language}, but a protocol must be JavaScript. `}
-          {text === runSource
-            ? 'The run stops at this error.'
-            : 'The figure and shared links show the last run without errors.'}
-        </>
-      )}
-      {skipped > 0 &&
-        ` This run leaves out ${formatCount(skipped, 'action')} for nodes or commands that the code no longer has.`}
-      {!isDraftSaved && <b> The browser cannot save your draft. Download it from the File menu.</b>}
+    <p className={styles.status} data-editor-status={state}>
+      {state === 'current' && 'No errors. The protocol runs again after each edit.'}
+      {state === 'pending' && 'Running your changes…'}
+      {/* Screen readers announce only problems, because the other texts alternate while the user types. */}
+      <span role="status">
+        {error !== undefined && (
+          <>
+            {error.line !== null && (
+              <button type="button" className={styles.errorLink} onClick={onShowError}>
+                Error in line {error.line}.
+              </button>
+            )}{' '}
+            {/* The editor shows the reason at its line. */}
+            <b className={error.line === null ? undefined : 'visually-hidden'}>{error.reason.replace(/\.?$/, '.')}</b>{' '}
+            {language && `This looks like ${language}, but a protocol must be JavaScript. `}
+            {text === runSource
+              ? 'The run stops at this error.'
+              : 'The figure and shared links show the last run without errors.'}
+          </>
+        )}
+        {skipped > 0 &&
+          ` This run leaves out ${formatCount(skipped, 'action')} for nodes or commands that the code no longer has.`}
+        {!isDraftSaved && <b> The browser cannot save your draft. Download it from the File menu.</b>}
+      </span>
     </p>
   )
 }
