@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { protocolEditor as editor } from './locators/protocolEditor.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { enterPresenterMode, expect, open, setHash, setPreferences, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, setHash, test } from './support/fixtures.ts'
 
 test.use({ fresh: true })
 
@@ -207,8 +207,7 @@ test('keys edit the code without stepping, Tab leaves it, and presenter mode hid
   await expect(editor.open(page)).toBeFocused()
 })
 
-test('on a phone in the dark theme, one tap switches between the editor and the figure', async ({ page }) => {
-  await setPreferences(page, { theme: 'dark' })
+test('on a phone, the editor is accessible in both themes, and one tap shows the figure', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await open(page, `${BLANK}/1`)
   await expect(page.locator('[data-running-label]')).toBeInViewport()
