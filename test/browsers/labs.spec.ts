@@ -5,7 +5,9 @@ import type { App } from './support/app.ts'
 import { expect, inEachBrowser, test } from './support/fixtures.ts'
 import { expectSameImage, expectSameScreen } from './support/visualComparison.ts'
 
-/** By this step, every lab's first scenario has messages in flight or changed state. */
+/** Replaces a lab's first scenario. That of `custom` is too short, and gossip also covers random choices and timers. */
+const SCENARIOS: Partial<Record<string, string>> = { custom: 'custom-gossip' }
+/** By this step, every tested scenario has messages in flight or changed state. */
 const FIRST_STEP = 6
 /** An exported PNG has two pixels per CSS pixel. */
 const EXPORT_SCALE = 2
@@ -22,6 +24,7 @@ async function openAndStep(app: App, route: string): Promise<number[]> {
 
 inEachBrowser(() => {
   for (const { id, firstScenario } of LABS) {
+    const scenario = SCENARIOS[id] ?? firstScenario
     test(`${id} steps, exports and presents as in Chromium, and has the same hash as in Node.js`, async ({
       app,
       reference,
@@ -29,13 +32,13 @@ inEachBrowser(() => {
       const apps = [app, reference]
 
       await test.step('arrow keys step through the run', async () => {
-        const [steps, expected] = await Promise.all(apps.map((app) => openAndStep(app, `${id}/${firstScenario}`)))
+        const [steps, expected] = await Promise.all(apps.map((app) => openAndStep(app, `${id}/${scenario}`)))
         expect(steps).toEqual(expected)
         expect(await app.text(selectors.narration)).toBe(await reference.text(selectors.narration))
       })
 
       await test.step('the hash is the same as in Node.js', async () => {
-        const hash = await hashOf(firstScenario)
+        const hash = await hashOf(scenario)
         await app.runCommand('about-run')
         expect(await app.text(selectors.runHash)).toBe(hash)
         await app.closeDialog()

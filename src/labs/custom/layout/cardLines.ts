@@ -46,6 +46,17 @@ export function measureFieldRow({ name, value, oldValue, isDurable }: NodeCardFi
   )
 }
 
+/** Shortens a value. If the step changed a part that would be hidden, the text starts with the changed item instead. */
+function shortenAroundChange(value: string, oldValue: string | undefined, width: number): string {
+  const shortened = shortenCardText(value, width)
+  if (shortened === value || oldValue === undefined) return shortened
+  let same = 0
+  while (same < value.length && value[same] === oldValue[same]) same++
+  const separator = value.lastIndexOf(', ', same)
+  const isChangeVisible = same + MIN_OLD_CHARACTERS < shortened.length
+  return isChangeVisible || separator < 0 ? shortened : shortenCardText(`…${value.slice(separator + 1)}`, width)
+}
+
 /** Fits a value into one line. The new value matters more than the old value, so the old value is shortened first. */
 export function fitValueLine({ value, oldValue }: NodeCardField, width: number): FieldValueLine {
   const oldWidth = width - measureCardText(CHANGE_ARROW + value)
@@ -55,7 +66,7 @@ export function fitValueLine({ value, oldValue }: NodeCardField, width: number):
     countMonospaceCharsThatFit(oldWidth, NODE_CARD_SIZES.font) >= Math.min(oldValue.length, MIN_OLD_CHARACTERS)
   return fitsOld
     ? { oldText: shortenCardText(oldValue, oldWidth), text: value }
-    : { text: shortenCardText(value, width) }
+    : { text: shortenAroundChange(value, oldValue, width) }
 }
 
 /** Lays out a field in at most `maxLines` lines. A value that does not fit beside its name goes below the name. */

@@ -74,6 +74,12 @@ describe('the rows of a card', () => {
     ])
   })
 
+  test('a shortened list shows the item that the step appended', () => {
+    const old = "['first', 'second', 'third', 'fourth'"
+    const [{ lines }] = layOutFieldRows([field('log', `${old}, 'fifth']`, `${old}]`)], 180, 1)
+    expect(lines).toEqual([{ text: "… 'fifth']" }])
+  })
+
   test('a long name and a long value never overlap', () => {
     const [{ name, lines }] = layOutFieldRows([field('n'.repeat(80), '9'.repeat(5000), '1')], 150, 1)
     expect(measureCardText(name + lines[0].text)).toBeLessThan(150)
