@@ -43,13 +43,13 @@ test('commands, faults and a violated invariant appear in the figure', async ({ 
     await customStage.commandButton(page, 'Add').click()
     await expect(total.locator('[data-value-is=old]')).toHaveText('0')
     await expect(total.locator('[data-value-is=new]')).toHaveText('1')
-    await expect(page.locator('[data-violation]')).toHaveCount(0)
+    await expect(page.locator('[data-violated-invariants]')).toHaveCount(0)
   })
 
   await test.step('the command in the node’s menu violates the invariant', async () => {
     await card.click({ button: 'right' })
     await customStage.commandItem(page, 'Add').click()
-    await expect(page.locator('[data-violation]')).toContainText('AtMostOne')
+    await expect(page.locator('[data-violated-invariants]')).toContainText('AtMostOne')
   })
 
   await test.step('a crash keeps only the durable field', async () => {

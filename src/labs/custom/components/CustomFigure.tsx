@@ -21,7 +21,13 @@ function FigureNote({ model, rect, hasCards }: { model: CustomViewModel; rect: P
   const warning = isViolated ? `✕ Violated: ${violatedInvariants.join(', ')}` : groups && `Partition: ${groups}`
   if (warning)
     return (
-      <text className={styles.note} x={x} y={y + 5} textAnchor="middle" data-violation={isViolated || undefined}>
+      <text
+        className={styles.note}
+        x={x}
+        y={y + 5}
+        textAnchor="middle"
+        data-violated-invariants={isViolated || undefined}
+      >
         <title>{warning}</title>
         {truncateTextToWidth(warning, rect.width - 8, 13)}
       </text>

@@ -43,15 +43,15 @@ function removeCommonIndent(lines: readonly PseudocodeLine[]): PseudocodeLine[] 
 
 /**
  * Returns the code that a step ran: its handler, followed by the other functions that called a method of `ctx`. Without
- * a handler, returns the whole module.
+ * a handler, returns undefined.
  */
 export function excerptCodeOfStep(
   whole: PseudocodeProcedure,
   module: ProtocolModule,
   step: Step<unknown> | undefined,
-): PseudocodeProcedure {
+): PseudocodeProcedure | undefined {
   const handler = step && findHandlerOfStep(step, module)
-  if (step === undefined || handler === undefined) return { ...whole, lines: removeCommonIndent(whole.lines) }
+  if (step === undefined || handler === undefined) return undefined
   const own = whole.lines.slice(handler.lines.from - 1, handler.lines.to)
   const parts: (readonly PseudocodeLine[])[] = [own]
   for (const { line } of step.notes) {

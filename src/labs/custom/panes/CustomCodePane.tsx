@@ -6,7 +6,7 @@ import { excerptCodeOfStep } from '../model/handlerExcerpt.ts'
 import { useCustomViewModel } from '../model/useCustomViewModel.ts'
 import styles from './panes.module.css'
 
-/** Shows the handler that ran in this step, or the whole module if no handler ran. */
+/** Shows the handler that ran in this step. The editor shows the whole module. */
 export function CustomCodePane() {
   const model = useCustomViewModel()
   const whole = useSession(({ opened }) => opened?.listing[0])
@@ -17,7 +17,7 @@ export function CustomCodePane() {
     const excerpt = excerptCodeOfStep(whole, model.module, last)
     // The narration already shows the text of `ctx.say`, so another line is more useful as the highlighted line.
     const isSay = (id: string | undefined) =>
-      excerpt.lines.some((line) => line.id === id && line.text.includes('.say('))
+      excerpt?.lines.some((line) => line.id === id && line.text.includes('.say('))
     const notes = last?.notes.filter(({ line }) => line !== undefined) ?? []
     const others = notes.filter(({ line }) => !isSay(line))
     return { excerpt, step: last && { node: last.node, notes: others.length > 1 ? others : notes } }
@@ -26,7 +26,7 @@ export function CustomCodePane() {
   const { excerpt, step } = shown
   return (
     <div className={styles.code}>
-      <PseudocodeListing lastStep={step} listing={[excerpt]} toneOf={toneOf} idleProcedure={excerpt.name} />
+      <PseudocodeListing lastStep={step} listing={excerpt ? [excerpt] : []} toneOf={toneOf} />
     </div>
   )
 }

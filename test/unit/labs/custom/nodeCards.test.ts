@@ -71,7 +71,7 @@ test('the code of a step is its handler and the functions that used ctx', () => 
   const { lines } = excerptCodeOfStep(whole, module, recording.step(1))
   expect(lines.map(({ id }) => Number(id.split('.')[1]))).toEqual([6, 7, 8, 9, 10, 13, 14, 15, 16])
   expect(lines.slice(0, 2).map(({ indent }) => indent)).toEqual([0, 1])
-  expect(excerptCodeOfStep(whole, module, recording.step(2)).lines).toHaveLength(17)
+  expect(excerptCodeOfStep(whole, module, recording.step(2))).toBeUndefined()
 })
 
 test('values look like JavaScript literals', () => {
