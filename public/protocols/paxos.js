@@ -3,9 +3,10 @@ const ACCEPTORS = ['A1', 'A2', 'A3']
 const OWN_VALUE = { P1: 'red', P2: 'blue' }
 
 export default {
-  nodes: ['P1', ...ACCEPTORS, 'P2'],
+  nodes: ['P1', 'P2', ...ACCEPTORS],
   // maxBal is the highest ballot that an acceptor has promised. maxVBal and
-  // maxVal are the ballot and the value that it accepted last.
+  // maxVal are the ballot and the value that it accepted last. `highest` is
+  // the [maxVBal, maxVal] with the highest ballot in a proposer's promises.
   init: (id) => ACCEPTORS.includes(id)
     ? { maxBal: 0, maxVBal: 0, maxVal: null }
     : { ballot: 0, phase: 0, replies: [], highest: null, chosen: null },
@@ -23,8 +24,7 @@ export default {
   commands: { propose: { nodes: ['P1', 'P2'], run: propose } },
 
   invariants: {
-    Agreement: ([p1, , , , p2]) =>
-      !p1.chosen || !p2.chosen || p1.chosen === p2.chosen,
+    Agreement: ([p1, p2]) => !p1.chosen || !p2.chosen || p1.chosen === p2.chosen,
   },
 }
 
@@ -58,10 +58,10 @@ function proposer(state, { type, ballot, ...reply }, from, ctx) {
   if (reply.maxVBal > (state.highest?.[0] ?? 0))
     state.highest = [reply.maxVBal, reply.maxVal]
   if (state.replies.length <= ACCEPTORS.length / 2)
-    return ctx.say(`${ctx.self} counts ${from}, but has no majority yet.`)
+    return ctx.say(`${ctx.self} has one reply, which is not a majority.`)
   if (phase === 2) {
     Object.assign(state, { phase: 0, replies: [], chosen: reply.value })
-    return ctx.say(`${ctx.self} learns that a majority chose ${reply.value}.`)
+    return ctx.say(`${ctx.self} learns that ${reply.value} is chosen.`)
   }
   // Break it: always use OWN_VALUE[ctx.self], and run the model checker.
   const value = state.highest?.[1] ?? OWN_VALUE[ctx.self]

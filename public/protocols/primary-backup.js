@@ -1,7 +1,7 @@
 // Primary-backup replication: two servers give numbered tickets to two
 // clients. The backup takes over when a client gets no reply from the primary.
 export default {
-  nodes: ['Alice', 'S1', 'S2', 'Bob'],
+  nodes: ['Alice', 'Bob', 'S1', 'S2'],
   init(id) {
     if (id === 'S1') return { role: 'primary', lastTicket: 0 }
     if (id === 'S2') return { role: 'backup', lastTicket: 0 }
@@ -20,14 +20,14 @@ export default {
   onMessage(state, message, from, ctx) {
     if (ctx.self === 'S1') return firstServer(state, message, from, ctx)
     if (ctx.self === 'S2') return secondServer(state, message, from, ctx)
-    state.tickets.push(message.ticket)
+    state.tickets = [...state.tickets, message.ticket].sort((a, b) => a - b)
     ctx.clearTimer('timeout')
     ctx.say(`${ctx.self} receives ticket ${message.ticket} from ${from}.`)
   },
   commands: { request: { nodes: ['Alice', 'Bob'], run: request } },
 
   invariants: {
-    UniqueTickets: ([alice, , , bob]) =>
+    UniqueTickets: ([alice, bob]) =>
       !alice.tickets.some((ticket) => bob.tickets.includes(ticket)),
   },
 }

@@ -1,5 +1,5 @@
 // Chandy-Lamport snapshot: count the money of three banks while they keep
-// sending transfers. The algorithm needs FIFO channels (network.fifo).
+// sending transfers. The algorithm needs FIFO channels.
 // Break it: turn off FIFO channels in Settings, and run the model checker.
 const NEXT_BANK = { A: 'B', B: 'C', C: 'A' }
 

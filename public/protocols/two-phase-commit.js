@@ -29,7 +29,7 @@ export default {
       else decide(state, 'commit', 'all participants voted yes', ctx)
     } else if (type === 'no') decide(state, 'abort', `${from} voted no`, ctx)
     else if (type === 'query') ctx.say(`C has no decision for ${from} yet.`)
-    else decide(state, type, 'C has decided so', ctx) // commit or abort
+    else decide(state, type, `C has decided to ${type}`, ctx)
   },
   onTimer(state, _name, ctx) {
     if (state.vote === 'yes') askCoordinator(state, ctx)

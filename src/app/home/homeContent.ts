@@ -44,5 +44,5 @@ export const TOPIC_SUBTITLES: Readonly<Record<string, string>> = {
   threads: 'Races, locks and deadlocks',
   tiers: 'Caches and tail latency',
   stack: 'One job through every layer',
-  custom: 'Your JavaScript, or gossip and snapshots',
+  custom: 'Your own code, gossip, snapshots',
 }
