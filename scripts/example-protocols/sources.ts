@@ -12,6 +12,7 @@ interface ExampleSource {
 /** The source code of each built-in scenario of the lab `custom`, by scenario name. */
 export const EXAMPLE_SOURCES: Readonly<Record<string, ExampleSource>> = {
   'custom-new': { file: 'ping-pong.js' },
+  'custom-logical-clocks': { file: 'logical-clocks.js' },
   'custom-two-phase-commit': { file: 'two-phase-commit.js' },
   'custom-two-phase-commit-abort': { file: 'two-phase-commit.js' },
   'custom-two-phase-commit-blocking': { file: 'two-phase-commit.js' },

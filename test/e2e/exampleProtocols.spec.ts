@@ -1,0 +1,56 @@
+import type { Page } from '@playwright/test'
+import { EXAMPLE_SOURCES, readExampleSource } from '../../scripts/example-protocols/sources.ts'
+import { modelChecker } from './locators/analysis.ts'
+import { protocolEditor as editor } from './locators/protocolEditor.ts'
+import { expect, open, showInvariants, test } from './support/fixtures.ts'
+import { lastStep, pressTo } from './support/stepping.ts'
+
+test.use({ fresh: true, contextOptions: { reducedMotion: 'reduce' } })
+
+const SEARCH = { timeout: 30_000 }
+
+const INVARIANTS = {
+  'two-phase-commit': 'Agreement',
+  paxos: 'Agreement',
+  snapshot: 'MoneyConserved',
+  gossip: 'NoLostUpdate',
+  'primary-backup': 'UniqueTickets',
+}
+
+async function expectCounterexampleToReplay(page: Page) {
+  await expect(modelChecker.result(page)).toHaveAttribute('data-outcome', 'violated', SEARCH)
+  await modelChecker.replay(page).click()
+  await expect(page.locator('main')).not.toHaveAttribute('data-branch', '0')
+}
+
+for (const [example, invariant] of Object.entries(INVARIANTS)) {
+  test(`the lesson on ${example} leads to its bug, whose counterexample replays`, async ({ page }) => {
+    await open(page, `#/custom/custom-${example}`)
+    await pressTo(page, 'End', await lastStep(page))
+    await page.locator('[data-suggestion]').click()
+    await expect(page).toHaveURL(new RegExp(`custom-${example}-broken`))
+    await lastStep(page)
+    await pressTo(page, 'Home', 0)
+    await showInvariants(page)
+    await modelChecker.check(page, invariant).click()
+    await expectCounterexampleToReplay(page)
+    await expect(page.locator('[data-violation]')).toHaveCount(0)
+    await pressTo(page, 'End', await lastStep(page))
+    await expect(page.locator('[data-violation]').first()).toContainText(invariant)
+  })
+}
+
+test('a vote that is not durable breaks two-phase commit only when the search allows a crash', async ({ page }) => {
+  await open(page, '#/custom/custom-two-phase-commit')
+  await editor.open(page).click()
+  await editor.code(page).press('ControlOrMeta+a')
+  await page.keyboard.insertText(readExampleSource(EXAMPLE_SOURCES['custom-two-phase-commit-broken']))
+  await expect(page).not.toHaveURL(/custom-two-phase-commit/)
+  await editor.check(page).click()
+  await page.getByRole('menuitem', { name: 'Agreement' }).click()
+  await expect(modelChecker.result(page)).toHaveAttribute('data-outcome', 'holds', SEARCH)
+  await expect(page.locator('[data-run-verdict]')).toHaveAttribute('data-run-verdict', 'holds')
+  await modelChecker.allowCrash(page).click()
+  await expectCounterexampleToReplay(page)
+  await expect(page.locator('[data-run-verdict]')).toHaveAttribute('data-run-verdict', 'violated')
+})
