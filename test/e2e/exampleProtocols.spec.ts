@@ -17,10 +17,12 @@ const INVARIANTS = {
   'primary-backup': 'UniqueTickets',
 }
 
+const violationNote = (page: Page) => page.locator('[data-figure] [data-violation]')
+
 async function expectCounterexampleToReplay(page: Page) {
   await expect(modelChecker.result(page)).toHaveAttribute('data-outcome', 'violated', SEARCH)
   await modelChecker.replay(page).click()
-  await expect(page.locator('main')).not.toHaveAttribute('data-branch', '0')
+  await expect(page.locator('[data-branch]').first()).toHaveAttribute('data-branch', '1')
 }
 
 for (const [example, invariant] of Object.entries(INVARIANTS)) {
@@ -34,9 +36,9 @@ for (const [example, invariant] of Object.entries(INVARIANTS)) {
     await showInvariants(page)
     await modelChecker.check(page, invariant).click()
     await expectCounterexampleToReplay(page)
-    await expect(page.locator('[data-violation]')).toHaveCount(0)
+    await expect(violationNote(page)).toHaveCount(0)
     await pressTo(page, 'End', await lastStep(page))
-    await expect(page.locator('[data-violation]').first()).toContainText(invariant)
+    await expect(violationNote(page)).toContainText(invariant)
   })
 }
 
@@ -44,6 +46,7 @@ test('a vote that is not durable breaks two-phase commit only when the search al
   await open(page, '#/custom/custom-two-phase-commit')
   await editor.open(page).click()
   await editor.code(page).press('ControlOrMeta+a')
+  await page.keyboard.press('Delete')
   await page.keyboard.insertText(readExampleSource(EXAMPLE_SOURCES['custom-two-phase-commit-broken']))
   await expect(page).not.toHaveURL(/custom-two-phase-commit/)
   await editor.check(page).click()

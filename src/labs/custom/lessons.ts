@@ -27,7 +27,7 @@ const twoPhaseCommitLessons = addNextLessonLinks(
         'In phase 1, the coordinator collects a vote from every participant. In phase 2, it announces the decision. It commits only if all votes are yes.',
       suggestion: breakIt(
         'custom-two-phase-commit',
-        'in the code, remove “vote” from durable. Then run the model checker with 1 crash.',
+        'edit the code and remove “vote” from durable. Then run the model checker with 1 crash.',
       ),
     },
     'custom-two-phase-commit-abort': {
@@ -46,7 +46,7 @@ const twoPhaseCommitLessons = addNextLessonLinks(
         'A participant that has voted yes cannot decide alone. If the coordinator crashes, the participant must wait until the coordinator recovers. So two-phase commit is a blocking protocol.',
       suggestion: breakIt(
         'custom-two-phase-commit',
-        'in the code, remove “vote” from durable. Then run the model checker with 1 crash.',
+        'edit the code and remove “vote” from durable. Then run the model checker with 1 crash.',
       ),
     },
     'custom-two-phase-commit-broken': {
@@ -72,7 +72,7 @@ const paxosLessons = addNextLessonLinks(
         'A value is chosen when a majority accepts it in one ballot. Any two majorities overlap, so every later proposer learns of that value and proposes it again.',
       suggestion: breakIt(
         'custom-paxos',
-        'in the code, make a proposer always use its own value. Then run the model checker.',
+        'edit the code so that a proposer always uses its own value. Then run the model checker.',
       ),
     },
     'custom-paxos-dueling': {
@@ -121,7 +121,7 @@ const exampleLessons = addNextLessonLinks(
         'Gossip needs no coordinator: each node passes an update to a few random peers. Many messages are redundant, and an unlucky node can still miss the update.',
       suggestion: breakIt(
         'custom-gossip',
-        'let a node take any version that differs from its own. Then run the model checker.',
+        'edit the code so that a node also takes older versions. Then run the model checker.',
       ),
     },
     'custom-gossip-broken': {
@@ -136,7 +136,7 @@ const exampleLessons = addNextLessonLinks(
         'A timeout cannot prove that the primary has crashed. Taking over is still safe here, because the old primary needs an acknowledgment that the new primary refuses.',
       suggestion: breakIt(
         'custom-primary-backup',
-        'let S2 acknowledge updates even after it has taken over. Then run the model checker.',
+        'edit the code so that S2 never refuses an update. Then run the model checker.',
       ),
     },
     'custom-primary-backup-broken': {

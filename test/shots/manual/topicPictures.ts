@@ -208,6 +208,23 @@ export const TOPIC_PICTURES: readonly Picture[] = [
     ],
   },
   {
+    name: 'example-protocols',
+    show: (page) => openKeyStep(page, '#/custom/custom-two-phase-commit-blocking', 4),
+    callouts: [
+      {
+        target: inFigure('[data-card="C"]'),
+        side: 'above',
+        legend: 'The coordinator C has crashed before it made a decision. Only its durable fields survive the crash.',
+      },
+      {
+        target: inFigure('[data-card="P1"] [data-field="blocked"]'),
+        side: 'right',
+        legend:
+          'Participant P1 has voted yes, so it cannot decide alone. After its timeout, it asks C for the decision.',
+      },
+    ],
+  },
+  {
     name: 'raft',
     show: (page) => openKeyStep(page, '#/raft/raft-election', 4),
     callouts: [
