@@ -42,3 +42,65 @@ it('the diagram of the run shows the same timestamps as the problem', async () =
     scenario.beats.map(({ check }) => check.map(({ equals }) => equals)),
   )
 })
+
+it.each([
+  {
+    seed: 1,
+    given: {
+      events: { P1: ['b', 'h', 'j'], P2: ['a', 'e', 'f', 'k'], P3: ['c', 'd', 'g', 'i'] },
+      messages: [
+        { from: 'b', to: 'd' },
+        { from: 'c', to: 'f' },
+        { from: 'e', to: 'h' },
+        { from: 'j', to: 'k' },
+      ],
+      lamportOf: 'h',
+      vectorOf: 'k',
+      pairs: [
+        ['b', 'k'],
+        ['d', 'h'],
+      ],
+    },
+    answer: { lamport: 3, vector: [3, 4, 1], orders: ['b before k', 'concurrent'] },
+  },
+  {
+    seed: 2,
+    given: {
+      events: { P1: ['b', 'g', 'j', 'k'], P2: ['a', 'c', 'd', 'f'], P3: ['e', 'h', 'i'] },
+      messages: [
+        { from: 'c', to: 'e' },
+        { from: 'd', to: 'g' },
+        { from: 'f', to: 'i' },
+        { from: 'h', to: 'k' },
+      ],
+      lamportOf: 'e',
+      vectorOf: 'k',
+      pairs: [
+        ['b', 'i'],
+        ['e', 'g'],
+      ],
+    },
+    answer: { lamport: 3, vector: [4, 3, 2], orders: ['concurrent', 'concurrent'] },
+  },
+  {
+    seed: 3,
+    given: {
+      events: { P1: ['b', 'h', 'i', 'j'], P2: ['a', 'e', 'f'], P3: ['c', 'd', 'g', 'k'] },
+      messages: [
+        { from: 'b', to: 'd' },
+        { from: 'e', to: 'g' },
+        { from: 'f', to: 'i' },
+        { from: 'j', to: 'k' },
+      ],
+      lamportOf: 'i',
+      vectorOf: 'k',
+      pairs: [
+        ['c', 'h'],
+        ['a', 'i'],
+      ],
+    },
+    answer: { lamport: 4, vector: [4, 3, 4], orders: ['concurrent', 'a before i'] },
+  },
+])('seed $seed keeps its problem', async (pinned) => {
+  expect((await loadGenerator('clocks-timestamps'))(pinned.seed)).toMatchObject(pinned)
+})

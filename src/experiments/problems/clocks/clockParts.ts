@@ -52,12 +52,11 @@ export function createVectorPart({ name, node, vector, previous, send, at }: Rec
 
 /** `earlier` is further left in the diagram than `later`. */
 export function createOrderPart(earlier: TimestampedEvent, later: TimestampedEvent): ProblemPart {
-  const [first, second] = earlier.name < later.name ? [earlier, later] : [later, earlier]
   const isOrdered = hasSmallerVector(earlier, later)
   const vectors = `Event ${earlier.name} has the vector timestamp ${formatVector(earlier.vector)}, and event ${later.name} has ${formatVector(later.vector)}.`
   return {
-    label: `Order of events ${first.name} and ${second.name}`,
-    input: { kind: 'choice', options: [formatOrder(first, second), formatOrder(second, first), CONCURRENT] },
+    label: `Order of events ${earlier.name} and ${later.name}`,
+    input: { kind: 'choice', options: [formatOrder(earlier, later), formatOrder(later, earlier), CONCURRENT] },
     expected: isOrdered ? formatOrder(earlier, later) : CONCURRENT,
     explanation: isOrdered
       ? `${vectors} No entry of the first vector is larger, so event ${earlier.name} happens before event ${later.name}.`

@@ -17,9 +17,9 @@ export default {
       tick(state, ctx)
       ctx.say(\`\${ctx.self} counts a local event.\`)
     },
-    sendToP1: { nodes: ['P2', 'P3'], run: (state, ctx) => send('P1', state, ctx) },
-    sendToP2: { nodes: ['P1', 'P3'], run: (state, ctx) => send('P2', state, ctx) },
-    sendToP3: { nodes: ['P1', 'P2'], run: (state, ctx) => send('P3', state, ctx) },
+    'send to P1': (state, ctx) => send('P1', state, ctx),
+    'send to P2': (state, ctx) => send('P2', state, ctx),
+    'send to P3': (state, ctx) => send('P3', state, ctx),
   },
   onMessage(state, message, from, ctx) {
     state.lamport = Math.max(state.lamport, message.lamport)
@@ -54,7 +54,7 @@ interface Clocks {
 
 /** An event of a problem's diagram, with the timestamps that its node computed in the run. */
 export interface TimestampedEvent extends Clocks {
-  /** A letter. The letters go node by node, so they do not reveal the order of events at different nodes. */
+  /** A letter. The letters go from left to right, as in the logical time diagram of the run. */
   readonly name: string
   readonly node: string
   /** The event before this one at the same node. */
@@ -81,7 +81,7 @@ export function runClockCommands(commands: readonly ClockCommand[]): {
     actions: commands.map(({ node, to }, i) => ({
       do: 'command',
       node,
-      name: to === undefined ? 'local' : `sendTo${to}`,
+      name: to === undefined ? 'local' : `send to ${to}`,
       at_ms: (i + 1) * COMMAND_INTERVAL_MS,
     })),
   }
@@ -90,16 +90,14 @@ export function runClockCommands(commands: readonly ClockCommand[]): {
     observed.push(CLOCK_NODES.map((node) => structuredClone(world.state(node)) as Clocks)),
   )
   const planned = planEvents(commands)
-  const byName = planned.toSorted((a, b) => CLOCK_NODES.indexOf(a.node) - CLOCK_NODES.indexOf(b.node))
   const events: TimestampedEvent[] = []
-  for (const event of planned) {
-    const { node, sentAt_ms } = event
+  for (const { node, sentAt_ms } of planned) {
     const entry = CLOCK_NODES.indexOf(node)
     const earlier = events.filter((other) => other.node === node)
     const step = observed.findIndex((clocks) => clocks[entry]?.vector[entry] === earlier.length + 1)
     events.push({
       ...(observed[step]?.[entry] as Clocks),
-      name: 'abcdefghijklmnop'.charAt(byName.indexOf(event)),
+      name: 'abcdefghijklmnop'.charAt(events.length),
       node,
       previous: earlier.at(-1),
       send: events[planned.findIndex(({ time_ms }) => time_ms === sentAt_ms)],
@@ -128,4 +126,5 @@ const toKeyStep = ({ at, name, node, lamport, vector }: TimestampedEvent) => ({
     { path: `nodes.${node}.lamport`, equals: lamport },
     { path: `nodes.${node}.vector`, equals: vector },
   ],
+  logical_time: { timestamps: 'vector', events: [name] },
 })

@@ -79,7 +79,7 @@ function createProblem(
     messages: events.flatMap(({ name, send }) => (send === undefined ? [] : [{ from: send.name, to: name }])),
     lamportOf: lamportEvent.name,
     vectorOf: vectorEvent.name,
-    pairs: pairs.map((pair) => pair.map(({ name }) => name).sort()),
+    pairs: pairs.map((pair) => pair.map(({ name }) => name)),
   }
   const description = [
     ...CLOCK_NODES.map((node) => `Node ${node} has the events ${namesAt(node).join(', ')}, in this order.`),

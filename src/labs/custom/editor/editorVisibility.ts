@@ -41,5 +41,8 @@ export function useIsProtocolEditorOpen(): boolean {
   const isOwnCode = useSession(
     ({ opened }) => opened !== undefined && protocolSourceOf(opened.scenario) !== exampleSourceOf(opened),
   )
-  return useEditorChoices(({ isOpen }) => isOpen[example]) ?? (isOwnCode || example === customContents.blankScenario)
+  // A practice problem or an instructor's file is a lesson too, although its code is not built in.
+  const isOtherLesson = useSession(({ opened }) => example === '' && opened?.scenario.beats !== undefined)
+  const isOpenByDefault = (isOwnCode && !isOtherLesson) || example === customContents.blankScenario
+  return useEditorChoices(({ isOpen }) => isOpen[example]) ?? isOpenByDefault
 }
