@@ -236,7 +236,10 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     const answers = [
       [['run', 'chord-jon-50'], /^chord-jon-50: .*chord-join-50.*\n$/],
       [['rn', join50], /^.*"rn".*\brun\b.*\n$/],
-      [['constructor', join50], /^.*run, trace, check, linearizable, wordcount, streaming, experiment, .*page.*\n$/],
+      [
+        ['constructor', join50],
+        /^.*run, trace, check, shiviz, linearizable, wordcount, streaming, experiment, .*page.*\n$/,
+      ],
     ].map(([args, names]) => {
       const answer = cli(args)
       expect(answer).toMatchObject({ status: 2, stdout: '', stderr: expect.stringMatching(names) })
@@ -248,7 +251,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       ",
         "Unknown verb "rn". Did you mean run?
       ",
-        "Unknown verb "constructor". The verbs are run, trace, check, linearizable, wordcount, streaming, experiment, lecture, problem, page.
+        "Unknown verb "constructor". The verbs are run, trace, check, shiviz, linearizable, wordcount, streaming, experiment, lecture, problem, page.
       ",
       ]
     `)
