@@ -8,6 +8,8 @@ test.use({ fresh: true })
 
 const BLANK = '#/custom/custom-new'
 const BLOCKING = '#/custom/custom-two-phase-commit-blocking'
+const UNFINISHED_CODE = 'my unfinished idea'
+const COMMAND = 'explode'
 
 /** A protocol in which node X sends `count` messages to node Y. `onMessage` is in lines 7 to 10. */
 const counting = (count: number, handler = 'state.seen++', invariant = 'true') => `export default {
@@ -72,11 +74,11 @@ test('an error in a command that the user runs is shown at its line, and can be 
   const withCommand = (body: string) =>
     counting(1).replace(
       '  invariants',
-      `  commands: { explode: { nodes: ['X'], run(state) { ${body} } } },\n  invariants`,
+      `  commands: { ${COMMAND}: { nodes: ['X'], run(state) { ${body} } } },\n  invariants`,
     )
   await enter(page, withCommand('state.missing.field = 1'))
   await editor.examples(page).press('End')
-  await page.locator('[data-stage]').getByRole('button', { name: 'explode' }).click()
+  await page.locator('[data-stage]').getByRole('button', { name: COMMAND }).click()
   await expect(editor.errorLine(page)).toHaveAttribute('data-error-line', '11')
   await enter(page, withCommand('state.seen = 9'))
   await expectSteps(page, 4)
@@ -100,9 +102,9 @@ test('a draft with an error survives a reload, another example and a link to oth
   await enter(page, counting(2))
   const otherLink = new URL(page.url()).hash
   await enter(page, counting(3))
-  await enter(page, counting(3, 'my unfinished idea'), 'error')
+  await enter(page, counting(3, UNFINISHED_CODE), 'error')
   await page.reload()
-  await expect(editor.errorLine(page)).toContainText('my unfinished idea')
+  await expect(editor.errorLine(page)).toContainText(UNFINISHED_CODE)
   await expectSteps(page, 5)
 
   await setHash(page, otherLink)
@@ -114,14 +116,14 @@ test('a draft with an error survives a reload, another example and a link to oth
   await editor.examples(page).click()
   await expect(editor.drafts(page)).toHaveCount(2)
   await editor.drafts(page).last().click()
-  await expect(editor.errorLine(page)).toContainText('my unfinished idea')
+  await expect(editor.errorLine(page)).toContainText(UNFINISHED_CODE)
   await expectSteps(page, 5)
 })
 
 test('Reset to the example keeps the draft, also one that has never run', async ({ page }) => {
   await open(page, BLANK)
   for (const [handler, outcome] of [
-    ['my unfinished idea', 'error'],
+    [UNFINISHED_CODE, 'error'],
     ['state.seen += 42', 'current'],
   ] as const) {
     await enter(page, counting(3, handler), outcome)

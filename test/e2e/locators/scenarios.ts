@@ -9,7 +9,9 @@ export const scenarios = {
   nameField: byLabel('Name'),
   rename: button('Rename'),
   emptyRing: byText('The ring is empty'),
-  dropHint: byText('Drop a scenario or lecture file, a history to check, or a text file for word count'),
+  dropHint: byText(
+    'Drop a scenario or lecture file, a protocol (.js), a history to check, or a text file for word count',
+  ),
   exportItem: menuItem(/^Save scenario as a file/),
   dismissNotice: button(/^Dismiss/),
   goToStart: button('Go to step 0'),

@@ -31,7 +31,7 @@ describe('drag and drop', () => {
     expect(drag('dragover', [])).toBe(true)
     expect(dropTarget()).toBeVisible()
     expect(dropTarget()?.textContent).toMatchInlineSnapshot(
-      `"Drop a scenario or lecture file, a history to check, or a text file for word count"`,
+      `"Drop a scenario or lecture file, a protocol (.js), a history to check, or a text file for word count"`,
     )
     drag('dragenter', [])
     drag('dragleave', [])
