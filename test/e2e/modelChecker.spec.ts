@@ -145,20 +145,28 @@ test('an early timeout breaks a sloppy quorum, and the counterexample fires the 
   await expect(page.locator('[data-property="EveryPutOnWReplicas"]')).toHaveAttribute('data-holds', 'false')
 })
 
-test('a user’s protocol is checked with two timeouts and one crash, and its counterexample replays', async ({
-  page,
-}) => {
+test('two-phase commit holds with two timeouts and one crash', async ({ page }) => {
   const result = modelChecker.result(page)
-  const name = 'custom-two-phase-commit-broken'
-  await open(page, `#/custom/${name}/0`)
+  await open(page, '#/custom/custom-two-phase-commit/0')
   await showInvariants(page)
   await modelChecker.check(page, 'Agreement').click()
   await expect(result).toHaveAttribute('data-outcome', 'holds')
   await modelChecker.allowCrash(page).click()
-  await expect(result).toHaveAttribute('data-outcome', 'violated', { timeout: 30_000 })
-  const model = await modelOf(name)
-  const { trace, branch } = counterexample(model, 'Agreement', 0, { crashes: 1 })
+  const { protocol, scenario } = await modelOf('custom-two-phase-commit')
+  const request = { scenario, step: 0, property: 'Agreement', bounds: { crashes: 1, timeouts: 2 } }
+  const { states } = new CounterexampleSearch(protocol, request).runFor(Number.POSITIVE_INFINITY)
+  await expect(result).toContainText(states.toLocaleString('en'), { timeout: 30_000 })
+  await expect(result).toHaveAttribute('data-outcome', 'holds')
+})
+
+test('a counterexample with a crash and a recovery replays in a user’s protocol', async ({ page }) => {
+  const name = 'custom-two-phase-commit-broken'
+  await open(page, `#/custom/${name}/0`)
+  await showInvariants(page)
+  await modelChecker.check(page, 'Agreement').click()
+  const { trace, branch } = counterexample(await modelOf(name), 'Agreement', 0)
   await modelChecker.replay(page).click()
-  await pressTo(page, 'ArrowRight', trace.steps.at(-1).step)
-  await expectNarration(page, branch, trace.steps.at(-1).step)
+  await expectStep(page, 1)
+  for (const { step } of trace.steps.slice(1)) await pressTo(page, 'ArrowRight', step)
+  await expectNarration(page, branch, trace.steps.length)
 })

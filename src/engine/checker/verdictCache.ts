@@ -2,7 +2,7 @@ import { propertySuiteOf } from '../run/protocol.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 import { isPropertyViolated, type Property } from './property.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
-import { HISTORY_SLOT, type StateVector } from './stateVector.ts'
+import { BUDGET_SLOT, EARLY_TIMEOUTS_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { PairIndex } from './storage/pairIndex.ts'
 import { StateVectorHash } from './visitedStates.ts'
@@ -73,7 +73,9 @@ export class VerdictCache<S, M, T, C> {
 
   #indexOfNodes(vector: StateVector): number {
     const hash = new StateVectorHash()
-    for (let at = 0; at < this.#stateCodec.messagesAt; at++) hash.add(at, vector[at] as number)
+    // A property cannot read how many faults or timeouts have happened.
+    for (let at = 0; at < this.#stateCodec.messagesAt; at++)
+      if (at !== BUDGET_SLOT && at !== EARLY_TIMEOUTS_SLOT) hash.add(at, vector[at] as number)
     const index = this.#nodeStates.add(hash.low, hash.high)
     if (index === this.#byNodes.length) {
       this.#byNodes.push(undefined)

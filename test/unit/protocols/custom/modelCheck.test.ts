@@ -130,7 +130,7 @@ describe('FIFO channels', () => {
 describe('random choices', () => {
   const hundredOptions = 'ctx.choose(Array.from({ length: 100 }, (_, i) => i))'
 
-  test('the last of 100 different outcomes is found and replayed', () => {
+  test('the last of 100 different outcomes is found and replayed', { tags: ['slow'] }, () => {
     expectViolation(
       scenarioOf(`
         onStart(state, ctx) { if (ctx.self === 'A') ctx.send('B', 'hi') },
