@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
+import { propertySuiteOf } from '../../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
@@ -30,8 +31,10 @@ const VIOLATIONS = {
 function findViolations(name: string) {
   const scenario = publicScenario(name)
   const protocol = getLoadedProtocol(scenario.lab)
-  const liveness = protocol.suite.properties.find(({ kind }) => kind === 'eventually')?.name
-  return [{ settles: false }, { property: liveness, settles: false }, { property: liveness, settles: true }]
+  const liveness = propertySuiteOf(protocol, scenario).properties.find(({ kind }) => kind === 'eventually')?.name
+  const livenessQuestions = [false, true].map((settles) => ({ property: liveness, settles }))
+  // A user's protocol has no liveness properties, and cannot be searched by whole operations.
+  return [{ settles: false }, ...(scenario.lab === 'custom' ? [] : livenessQuestions)]
     .map((question) =>
       runModelCheck({ protocol, scenario, run: new ScenarioRun(protocol, scenario), bounds: BOUNDS, ...question }),
     )
