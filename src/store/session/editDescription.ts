@@ -70,6 +70,7 @@ function parametersOf(protocol: AnyProtocol, scenario: Scenario): Readonly<Recor
   return {
     ...protocol.display?.parameters?.(scenario),
     ...(mean === undefined ? {} : { delay: `a delay of ${mean} ms` }),
+    fifo: scenario.network.fifo ? 'FIFO channels' : 'channels that reorder messages',
     seed: `seed ${scenario.seed}`,
     ...mutatedLines(protocol, scenario),
   }

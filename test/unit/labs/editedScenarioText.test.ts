@@ -42,6 +42,11 @@ const CHANGES = {
     withOverlayConfig(old, { dimensions: 3, digitBits: 3, k: 3 }),
   ],
   threads: configs(upTo(5).flatMap((count) => [{ rounds: count }, { threads: count }])),
+  custom: (old) =>
+    [{ fifo: !old.network.fifo }, ...upTo(4).map((latency_ms) => ({ latency_ms }))].map((change) => ({
+      ...old,
+      network: { ...old.network, ...change },
+    })),
   quorum: (old) => [
     ...upTo(7).map((n) => withReplicaCount(old, n)),
     ...(old.config.scheme === 'leader'
