@@ -12,6 +12,7 @@ const PAGE_NAMES: Readonly<Record<string, string>> = {
   overlays: 'other-dhts',
   threads: 'concurrency',
   tiers: 'cloud-tiers',
+  'logical-clocks': 'example-protocols',
   'two-phase-commit': 'example-protocols',
   paxos: 'example-protocols',
   custom: 'example-protocols',

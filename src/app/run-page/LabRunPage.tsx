@@ -85,11 +85,12 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const currentLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
   if (opened === undefined) return <main className={styles.page} />
   const { scenario } = opened
-  const ownPanes = selectSidebarPanes(views, scenario, presenting, pane, isLayer)
-  const labPanes = logicalTime?.events?.length && !presenting ? withChosenEventsPane(ownPanes) : ownPanes
+  const labPanes = selectSidebarPanes(views, scenario, presenting, pane, isLayer)
   // In presenter mode, the last step keeps the full width. The summary appears after one more key press.
   const hasSummary = summaryTarget === 'sidebar' && (!presenting || pane === 'Summary')
-  const panes = panel ? [panel] : hasSummary ? [SUMMARY_PANE, ...labPanes] : labPanes
+  const runPanes = hasSummary ? [SUMMARY_PANE, ...labPanes] : labPanes
+  const hasChosenEvents = !presenting && Boolean(logicalTime?.events?.length)
+  const panes = panel ? [panel] : hasChosenEvents ? withChosenEventsPane(runPanes) : runPanes
   const { revealsFuture } = opened.frame
   // Hide the sidebar while the user predicts the next step, because the lab's panes would reveal the answer.
   const showsSidebar = revealsFuture || presenting || panel !== undefined

@@ -33,7 +33,7 @@ export function selectSidebarPanes(
   ]
 }
 
-/** Replaces the lab's panes in the Step tab with the events that the user has chosen in the logical time diagram. */
+/** Replaces the panes of the Step tab with the events that the user has chosen in the logical time diagram. */
 export function withChosenEventsPane(panes: readonly SidebarPane[]): readonly SidebarPane[] {
   return [CHOSEN_EVENTS_PANE, ...panes.filter(({ id }) => id === 'Settings' || sidebarTabOf(id) !== 'step')]
 }

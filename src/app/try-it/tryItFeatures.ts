@@ -1,4 +1,5 @@
 import { CircleX, Code, Columns2, Flag, MailX, TextCursorInput } from 'lucide-react'
+import { closeLogicalTime } from '../../features/logical-time/settings.ts'
 import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
 import { findTopic, findTopicOfScenario } from '../../labs/topics.ts'
 import {
@@ -23,6 +24,7 @@ function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): Tr
   if (point === undefined) return { obstacle: 'No node sends a message in this run.' }
   return {
     start() {
+      closeLogicalTime()
       seek(point.step)
       sendRequestToOpenMenu({
         message: point.found,
@@ -39,6 +41,7 @@ function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): T
   if (nodes.length === 0) return { obstacle: 'No node is running at this step.' }
   return {
     start() {
+      closeLogicalTime()
       seek(step)
       const label = views.tryIt?.crashLabel ?? 'Crash'
       sendRequestToOpenMenu({

@@ -46,9 +46,9 @@ export function EventDiagram(props: EventDiagramProps) {
   const tabStop = history.events[focusedIndex ?? -1] ?? current ?? history.events[0]
   // If several of these positions change at once, the last one wins.
   const [initialCut] = useState(cut)
-  useRevealedPosition(reveal, current && placeOf(current))
+  useRevealedPosition(reveal, current && size && placeOf(current))
   useRevealedPosition(reveal, initialCut && size && { x: Math.max(...layOutCut(history, layout, initialCut)) })
-  useRevealedPosition(reveal, first && placeOf(second ?? first))
+  useRevealedPosition(reveal, first && size && placeOf(second ?? first))
 
   const path =
     (first && second && (findCausalPath(history, first, second) ?? findCausalPath(history, second, first))) || []

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { checkCut, largestConsistentCut } from '../../engine/logical-time/consistentCut.ts'
 import type { LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
-import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
@@ -73,6 +73,11 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
             <span data-region="future">Causal future of {eventLetters(chosen[0])}</span>
           </p>
         )}
+        {verdict !== undefined && verdict.inFlight.length > 0 && chosen.length === 0 && (
+          <p className={styles.legend}>
+            <span data-region="in-flight">In flight at the cut</span>
+          </p>
+        )}
         {!presenting && (
           <Button weight="quiet" className={styles.close} onClick={closeLogicalTime} data-control>
             Show the nodes
@@ -111,7 +116,7 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
               : 'Choose two events to see whether one happens before the other.'}
           </p>
         )}
-        {describeLimits(opened, model, settings.timestamps).map((text) => (
+        {describeLimits(model, settings.timestamps).map((text) => (
           <p key={text} className={styles.hint} data-diagram-limit>
             {text}
           </p>
@@ -147,12 +152,11 @@ function explainChosenEvents(opened: LoadedRun, { history, chosen }: LogicalTime
   }
 }
 
-function describeLimits(opened: LoadedRun, { history, limit }: LogicalTimeModel, timestamps: TimestampKind): string[] {
+function describeLimits({ history, limit }: LogicalTimeModel, timestamps: TimestampKind): string[] {
   const texts: string[] = []
   if (limit !== undefined) {
-    const lastStep = formatStepNumber(opened.recording, history.events.at(-1)?.step ?? 0)
     const reason = limit === 'steps' ? 'the run is too long' : `it can show at most ${MAX_DIAGRAM_NODES} nodes`
-    texts.push(`The diagram ends at step ${lastStep}, because ${reason}.`)
+    texts.push(`The diagram ends after ${formatCount(history.events.length, 'event')}, because ${reason}.`)
   }
   if (timestamps === 'vector' && history.nodes.length > MAX_LABELED_VECTOR_LENGTH)
     texts.push(`Vectors with ${history.nodes.length} entries do not fit here. Choose an event to see its vector.`)

@@ -128,7 +128,7 @@ export function layOutEventArrow(
   const shortOfReceiver = Math.sign(from.y - receiverY || -1) * layout.laneHeight * 0.4
   const to =
     receive === undefined
-      ? { x: from.x + MIN_LANE_GAP * 0.8, y: receiverY + shortOfReceiver }
+      ? { x: from.x + MIN_LANE_GAP * 0.35, y: receiverY + shortOfReceiver }
       : pointAtDistanceBeforeEnd(from, layout.placeOf(receive), EVENT_RADIUS - 4)
   return messageArrowPaths({ from, to, bump: isToSelf && receive ? EVENT_RADIUS * 1.5 : 0, lost: isLost }, ARROW_SCALE)
 }

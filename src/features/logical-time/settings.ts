@@ -23,7 +23,7 @@ export function parseLogicalTimeSettings(segment: string): LogicalTimeSettings {
   return {
     timestamps: kind === 'none' || kind === 'vector' ? kind : 'lamport',
     events: parts.filter((part) => /^[a-z]{1,3}$/.test(part)).slice(0, 2),
-    cut: cut.length > 0 ? cut : undefined,
+    ...(cut.length > 0 && { cut }),
   }
 }
 

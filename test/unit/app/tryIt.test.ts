@@ -78,6 +78,7 @@ test('a lab without a network or an exercise page does not offer those features'
     'drop',
     'job',
     'orders',
+    'logical-time',
     'exercise',
     'hashing-exercise',
   ])

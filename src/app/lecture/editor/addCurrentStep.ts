@@ -4,13 +4,14 @@ import { toScenarioDocument } from '../../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { PAGE_FACT_LOADERS } from '../../../experiments/pageFacts.ts'
+import { parseLogicalTimeSettings } from '../../../features/logical-time/settings.ts'
 import { LABS } from '../../../labs/registry.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
 import { currentKeyStepHeadline, keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { stopPlayback, usePlayer } from '../../../store/player/player.ts'
 import { builtInScenarioNameOf, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
+import { LOGICAL_TIME_CLOSED, useView } from '../../../store/view.ts'
 import { TABLE_VIEW_LAYER } from '../../../ui/stage/ViewMenu.tsx'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
@@ -65,11 +66,13 @@ async function captureRun(): Promise<LectureStop> {
   const keyStep = written ?? createKeyStepOfRun({ ...opened, scenario }, cursor)
   if (keyStep === undefined) throw new Error('A lecture cannot refer to this step. Choose the previous or next step.')
   // Keep the choices from the View menu, so that the lecture shows the same picture.
-  const { layers } = useView.getState()
+  const { layers, logicalTime } = useView.getState()
   const switched = [...(await listLayersOfScenario(scenario)), TABLE_VIEW_LAYER]
     .filter(({ name, on }) => (layers[name] ?? on) !== on)
     .map(({ name, on }) => [name, !on])
   const show = { ...Object.fromEntries(switched), ...keyStep.show }
+  const hasOwnDiagram = logicalTime !== undefined && logicalTime !== LOGICAL_TIME_CLOSED
+  const shownKeyStep = hasOwnDiagram ? { ...keyStep, logical_time: parseLogicalTimeSettings(logicalTime) } : keyStep
   const basedOn = builtInScenarioNameOf(opened)
   // The title was written for the original run, so it may be false for this run.
   const suffix = builtIn === undefined && (branch !== 0 || basedOn !== undefined) ? ' (edited)' : ''
@@ -77,7 +80,7 @@ async function captureRun(): Promise<LectureStop> {
     title: scenario.title.slice(0, LECTURE_LIMITS.title - suffix.length) + suffix,
     // The stop has its own key steps.
     scenario: builtIn ?? toScenarioDocument({ ...scenario, basedOn, beats: undefined }),
-    beats: [Object.keys(show).length === 0 ? keyStep : { ...keyStep, show }],
+    beats: [Object.keys(show).length === 0 ? shownKeyStep : { ...shownKeyStep, show }],
   }
 }
 
