@@ -77,6 +77,6 @@ function validateLimits(limits: CheckRequest['limits'], prefix: string): Validat
     if (!Object.hasOwn(MAX_BOUNDS, name)) return [{ path, text: 'unknown option' }]
     const max = MAX_BOUNDS[name as keyof ModelCheckBounds]
     const isValid = /^\d{1,9}$/.test(String(value)) && Number(value) <= max
-    return isValid ? [] : [{ path, text: `expected an integer from 0 to ${max}, got ${value}` }]
+    return isValid ? [] : [{ path, text: `expected an integer from 0 to ${max}, got ${String(value)}` }]
   })
 }
