@@ -8,7 +8,7 @@ import { excerptCodeOfStep } from '../../../../src/labs/custom/model/handlerExce
 import { buildNodeCards } from '../../../../src/labs/custom/model/nodeCards.ts'
 import { createCustomListing } from '../../../../src/protocols/custom/listing.ts'
 import { loadProtocolModule } from '../../../../src/protocols/custom/runtime/protocolSandbox.ts'
-import { loadProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
 import { stationaryMessageRect } from '../../../../src/scene/graphics/messagePlacement.ts'
 import { publicScenario, read, recorded } from '../../../support/scenarios.ts'
@@ -31,7 +31,7 @@ function remind(ctx) {
 }
 function unused() {}`
 
-const protocol = await loadProtocol('custom')
+const protocol = getLoadedProtocol('custom')
 const actions = [
   { do: 'command', node: 'A', name: 'add' },
   { do: 'crash', node: 'A', at_ms: 7 },
