@@ -31,7 +31,7 @@ export default {
               <g key={box.node} data-down={card.isDown || undefined} data-active={card.isActive || undefined}>
                 <CustomNodeShape box={box} card={card} />
                 {rect && <rect className={styles.card} {...rect} rx={8} />}
-                {/* A thumbnail has no text, so a bar stands for each field. */}
+                {/* A thumbnail has no text, so each field is drawn as a bar. */}
                 {rect &&
                   fields.map(({ name, value, oldValue }, row) => (
                     <rect

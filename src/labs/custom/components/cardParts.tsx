@@ -3,7 +3,7 @@ import { CHANGE_ARROW, type FieldValueLine, measureCardText } from '../layout/ca
 import { LOST_FIELD_TEXT, type NodeCardField } from '../model/nodeCards.ts'
 import styles from './figure.module.css'
 
-/** These values are drawn in gray, so that the fields with content stand out. */
+/** These values are drawn in gray, so that the fields with content are easier to find. */
 const EMPTY_VALUES = ['null', 'undefined', '{}', '[]', "''"]
 /** A tooltip with more characters would cover the figure. The State pane shows the whole value. */
 const MAX_TOOLTIP_CHARACTERS = 600

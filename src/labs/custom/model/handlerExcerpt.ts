@@ -27,7 +27,7 @@ export function findHandlerOfStep(
   return lines && { name, lines }
 }
 
-/** Returns the top-level statement that contains a line, judging by the indentation. */
+/** Returns the top-level statement that contains a line, based on the indentation. */
 function findStatementAround(lines: readonly PseudocodeLine[], index: number): readonly PseudocodeLine[] {
   const isStart = ({ indent, text }: PseudocodeLine) => indent === 0 && /^[^})\]]/.test(text)
   const start = Math.max(0, lines.slice(0, index + 1).findLastIndex(isStart))
