@@ -116,7 +116,7 @@ function placeColumns(
   return { xs, width }
 }
 
-/** Returns the arrow of a message. A message that is never received ends on the way to its receiver. */
+/** Returns the arrow of a message. A message that is never received ends before its receiver. */
 export function layOutEventArrow(
   history: EventHistory,
   layout: EventDiagramLayout,
