@@ -10,12 +10,10 @@ export default {
     state.lamport = Math.max(state.lamport, lamport)
     state.vector = state.vector.map((n, i) => Math.max(n, vector[i]))
     tick(state, ctx)
-    ctx.say(`${ctx.self} merges the timestamps from ${from} into its clocks, and then adds 1.`)
   },
   commands: {
     local(state, ctx) {
       tick(state, ctx)
-      ctx.say(`${ctx.self} has a local event and adds 1 to its clocks.`)
     },
     sendToP1: sendTo('P1'),
     sendToP2: sendTo('P2'),
@@ -40,7 +38,6 @@ function sendTo(receiver) {
     run(state, ctx) {
       tick(state, ctx)
       ctx.send(receiver, { type: 'update', ...state })
-      ctx.say(`${ctx.self} adds 1 to its clocks and sends both timestamps to ${receiver}.`)
     },
   }
 }
