@@ -6,7 +6,7 @@ export default {
   init: () => ({ lamport: 0, vector: [0, 0, 0, 0] }),
   durable: ['lamport', 'vector'],
 
-  onMessage(state, { lamport, vector }, from, ctx) {
+  onMessage(state, { lamport, vector }, _from, ctx) {
     state.lamport = Math.max(state.lamport, lamport)
     state.vector = state.vector.map((n, i) => Math.max(n, vector[i]))
     tick(state, ctx)
