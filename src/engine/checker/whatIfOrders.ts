@@ -39,9 +39,11 @@ export const MAX_REORDERED_MESSAGES = 5
  */
 const MAX_STEPS = 5_000
 
-/** Whether no message overtakes an earlier message with the same sender and receiver. */
-const isFifoOrder = (order: readonly ReorderedMessage[]): boolean =>
-  order.every((a, i) => order.slice(i + 1).every((b) => a.from !== b.from || a.to !== b.to || a.id < b.id))
+/** Whether `order` keeps the messages of each channel in the order in which they are `scheduled`. */
+const isFifoOrder = (order: readonly ReorderedMessage[], scheduled: readonly ReorderedMessage[]): boolean =>
+  order.every((a, i) =>
+    order.slice(i + 1).every((b) => a.from !== b.from || a.to !== b.to || scheduled.indexOf(a) < scheduled.indexOf(b)),
+  )
 
 /**
  * Tries every order in which the messages in flight at a step can arrive, for the what-if feature. Messages that are
@@ -81,7 +83,9 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
       .slice(0, MAX_REORDERED_MESSAGES)
       .map(({ id, from, to, label, kind }) => ({ id, from, to, label, kind }))
     this.others = all.length - this.messages.length
-    const allOrders = permutationsOf(this.messages).filter((order) => !scenario.network.fifo || isFifoOrder(order))
+    const allOrders = permutationsOf(this.messages).filter(
+      (order) => !scenario.network.fifo || isFifoOrder(order, this.messages),
+    )
     this.total = allOrders.length
     this.#orders = allOrders.values()
   }

@@ -358,10 +358,13 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     if (found?.kind !== EventKind.message) return false
     const { handle, to, from, dueAt } = found
     const payload = found.payload as M
+    const channel = this.#fifoChannelOf(from, to)
+    const position = channel.indexOf(instruction.message)
     if (instruction.do === 'deliver') {
+      if (position > 0) return false
       this.#queue.cancel(handle)
       this.#release(payload)
-      this.#restoreFifoOrder(from, to)
+      this.#restoreFifoOrder(from, to, channel)
       this.#deliver(to, from, instruction.message, payload)
       return true
     }
@@ -376,9 +379,9 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
       timerSeq: null,
     })
     if (instruction.do === 'duplicate') {
-      const copyDueAt = this.#fifoChannels?.schedule(from, to, dueAt) ?? dueAt
-      const id = this.#enqueue(to, from, copyDueAt, payload)
-      this.#observer?.sent(id, sender, receiver, payload, copyDueAt, instruction.message)
+      const id = this.#enqueue(to, from, dueAt, payload)
+      this.#observer?.sent(id, sender, receiver, payload, dueAt, instruction.message)
+      channel.splice(position + 1, 0, id)
     } else {
       this.#queue.cancel(handle)
       if (instruction.do === 'drop') {
@@ -390,22 +393,32 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
         this.#queue.push(later, instruction.message, EventKind.message, to, from, payload)
         this.#observer?.rescheduled(instruction.message, later)
       }
-      this.#restoreFifoOrder(from, to)
     }
+    this.#restoreFifoOrder(from, to, channel)
     this.#endStep()
     return true
   }
 
-  /** Schedules a FIFO channel again after an action on one of its messages. A delay also holds up the later messages. */
-  #restoreFifoOrder(from: number, to: number): void {
-    if (this.#fifoChannels === undefined) return
-    const channel: PendingEvent[] = []
+  /** Returns the messages of a channel in their order of arrival. The list is empty if the network is not FIFO. */
+  #fifoChannelOf(from: number, to: number): MessageId[] {
+    if (this.#fifoChannels === undefined) return []
+    const events: PendingEvent[] = []
     this.#queue.forEach((event) => {
-      if (event.kind === EventKind.message && event.from === from && event.to === to) channel.push(event)
+      if (event.kind === EventKind.message && event.from === from && event.to === to) events.push(event)
     })
+    return events.sort((a, b) => a.dueAt - b.dueAt || a.seq - b.seq).map(({ seq }) => seq)
+  }
+
+  /** After an action on one message, postpones the messages of a FIFO channel that would arrive out of `order`. */
+  #restoreFifoOrder(from: number, to: number, order: readonly MessageId[]): void {
+    if (this.#fifoChannels === undefined) return
     this.#fifoChannels.clear(from, to)
-    for (const { handle, seq, dueAt, payload } of channel.sort((a, b) => a.seq - b.seq)) {
-      const arrival = this.#fifoChannels.schedule(from, to, dueAt)
+    const pending = new Map<MessageId, PendingEvent>()
+    this.#queue.forEach((event) => {
+      pending.set(event.seq, event)
+    })
+    for (const { handle, seq, dueAt, payload } of order.flatMap((id) => pending.get(id) ?? [])) {
+      const arrival = this.#fifoChannels.schedule(from, to, dueAt, seq)
       if (arrival === dueAt) continue
       this.#queue.cancel(handle)
       this.#queue.push(arrival, seq, EventKind.message, to, from, payload)
@@ -471,7 +484,8 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
   }
 
   #arrivalTime(from: number, to: number, delay: Microseconds): Microseconds {
-    return this.#fifoChannels?.schedule(from, to, this.now_us + delay) ?? this.now_us + delay
+    const dueAt = this.now_us + delay
+    return this.#fifoChannels?.schedule(from, to, dueAt, this.#seq + 1) ?? dueAt
   }
 
   #transitTime(message: M, transit: MessageDelaySource, from: Address, to: Address): Microseconds {

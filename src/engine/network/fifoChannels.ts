@@ -1,23 +1,22 @@
 import type { Microseconds } from '../kernel/time.ts'
 
-/**
- * Keeps the messages from one node to another in their sending order. Nodes are identified by their indices. Events
- * with the same time run in the order in which they were created, so a message only must not arrive earlier than the
- * message before it.
- */
+/** Keeps the messages from one node to another in their sending order. Nodes are identified by their indices. */
 export class FifoChannels {
-  readonly #lastArrivals = new Map<string, Microseconds>()
+  readonly #lastMessages = new Map<string, { readonly id: number; readonly arrival: Microseconds }>()
 
   /** Appends a message to its channel. Returns `dueAt`, or a later time if the message would overtake another. */
-  schedule(from: number, to: number, dueAt: Microseconds): Microseconds {
+  schedule(from: number, to: number, dueAt: Microseconds, id: number): Microseconds {
     const channel = `${from}>${to}`
-    const arrival = Math.max(dueAt, this.#lastArrivals.get(channel) ?? 0)
-    this.#lastArrivals.set(channel, arrival)
+    const last = this.#lastMessages.get(channel)
+    // Events with the same time run in the order of their ids, and a duplicate has a higher id than later messages.
+    const earliest = last === undefined ? 0 : last.arrival + (last.id > id ? 1 : 0)
+    const arrival = Math.max(dueAt, earliest)
+    this.#lastMessages.set(channel, { id, arrival })
     return arrival
   }
 
   /** Forgets the messages of a channel, so that the caller can schedule them again. */
   clear(from: number, to: number): void {
-    this.#lastArrivals.delete(`${from}>${to}`)
+    this.#lastMessages.delete(`${from}>${to}`)
   }
 }

@@ -61,10 +61,11 @@ export function findDelayedArrivalTimes<S, M, T, C>(
   scenario: Scenario,
 ): ReadonlyMap<MessageId, Microseconds> {
   const arrivals = new Map<MessageId, Microseconds>()
-  const count = scenario.actions.filter((action) => action.do === 'delay').length
+  // On a FIFO channel, a duplicate postpones the later messages too, and one action may postpone several messages.
+  const { fifo } = scenario.network
+  const count = scenario.actions.filter((action) => action.do === 'delay' || (fifo && action.do === 'duplicate')).length
   if (count === 0) return arrivals
   const run = new ScenarioRun(protocol, scenario)
-  // On a FIFO channel, one delay may reschedule several messages in the same step.
   const delaySteps = new Set<number>()
   const rescheduled = (id: MessageId, dueAt: Microseconds) => {
     arrivals.set(id, dueAt)

@@ -129,7 +129,10 @@ export function applyUserActions(
 
 function hasEarlierMessageInChannel({ frame }: LoadedRun, messageId: unknown): boolean {
   const message = frame.inFlight.find(({ id }) => id === messageId)
-  return frame.inFlight.some(({ id, from, to }) => from === message?.from && to === message.to && id < message.id)
+  if (message === undefined) return false
+  const arrivesEarlier = ({ id, dueAt_us }: typeof message) =>
+    ((dueAt_us ?? 0) - (message.dueAt_us ?? 0) || id - message.id) < 0
+  return frame.inFlight.some((other) => other.from === message.from && other.to === message.to && arrivesEarlier(other))
 }
 
 /**
