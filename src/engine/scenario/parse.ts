@@ -61,6 +61,8 @@ export interface ScenarioFormat {
   nodeCount?(scenario: Scenario): number
   /** The property names that are valid in `expect`. If they depend on the scenario, `check` validates them instead. */
   readonly properties?: readonly string[]
+  /** Whether a scenario may set `network.fifo`. The lab's model checker settings must then keep the order too. */
+  readonly supportsFifo?: boolean
   /** The pseudocode lines that may be disabled or replaced. */
   readonly mutations?: readonly CodeMutation[]
   /**
@@ -149,6 +151,7 @@ function checkFields(fields: Record<string, unknown>, format: ScenarioFormat): S
     ...validateReservedNames(fields, []).filter(({ path }) => !invalidPaths.has(path)),
     ...format.check(parsed.success ? (parsed.output as Record<string, unknown>) : fields, isValid),
     ...validateExpectations(fields, format, isValid),
+    ...validateFifoSupport(fields, format),
     ...validateActionTimes(fields, isValid),
     ...validateCodeMutations(fields, format.mutations ?? []),
   ]
@@ -197,6 +200,11 @@ function newerVersionError(schema: unknown): ValidationError | undefined {
     code: 'newerVersion',
     text: `the format ${formatValueForError(schema)} needs a newer version of Clusterscope; this version reads "${SCENARIO_SCHEMA_VERSION}"`,
   }
+}
+
+function validateFifoSupport({ network }: Record<string, unknown>, format: ScenarioFormat): ValidationError[] {
+  if (format.supportsFifo || !isObject(network) || network.fifo !== true) return []
+  return [{ path: 'network.fifo', text: 'FIFO channels are available only in your own protocol (the lab "custom")' }]
 }
 
 function validateExpectations(

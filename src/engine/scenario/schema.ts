@@ -324,12 +324,12 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
       DEFAULT_NETWORK.duplication,
     ),
     fifo: optionalField(
-      'If true, the messages from one node to another arrive in the order in which they were sent. By default, a message may overtake an earlier message.',
+      'If true, the messages from one node to another arrive in the order in which they were sent. By default, a message may overtake an earlier message. Only the lab "custom" supports this field.',
       v.boolean(),
     ),
   })
   const expectation = strictObjectSchema({
-    property: withDescription('The name of one of the lab’s invariants.', textSchema(60)),
+    property: withDescription('The name of one of the lab’s invariants.', textSchema(80)),
     outcome: withDescription(
       'The expected status of the invariant at the end of the run: "holds" (true), "violated" (false) or "undecided" (unknown). If the invariant has nothing to check, for example in a run without reads, both "holds" and "undecided" are accepted.',
       v.picklist(['holds', 'violated', 'undecided']),

@@ -39,6 +39,7 @@ const actionSchema = v.variant('do', [
 /** The valid names of nodes, commands and invariants come from the user's module, so validation evaluates it. */
 export const customScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('custom', configSchema, actionSchema),
+  supportsFifo: true,
   check(document, isValidAt) {
     if (!isObject(document.config) || !isValidAt(['config'])) return []
     try {

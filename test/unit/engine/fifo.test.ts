@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 import { DeliveryOrderEnumerator } from '../../../src/engine/checker/whatIfOrders.ts'
 import { findDelayedArrivalTimes } from '../../../src/engine/run/runTrace.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
+import { validateScenario } from '../../../src/engine/scenario/parse.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 
@@ -20,6 +22,28 @@ test('random delays reorder messages only without FIFO', () => {
 
 test('a random duplicate follows its original', () => {
   expect(heard(sendAll('abcd'), { latency_ms: RANDOM_DELAY, duplication: 1 })).toBe('aabbccdd')
+})
+
+test('the action "duplicate" puts the copy directly after its original, also if a delay follows', () => {
+  const actions = [...sendAll('abc'), { do: 'duplicate', message: 1, at_step: 3 }]
+  expect(heard(actions)).toBe('aabc')
+  expect(heard([...actions, delay(1, 50, 4)])).toBe('aabc')
+  expect([...findDelayedArrivalTimes(relay, scenarioOf(actions)).keys()]).toEqual([2, 3])
+})
+
+test('the action "deliver" cannot overtake an earlier message', () => {
+  const actions = [...sendAll('ab'), { do: 'deliver', message: 2, at_step: 2 }]
+  expect([heard(actions), heard(actions, { fifo: false })]).toEqual(['ab', 'ba'])
+})
+
+test('a lab whose model checker reorders all messages refuses FIFO channels', () => {
+  const document = { schema: 'clusterscope/1', lab: 'raft', title: 'a test', config: {}, actions: [] }
+  const errorPaths = (fifo) =>
+    validateScenario({ ...document, network: { fifo } }, { raft: getLoadedProtocol('raft').format }).faults?.map(
+      ({ path }) => path,
+    ) ?? []
+  expect(errorPaths(true)).toContain('network.fifo')
+  expect(errorPaths(false)).not.toContain('network.fifo')
 })
 
 test('a delay holds up the later messages of its own channel only', () => {
