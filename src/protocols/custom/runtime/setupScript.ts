@@ -65,6 +65,20 @@ const freezeJson = (value) => {
   for (let i = 0; i < items.length; i++) if (typeof items[i] === 'object' && items[i] !== null) freezeJson(items[i])
   freeze(value)
 }
+const callHandler = (state, { handler, message, from, name }, ctx) => {
+  if (handler === 'onMessage') return protocol.onMessage(state, message, from, ctx)
+  if (handler === 'onTimer') return protocol.onTimer(state, name, ctx)
+  if (handler !== 'command') return protocol[handler](state, ctx)
+  if (typeof protocol.commands[name] === 'function') return protocol.commands[name](state, ctx)
+  return protocol.commands[name].run(state, ctx)
+}
+// Ignoring a returned state would make every invariant hold. Other results are harmless: an arrow function returns the
+// value of its assignment.
+const isCopyOfState = (result, state) => {
+  if (typeof result !== 'object' || result === null || result === state || values(state).includes(result)) return false
+  const fields = Object.keys(state)
+  return fields.length > 0 && fields.every((field) => Object.hasOwn(result, field))
+}
 
 const operations = {
   rethrow(_, error) {
@@ -97,14 +111,11 @@ const operations = {
     refuseChangedVariables()
     return '{"state":' + json + '}'
   },
-  handle([node, state, { handler, message, from, name }, choices]) {
+  handle([node, state, input, choices]) {
     const effects = []
     const ctx = createContext(node, nodes, choices, effects)
-    if (handler === 'onMessage') protocol.onMessage(state, message, from, ctx)
-    else if (handler === 'onTimer') protocol.onTimer(state, name, ctx)
-    else if (handler !== 'command') protocol[handler](state, ctx)
-    else if (typeof protocol.commands[name] === 'function') protocol.commands[name](state, ctx)
-    else protocol.commands[name].run(state, ctx)
+    if (isCopyOfState(callHandler(state, input, ctx), state))
+      refuse('A handler cannot return a new state', 'Change the state in place, as in state.count++.')
     const json = serialize(state, 'state', LIMITS.stateCharacters)
     refuseChangedVariables()
     return '{"state":' + json + ',"effects":[' + effects + ']}'

@@ -158,7 +158,7 @@ describe('explanations', () => {
     expect(record().steps.map((step) => narrateStepAsText(step, protocol))).toMatchSnapshot()
   })
 
-  test('a step marks the line of its last ctx call, or the first line of its handler', () => {
+  test('a step marks the line of its last ctx call, or the first line of its handler', SLOW, () => {
     const [{ lines }] = protocol.listing(customScenario(VOTING))
     const textAt = (step) => lines.find(({ id }) => id === lastPseudocodeLineId(record().step(step))).text
     expect(textAt(2)).toBe("ctx.broadcast({ type: 'ask' })")

@@ -29,7 +29,7 @@ function errorOf(work) {
   throw new Error('Expected a ProtocolCodeError')
 }
 
-describe('loading', () => {
+describe('loading', { tags: ['slow'] }, () => {
   test('describes the nodes, the initial states and the lines of each function', () => {
     const source = `import { defineProtocol } from 'clusterscope'
       const NODES = ['A', 'B']
@@ -112,7 +112,7 @@ describe('loading', () => {
     expect(errorOf(() => start('\nstate.a.b'))).toMatchObject({ line: 5, column: 8 })
   })
 
-  test('a module still runs after other modules have replaced it in the cache', { tags: ['slow'] }, () => {
+  test('a module still runs after other modules have replaced it in the cache', () => {
     const modules = Array.from({ length: 10 }, (_, i) => withOnStart('state.n = N', `const N = ${i}`))
     expect(modules.map((module) => call(module).state.n)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9])
   })
@@ -170,7 +170,7 @@ describe('handlers', () => {
     ["ctx.send({ type: 'x' })", /an object, which is not a node/],
     ["ctx.send('B', { at: [new Map()] })", /^Map is not JSON: message\.at\[0\], at node A in onStart/],
     ["ctx.send('B')", /^undefined is not JSON: message/],
-    ['ctx.setTimer(100)', /name 100/],
+    ['ctx.setTimer(100)', /name of a timer cannot be 100/],
     ["ctx.setTimer('t')", /delay undefined/],
     ["ctx.setTimer('t', -1)", /delay -1/],
     ['ctx.choose([])', /needs an array/],
@@ -183,9 +183,15 @@ describe('handlers', () => {
   ])('%s is an error with its line', (body, reason) => {
     expect(errorOf(() => start(body))).toMatchObject({ reason: expect.stringMatching(reason), line: 4 })
   })
+
+  test('returning a new state is an error, but returning an assigned value is not', () => {
+    expect(errorOf(() => start('state.n = 0; return { ...state, n: 1 }')).reason).toMatch(/return a new state.*node A/)
+    for (const result of ['state', 'state.old = { ...state, old: null }', 'state.list = []'])
+      expect(start(`state.n = 0; return ${result}`).state.n).toBe(0)
+  })
 })
 
-describe('JSON', () => {
+describe('JSON', { tags: ['slow'] }, () => {
   test.each([
     ['new Set()', 'Set is not JSON: state.x'],
     ["{ 'a b': new Map() }", 'Map is not JSON: state.x["a b"]'],
@@ -221,7 +227,7 @@ describe('JSON', () => {
   })
 })
 
-describe('state outside the nodes', () => {
+describe('state outside the nodes', { tags: ['slow'] }, () => {
   test.each([
     ['count++', 'let count = 0', /variable count cannot change/],
     ['log.push(1)', 'const log = []', /cannot change/],
@@ -248,7 +254,7 @@ describe('state outside the nodes', () => {
   })
 })
 
-describe('invariants', () => {
+describe('invariants', { tags: ['slow'] }, () => {
   const check = (invariants) =>
     checkProtocolInvariants(loadProtocolModule(sourceWith(`invariants: {\n${invariants} }`)), [
       { log: [2, 1] },
@@ -269,7 +275,7 @@ describe('invariants', () => {
     expect(errorOf(() => check(invariants))).toMatchObject({ reason: expect.stringMatching(reason), line: 4 })
   })
 
-  test('an infinite loop is stopped', { tags: ['slow'] }, () => {
+  test('an infinite loop is stopped', () => {
     expect(errorOf(() => check('Loop() { for (;;); }')).reason).toMatch(/too much computation, in an invariant/)
   })
 })
