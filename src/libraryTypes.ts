@@ -92,6 +92,8 @@ export interface CheckResult {
   readonly property?: string
   /** The limit that ended a `bounded` search, such as `states`, `depth` or `memory`. */
   readonly limit?: string
+  /** Set if the outcome is `holds`, but a timer of your own protocol was still set after the last allowed timeout. */
+  readonly reachedTimeoutLimit?: true
   /** Sentences that describe which runs the search covers. */
   readonly rules: readonly string[]
   /** A scenario that reproduces the violation when you pass it to `run` or `record`. */

@@ -16,7 +16,7 @@ export const MAY_NOT_BE_SHORTEST_TEXT = 'A shorter counterexample may exist.'
 
 /** Describes the result of a search that found no violation. The text claims no more than the search has checked. */
 export function formatNoViolationMessage(explored: ModelCheckResult): string {
-  const { outcome, states, limit, temporarilyFalse, waitsForTimers } = explored
+  const { outcome, states, limit, temporarilyFalse, waitsForTimers, reachedTimeoutLimit } = explored
   if (outcome !== 'holds') {
     const reason = limit === undefined ? 'the search is not finished' : LIMIT_REASONS[limit]
     const finding = temporarilyFalse
@@ -26,5 +26,8 @@ export function formatNoViolationMessage(explored: ModelCheckResult): string {
   }
   const reachable = formatCountWithSeparators(states, 'reachable state')
   if (temporarilyFalse) return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
-  return `No violation in the ${reachable}.${waitsForTimers ? ' The search limits the number of periodic timer events, so some runs were not checked.' : ''}`
+  const limited = waitsForTimers ? 'periodic timer events' : reachedTimeoutLimit ? 'timeouts' : undefined
+  const caveat =
+    limited === undefined ? '' : ` The search limits the number of ${limited}, so some runs were not checked.`
+  return `No violation in the ${reachable}.${caveat}`
 }

@@ -29,6 +29,8 @@ export interface ModelCheckResult {
    * timer events than the search allows.
    */
   readonly waitsForTimers?: true
+  /** Set if a fully asynchronous search finished, but in some run a timer was still set after the last allowed timeout. */
+  readonly reachedTimeoutLimit?: true
   readonly limit?: ModelCheckLimitKind
   /** A liveness property is false in some state, but the search has found no state in which it stays false. */
   readonly temporarilyFalse?: true

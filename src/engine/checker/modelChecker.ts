@@ -73,6 +73,7 @@ export class ModelChecker<S, M, T, C> {
    * events.
    */
   #isLimitedByTimers = false
+  #hasReachedTimeoutLimit = false
   #depth = 0
   #levelEnd = 1
   /** A violation has the index of a visited state, or the path of the random run that found it. */
@@ -269,6 +270,7 @@ export class ModelChecker<S, M, T, C> {
       ...this.progress,
       ...(property !== undefined && { property }),
       ...(isComplete && this.#isLimitedByTimers && { waitsForTimers: true }),
+      ...(isComplete && this.#hasReachedTimeoutLimit && { reachedTimeoutLimit: true }),
       ...(limit !== undefined && { limit }),
       ...(this.#wasFalse && { temporarilyFalse: true }),
     }
@@ -297,6 +299,7 @@ export class ModelChecker<S, M, T, C> {
       this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
     }
     this.#sleep?.addState()
+    this.#hasReachedTimeoutLimit ||= this.#hasBlockedTimeout(row)
     const falseProperty = this.#verdicts.findFalse(row)
     if (falseProperty === null) this.#recovery?.addState('true')
     else if (this.#recovery === undefined) this.#setViolation(stateIndex, falseProperty)
@@ -375,6 +378,12 @@ export class ModelChecker<S, M, T, C> {
     const isStopped =
       this.#stateCodec.timersOf(row).periodic.length > 0 && this.#enabled.budgetLeft(row, 'rounds') === 0
     return isStopped && this.#query.protocol.progress?.hasUnfinishedWork?.(this.#stateCodec.worldOf(row)) === true
+  }
+
+  /** Whether a timer is set, but can never fire because the run has used up its timeouts. */
+  #hasBlockedTimeout(row: StateVector): boolean {
+    if (!this.#space.spec.isFullyAsynchronous || this.#enabled.budgetLeft(row, 'timeouts') > 0) return false
+    return this.#stateCodec.timersOf(row).timeout.length > 0
   }
 
   #isAllAnswered(row: StateVector): boolean {

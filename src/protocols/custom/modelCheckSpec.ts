@@ -31,6 +31,7 @@ function customModelCheckSpec(scenario: Scenario): ModelCheckSpec<CustomNodeStat
     restrictions: [
       ...(isFifo ? ['FIFO channels'] : []),
       ...(extraActions.length > 0 ? ['each command at most once per node'] : []),
+      ...(commands.length > 0 && !triesAllCommands ? ['only the commands that the scenario lists'] : []),
     ],
     rules: [
       'Every node runs onStart before any other event. The number of states counts only the states after that.',

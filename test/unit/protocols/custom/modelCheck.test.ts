@@ -4,6 +4,7 @@ import { checkScenario } from '../../../../src/cli/portable/checkScenario.ts'
 import { propertySuiteOf } from '../../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { CounterexampleSearch } from '../../../../src/features/model-check/counterexampleSearch.ts'
+import { PROTOCOL_LIMITS } from '../../../../src/protocols/custom/runtime/limits.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { BranchTree } from '../../../../src/store/session/branchTree.ts'
 import { read } from '../../../support/scenarios.ts'
@@ -81,6 +82,13 @@ describe('timers', () => {
     expect(check(scenario)).toMatchObject({ outcome: 'holds', summary: expect.stringContaining('at most 2 timeouts') })
     expectViolation(scenario, { timeouts: 3 })
   })
+
+  test('the result says whether the bound kept a timer from firing', () => {
+    const scenario = scenarioOf(`onStart(state, ctx) { ctx.setTimer('once', 10) }`)
+    const results = [0, 1, 2].map((timeouts) => check(scenario, { timeouts }))
+    expect(results.map(({ reachedTimeoutLimit }) => reachedTimeoutLimit)).toEqual([true, true, undefined])
+    expect(results.map(({ summary }) => summary.includes('not checked'))).toEqual([true, true, false])
+  })
 })
 
 describe('faults', () => {
@@ -138,7 +146,7 @@ describe('random choices', () => {
     )
   })
 
-  test('the choices of onStart are searched', () => {
+  test('the choices of onStart are searched', { tags: ['slow'] }, () => {
     expectViolation(scenarioOf(`onStart(state, ctx) { state.bad = ctx.self === 'A' && ${hundredOptions} === 77 }`))
   })
 
@@ -160,6 +168,10 @@ describe('commands', () => {
     expectViolation(scenarioOf(members, commands('b', 'a')))
   })
 
+  test('the summary says that commands outside the scenario were not tried', () => {
+    expect(check(scenarioOf(members, commands('a'))).summary).toContain('only the commands that the scenario lists')
+  })
+
   test('if the scenario has no commands, all commands are tried in any order', () => {
     expectViolation(scenarioOf(members))
   })
@@ -171,6 +183,13 @@ test('an error that only an unusual order reaches is reported with its line', ()
     onTimer(state) { state.missing.field = 1 }`)
   expect(isViolatedAfter(scenario)).toBe(false)
   expect(() => check(scenario)).toThrow(expect.objectContaining({ line: 4 }))
+})
+
+test('a counterexample is a valid scenario even if the invariant has the longest possible name', () => {
+  const name = 'x'.repeat(PROTOCOL_LIMITS.nameCharacters)
+  const scenario = scenarioOfSource(`export default { nodes: ['A'], init: () => ({ ok: true }),
+    onStart(state) { state.ok = false }, invariants: { ${name}: ([a]) => a.ok } }`)
+  expect(read(check(scenario).counterexample).expect).toEqual([{ property: name, outcome: 'violated' }])
 })
 
 test('an endless state space gives no verdict', () => {
