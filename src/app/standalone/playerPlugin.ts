@@ -3,8 +3,11 @@ import { build, type Plugin, type Rolldown } from 'vite'
 /** The self-contained player page. `createStandaloneHtml` inserts a run into it. */
 const PLAYER_FILE = 'player.html'
 
-/** The lazily loaded modules that a run needs: its protocol, its views, and the interpreter for user functions. */
-const RUN_MODULES = /\/(?:protocol|views|interpreter)\.ts$|quickjs/
+/**
+ * The lazily loaded modules that a run needs: its protocol, its views, the interpreter for the user's code, and the
+ * logical time diagram, which a key step can open.
+ */
+const RUN_MODULES = /\/(?:protocol|views|interpreter)\.ts$|\/LogicalTimeFigure\.tsx$|quickjs/
 
 /** Leaves all other lazy modules out of the bundle, because the standalone player never loads them. */
 const excludeOtherLazyModules: Plugin = {
