@@ -221,3 +221,12 @@ test('on a phone, the editor is accessible in both themes, and one tap shows the
   await editor.open(page).click()
   await expect(editor.code(page)).toBeVisible()
 })
+
+test('the topic line stops naming the lesson once its code is replaced', async ({ page }) => {
+  await open(page, BLOCKING)
+  const topic = page.locator('[data-topic-line] b')
+  const lessonTopic = await topic.innerText()
+  await editor.open(page).click()
+  await enter(page, counting(3))
+  await expect(topic).not.toHaveText(lessonTopic)
+})

@@ -1,6 +1,8 @@
 import type { LabLessons } from '../../labs/lesson.ts'
 import { findTopicOfScenario } from '../../labs/topics.ts'
+import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { usePresentedStop } from '../../store/presentedStop.ts'
+import { hasEditedCode } from '../../store/session/editDescription.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import styles from './TopicBreadcrumb.module.css'
 
@@ -14,7 +16,7 @@ export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lesson
       </p>
     )
   const { title } = opened.scenario
-  const name = builtInScenarioNameOf(opened)
+  const name = findLessonName(opened)
   const lesson = name === undefined ? undefined : lessons?.byScenario[name]
   const subject = lesson?.subject ?? title
   return (
@@ -24,4 +26,12 @@ export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lesson
       {lesson?.source && <span className={styles.source}> · {lesson.source}</span>}
     </p>
   )
+}
+
+/** Returns the built-in scenario whose topic and subject describe the run. The user's own code has none. */
+function findLessonName(opened: LoadedRun): string | undefined {
+  const name = builtInScenarioNameOf(opened)
+  const original = getCachedBuiltInScenario(name)
+  const { protocol, scenario } = opened
+  return original?.lab === scenario.lab && hasEditedCode(protocol, scenario, original) ? undefined : name
 }

@@ -22,7 +22,7 @@ interface ParameterChange {
 export function withEditDescription(protocol: AnyProtocol, edited: Scenario, original: Scenario): Scenario {
   const changes = [...findParameterChanges(protocol, edited, original), ...restoredLines(protocol, edited, original)]
   const from = `“${original.title}”`
-  if (protocol.display?.editableCode?.(edited) !== protocol.display?.editableCode?.(original)) {
+  if (hasEditedCode(protocol, edited, original)) {
     const title = `Your code, based on ${from}`
     return { ...edited, title, summary: 'This run shows your code. Step forward to watch the nodes run it.' }
   }
@@ -35,6 +35,11 @@ export function withEditDescription(protocol: AnyProtocol, edited: Scenario, ori
     title: whole.length <= MAX_TITLE_LENGTH ? whole : `${changes.length} changes in ${from}`,
     summary: `This is ${from}, but ${formatChanges(changes, edited)}.`,
   }
+}
+
+/** Whether the user has changed the code of a scenario. No text about the original may then be true. */
+export function hasEditedCode({ display }: AnyProtocol, edited: Scenario, original: Scenario): boolean {
+  return display?.editableCode?.(edited) !== display?.editableCode?.(original)
 }
 
 /** Formats changes as, for example, "with 3 servers and seed 2, and without “…”". */
