@@ -71,7 +71,7 @@ export function EventDiagram(props: EventDiagramProps) {
   }
 
   return (
-    <div ref={box} className={styles.scroll} onScroll={onScroll}>
+    <div ref={box} className={styles.scroll} onScroll={onScroll} data-key-object>
       <svg className={styles.names} width={NODE_NAMES_WIDTH} height={height} aria-hidden="true">
         {history.nodes.map((node, lane) => (
           <text key={lane} x={NODE_NAMES_WIDTH - 8} y={(laneYs[lane] as number) + 5}>
