@@ -41,9 +41,11 @@ function OpenButton() {
   if (useIsProtocolEditorOpen()) return null
   return (
     <div className={styles.opener}>
-      <Button onClick={openAndFocusEditor} data-open-editor>
+      <Button onClick={openAndFocusEditor} aria-label="Edit the code" data-open-editor>
         <Code size={15} aria-hidden="true" />
-        Edit the code
+        <span>
+          Edit<span className={styles.wideOnly}> the code</span>
+        </span>
       </Button>
     </div>
   )
