@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import type { MessageRecord } from '../../../engine/record/step.ts'
 import {
   type BezierCurve,
   distance,
@@ -21,6 +22,10 @@ import { type CustomFigureLayout, type CustomNodeBox, getNodeBoxRect } from './n
 /** How far a path may curve to its right, in order of preference. The curve keeps a request and its reply apart. */
 const CURVE_OFFSETS = [12, 46, -46, 90, -90, 140, -140]
 const PROBES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
+/** Messages that share a channel stay within this part of the path, away from the nodes. */
+const QUEUE = { front: 0.9, length: 0.8 }
+/** The positions of a message within its own section of the queue, best first. */
+const POSITIONS_IN_SECTION = [0.5, 0.7, 0.3, 0.9, 0.1]
 const MAX_LABELS = 8
 /** Among many nodes, a label covers the captions. */
 const MAX_LABELS_IN_GRID = 2
@@ -62,6 +67,17 @@ function findPaths(sender: CustomNodeBox, receiver: CustomNodeBox, layout: Custo
   return free.length > 0 ? free : paths.slice(0, 1)
 }
 
+/**
+ * Returns the possible positions of a message along its path, or undefined if it is alone in its channel. An earlier
+ * message is always closer to the receiver. Otherwise, a message would seem to overtake another on a FIFO channel.
+ */
+function findPositionsInQueue(record: MessageRecord, inFlight: readonly MessageRecord[]): number[] | undefined {
+  const queue = inFlight.filter(({ from, to }) => from === record.from && to === record.to)
+  const index = queue.indexOf(record)
+  if (index < 0 || queue.length === 1) return undefined
+  return POSITIONS_IN_SECTION.map((offset) => QUEUE.front - (QUEUE.length * (index + offset)) / queue.length)
+}
+
 /** Lays out the messages in flight, the most important last. */
 export function layOutCustomMessages(
   frame: Frame<unknown>,
@@ -76,7 +92,11 @@ export function layOutCustomMessages(
       record,
       look,
       label: formatLabel(record.message),
-      candidates: (isDot: boolean) => candidatePositionsAlongPaths(findPaths(...ends, layout).slice(0, isDot ? 1 : 3)),
+      candidates: (isDot: boolean) =>
+        candidatePositionsAlongPaths(
+          findPaths(...ends, layout).slice(0, isDot ? 1 : 3),
+          findPositionsInQueue(record, frame.inFlight),
+        ),
     }
   })
   return placeMessages(routes, {
