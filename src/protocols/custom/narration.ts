@@ -11,6 +11,7 @@ import { isSameData } from '../../engine/record/difference.ts'
 import { nodeNounPhrase } from '../../engine/record/narrate.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { formatProtocolValue } from './formatValue.ts'
 import { customSourceLineId } from './listing.ts'
 import { formatCustomMessageLabel, shortenWithEllipsis } from './messages.ts'
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJson, ProtocolModule } from './runtime/types.ts'
@@ -162,7 +163,8 @@ function describeTimers(effects: readonly ProtocolEffect[]): readonly Sentence[]
 
 const quoteMessage = (label: string): Sentence => say`“${messageInSentence(label)}”`
 
-const formatValue = (value: ProtocolJson): string => shortenWithEllipsis(JSON.stringify(value), MAX_VALUE_CHARACTERS)
+const formatValue = (value: ProtocolJson): string =>
+  shortenWithEllipsis(formatProtocolValue(value), MAX_VALUE_CHARACTERS)
 
 function limitItems(items: readonly Sentence[], describeRest: (count: number) => string): readonly Sentence[] {
   if (items.length <= MAX_NAMED_ITEMS) return items

@@ -6,7 +6,7 @@ import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
-import { formatCommandLabel } from '../model/formatValue.ts'
+import { formatCommandLabel } from '../model/commandLabel.ts'
 import type { CustomViewModel } from '../model/useCustomViewModel.ts'
 import styles from '../panes/panes.module.css'
 

@@ -1,6 +1,6 @@
+import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import type { CustomMessage } from '../../../protocols/custom/state.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
-import { formatProtocolValue } from '../model/formatValue.ts'
 import type { CustomViewModel } from '../model/useCustomViewModel.ts'
 import { FullFieldValue } from '../panes/FullFieldValue.tsx'
 

@@ -1,6 +1,6 @@
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
-import { formatCommandLabel } from '../model/formatValue.ts'
+import { formatCommandLabel } from '../model/commandLabel.ts'
 import type { CustomViewModel } from '../model/useCustomViewModel.ts'
 
 const HINTS = {

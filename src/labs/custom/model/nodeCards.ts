@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import type { ProtocolModule, ProtocolNodeState } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomTimer } from '../../../protocols/custom/state.ts'
-import { formatProtocolValue } from './formatValue.ts'
 import { findHandlerOfStep } from './handlerExcerpt.ts'
 
 export interface NodeCardField {

@@ -3,9 +3,10 @@ import { layOutCustomFigure } from '../../../../src/labs/custom/layout/customLay
 import { layOutCustomMessages } from '../../../../src/labs/custom/layout/messageLayout.ts'
 import { getNodeBoxRect } from '../../../../src/labs/custom/layout/nodeBoxes.ts'
 import { sampleNodeCards } from '../../../../src/labs/custom/model/cardSamples.ts'
-import { formatCommandLabel, formatProtocolValue } from '../../../../src/labs/custom/model/formatValue.ts'
+import { formatCommandLabel } from '../../../../src/labs/custom/model/commandLabel.ts'
 import { excerptCodeOfStep } from '../../../../src/labs/custom/model/handlerExcerpt.ts'
 import { buildNodeCards } from '../../../../src/labs/custom/model/nodeCards.ts'
+import { formatProtocolValue } from '../../../../src/protocols/custom/formatValue.ts'
 import { createCustomListing } from '../../../../src/protocols/custom/listing.ts'
 import { loadProtocolModule } from '../../../../src/protocols/custom/runtime/protocolSandbox.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
@@ -108,3 +109,21 @@ test.each(['custom-paxos', 'custom-snapshot', 'custom-two-phase-commit-blocking'
     }
   },
 )
+
+test('of two messages in one channel, the earlier one is drawn closer to the receiver', { tags: ['slow'] }, () => {
+  const scenario = publicScenario('custom-snapshot')
+  const run = recorded(protocol, scenario)
+  const layout = layOutCustomFigure(
+    sampleNodeCards(run, run.length, loadProtocolModule(scenario.config.source)),
+    900,
+    370,
+  )
+  // Node A has just sent a transfer to node B, after its marker.
+  const frame = run.frame(5)
+  const drawn = layOutCustomMessages(frame, layout, protocol.label)
+  const [marker, transfer] = frame.inFlight
+    .filter(({ from, to }) => from === 'A' && to === 'B')
+    .map((record) => drawn.find(({ id }) => id === record.id))
+  expect(marker.rest).toBeGreaterThan(transfer.rest)
+  expect([marker.small, transfer.small]).toEqual([false, false])
+})

@@ -92,7 +92,7 @@ test('the field "choices" answers ctx.choose, also when the narration repeats th
     choices: [2, 1],
   })
   expect([nodes.A.log, nodes.B.log]).toEqual([['r'], ['q']])
-  expect(narrateStepAsText(recording.step(1), protocol)).toContain('"r"')
+  expect(narrateStepAsText(recording.step(1), protocol)).toContain("'r'")
 })
 
 test('the invariants come from the scenario, and a violation counts even if it is over at the end', () => {
