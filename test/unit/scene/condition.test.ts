@@ -16,6 +16,8 @@ test.each([
 test('the lines of the listings keep the keywords that quiz questions depend on', () => {
   const found = {}
   for (const scenario of publicScenarioNames.map(publicScenario)) {
+    // This lab's listing is the user's JavaScript, whose conditions are never quiz questions.
+    if (scenario.lab === 'custom') continue
     const listing = getLoadedProtocol(scenario.lab).listing(scenario)
     for (const { id, text } of listing.flatMap(({ lines }) => lines)) {
       const keyword = parsePseudocodeCondition(removeAccents(text))?.keyword
