@@ -7,6 +7,8 @@ for (const { place, step, steps } of [
   { place: '#/chord/chord-join-50/3', step: 3, steps: 16 },
   // This scenario has user-defined functions, so the file must include their interpreter.
   { place: '#/mapreduce/mapreduce-average', step: 0, steps: 114 },
+  // This protocol runs in the interpreter, and its key steps open the logical time diagram.
+  { place: '#/custom/custom-logical-clocks/4/all-messages', step: 4, steps: 18 },
 ]) {
   test(`the exported file of ${place} opens from disk without a network, and steps to its end`, async ({
     page,
