@@ -96,7 +96,11 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
       <div className={styles.answers} aria-live="polite">
         {chosen.length > 0 && (
           <Answer kind="order" text={explainChosenEvents(opened, model)}>
-            {!presenting && <Button onClick={() => update({ events: [] })}>Clear selection</Button>}
+            {!presenting && (
+              <Button onClick={() => update({ events: [] })} data-control>
+                Clear selection
+              </Button>
+            )}
           </Answer>
         )}
         {cut && verdict && (
@@ -105,7 +109,9 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
             text={explainCut(verdict, opened.protocol)}
           >
             {!verdict.isConsistent && !presenting && (
-              <Button onClick={() => update({ cut: largestConsistentCut(history, cut) })}>Make it consistent</Button>
+              <Button onClick={() => update({ cut: largestConsistentCut(history, cut) })} data-control>
+                Make it consistent
+              </Button>
             )}
           </Answer>
         )}

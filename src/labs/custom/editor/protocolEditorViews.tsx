@@ -40,7 +40,7 @@ function openAndFocusEditor(): void {
 function OpenButton() {
   if (useIsProtocolEditorOpen()) return null
   return (
-    <div className={styles.opener}>
+    <div className={styles.opener} data-control>
       <Button onClick={openAndFocusEditor} aria-label="Edit the code" data-open-editor>
         <Code size={15} aria-hidden="true" />
         <span>
