@@ -230,3 +230,10 @@ test('the topic line stops naming the lesson once its code is replaced', async (
   await enter(page, counting(3))
   await expect(topic).not.toHaveText(lessonTopic)
 })
+
+test('text that is inserted right after selecting replaces the code without a policy violation', async ({ page }) => {
+  await open(page, `${BLANK}/3`)
+  // The fixture fails the test if the console reports a violation.
+  await editor.code(page).fill(counting(3))
+  await expectSteps(page, 5)
+})

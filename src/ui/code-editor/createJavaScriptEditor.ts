@@ -23,14 +23,26 @@ const syntaxColors = HighlightStyle.define([
   { tag: [tags.string, tags.regexp, tags.number, tags.bool], color: 'var(--key-ink)' },
 ])
 
+/** Copies the browser's selection to the editor, which otherwise learns of a new selection only after a delay. */
+function adoptBrowserSelection(view: EditorView): void {
+  // Only Chromium has `getSelection` on a shadow root.
+  const selection = 'getSelection' in view.root ? view.root.getSelection() : null
+  if (!selection?.anchorNode || !selection.focusNode) return
+  const anchor = view.posAtDOM(selection.anchorNode, selection.anchorOffset)
+  const head = view.posAtDOM(selection.focusNode, selection.focusOffset)
+  if (anchor !== head) view.dispatch({ selection: { anchor, head } })
+}
+
 /**
  * Handles typing over a selection. Chromium would copy the colors of the selected text into a style attribute, which
  * the Content Security Policy forbids.
  */
 const replaceSelectionWithoutStyles = EditorView.domEventHandlers({
-  beforeinput({ inputType, data }, view) {
-    if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false
-    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
+  beforeinput(event, view) {
+    if (event.inputType !== 'insertText' || event.data === null) return false
+    if (view.state.selection.main.empty) adoptBrowserSelection(view)
+    if (view.state.selection.main.empty) return false
+    view.dispatch(view.state.replaceSelection(event.data), { userEvent: 'input.type', scrollIntoView: true })
     return true
   },
 })
