@@ -153,7 +153,8 @@ test('a browser bundle of the library gives the same results as the command line
   })
   // Vite only warns about a Node.js module, and other bundlers fail.
   expect(warnings.filter((message) => message.includes('externalized'))).toEqual([])
-  const server = createServer(createStaticFileHandler(join(folder, 'dist'))).listen(0, '127.0.0.1')
+  const serveFile = createStaticFileHandler(join(folder, 'dist'))
+  const server = createServer((request, response) => void serveFile(request, response)).listen(0, '127.0.0.1')
   await once(server, 'listening')
   try {
     await page.goto(`http://127.0.0.1:${server.address().port}/`)

@@ -11,7 +11,7 @@ export interface CutVerdict {
   readonly inFlight: readonly LogicalMessage[]
 }
 
-export function isInsideCut(cut: EventCut, event: LogicalEvent): boolean {
+function isInsideCut(cut: EventCut, event: LogicalEvent): boolean {
   return event.position <= (cut[event.nodeIndex] ?? 0)
 }
 

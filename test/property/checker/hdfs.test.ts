@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'
 import { mapReduceClusterOf } from '../../../src/protocols/mapreduce/cluster.ts'
 import { mapReduceProtocol } from '../../../src/protocols/mapreduce/protocol.ts'
 import { read } from '../../support/scenarios.ts'
@@ -81,7 +82,7 @@ describe('the reduced search of HDFS', { tags: ['slow'] }, () => {
     const checkProperty = ({ operations }) => ({
       holds: operations.filter(({ description, result }) => description.do === verb && result).length < actions.length,
     })
-    const protocol = { ...mapReduceProtocol, suite: { ...mapReduceProtocol.suite, checkProperty } }
+    const protocol = { ...mapReduceProtocol, suite: { ...propertySuiteOf(mapReduceProtocol, {}), checkProperty } }
     expect(compareSearches(protocol, hdfsScenario(actions), { property }).reduced.outcome).toBe('violated')
   })
 
@@ -97,7 +98,7 @@ describe('the reduced search of HDFS', { tags: ['slow'] }, () => {
     const checkProperty = (world) => ({
       holds: !Object.values(mapReduceClusterOf(world).client.writes ?? {}).some(({ tries }) => tries > 0),
     })
-    const protocol = { ...mapReduceProtocol, suite: { ...mapReduceProtocol.suite, checkProperty } }
+    const protocol = { ...mapReduceProtocol, suite: { ...propertySuiteOf(mapReduceProtocol, {}), checkProperty } }
     const options = { property: 'NoDataThroughNamenode', bounds: { timeouts: 1 } }
     expect(compareSearches(protocol, hdfsScenario([]), options).reduced.outcome).toBe('violated')
   })

@@ -2,6 +2,7 @@ import { createModelCheckQuery, type ModelCheckOptions } from '../../../src/engi
 import { ModelChecker } from '../../../src/engine/checker/modelChecker.ts'
 import type { World } from '../../../src/engine/kernel/world.ts'
 import type { Protocol } from '../../../src/engine/run/protocol.ts'
+import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../../../src/engine/text/canonical.ts'
 
@@ -20,7 +21,7 @@ export function collectQuiescentViews<S, M, T, C>(
     if (world.messagesInFlight().length === 0) views.add(toCanonicalJson(viewOf(world)))
     return { holds: true }
   }
-  const observed = { ...protocol, suite: { ...protocol.suite, checkProperty } }
+  const observed = { ...protocol, suite: { ...propertySuiteOf(protocol, scenario), checkProperty } }
   const { outcome } = new ModelChecker(createModelCheckQuery(observed, scenario, 0, options)).search()
   return outcome === 'holds' ? [...views].sort() : undefined
 }

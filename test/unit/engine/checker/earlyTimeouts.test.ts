@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
+import { propertySuiteOf } from '../../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
@@ -53,7 +54,7 @@ test('the bound counts the early timeouts of all nodes together', () => {
     runModelCheck({
       ...query,
       isPlain: true,
-      protocol: { ...query.protocol, suite: { ...query.protocol.suite, checkProperty } },
+      protocol: { ...query.protocol, suite: { ...propertySuiteOf(query.protocol, query.scenario), checkProperty } },
     })
     return most
   }

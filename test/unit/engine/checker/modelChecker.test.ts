@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
+import { propertySuiteOf } from '../../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { relay, relayScenario } from '../../../support/relay.ts'
@@ -14,7 +15,7 @@ function afterActions(actions, { nodes, protocol = relay, ...more } = {}) {
 }
 const word = (to, text = to, hops = 0) => ({ do: 'say', node: 'A', to, word: text, hops, at_ms: 0 })
 /** A protocol whose property always holds, so the search visits every state. */
-const alwaysHolds = { ...relay, suite: { ...relay.suite, checkProperty: () => ({ holds: true }) } }
+const alwaysHolds = { ...relay, suite: { ...propertySuiteOf(relay, {}), checkProperty: () => ({ holds: true }) } }
 const search = (question) => new ModelChecker(question).search()
 
 describe('known state counts', () => {
@@ -62,7 +63,7 @@ describe('counterexamples replay on the engine', () => {
     const protocol = {
       ...relay,
       suite: {
-        ...relay.suite,
+        ...propertySuiteOf(relay, {}),
         properties,
         checkProperty: (world) => ({ holds: world.state('B').heard.length < 2 }),
       },
@@ -77,7 +78,7 @@ describe('counterexamples replay on the engine', () => {
     const hasTimedOut = ({ operations }) => operations.some(({ result }) => result === 'timeout')
     const protocol = {
       ...relay,
-      suite: { ...relay.suite, properties, checkProperty: (world) => ({ holds: !hasTimedOut(world) }) },
+      suite: { ...propertySuiteOf(relay, {}), properties, checkProperty: (world) => ({ holds: !hasTimedOut(world) }) },
     }
     const question = afterActions([{ do: 'ask', node: 'A', to: 'B', at_ms: 0 }], { protocol })
     expect(runModelCheck(question).outcome).toBe('holds')

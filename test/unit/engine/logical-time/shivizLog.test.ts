@@ -24,7 +24,7 @@ function readLikeShiviz(file: string) {
     for (const [other, time] of Object.entries(clock)) {
       if (other === host || time === previous[other]) continue
       const parent = clocksByHost.get(other)?.[time - 1]
-      if (parent === undefined) errors.push(`${other} has no event ${time}`)
+      if (parent === undefined) errors.push(`${other} has no event ${String(time)}`)
       for (const [name, count] of Object.entries(parent ?? {})) expected[name] = Math.max(expected[name] ?? 0, count)
     }
     if (Object.keys(expected).some((name) => expected[name] !== clock[name])) errors.push(`wrong clock at ${host}`)
