@@ -26,7 +26,7 @@ const syntaxColors = HighlightStyle.define([
 /** Copies the browser's selection to the editor, which otherwise learns of a new selection only after a delay. */
 function adoptBrowserSelection(view: EditorView): void {
   // Only Chromium has `getSelection` on a shadow root.
-  const selection = 'getSelection' in view.root ? view.root.getSelection() : null
+  const selection = (view.root as Partial<Pick<Document, 'getSelection'>>).getSelection?.()
   if (!selection?.anchorNode || !selection.focusNode) return
   const anchor = view.posAtDOM(selection.anchorNode, selection.anchorOffset)
   const head = view.posAtDOM(selection.focusNode, selection.focusOffset)
