@@ -33,7 +33,7 @@ export function countInvariantsWithWorstStatus(
 
 /** The status in words, such as "Temporarily false at nodes 44 and 50". */
 export function formatInvariantStatus(property: Property, verdict: PropertyVerdict, status: InvariantStatus): string {
-  if (status === 'holds') return 'Holds'
+  if (status === 'holds') return 'Holds at this step'
   if (verdict.outside !== undefined) return verdict.outside.charAt(0).toUpperCase() + verdict.outside.slice(1)
   const where = formatOffenders(verdict.where ?? [], property.offenderNoun)
   return `${status === 'violated' ? 'Violated' : 'Temporarily false'}${where}`

@@ -26,7 +26,7 @@ test('each status has its own text, and node and key numbers come with a noun', 
     ),
   ).toMatchInlineSnapshot(`
     [
-      "Holds",
+      "Holds at this step",
       "Temporarily false at nodes 44 and 50",
       "Violated for N1, N2, N3, N4, and 2 more",
       "Temporarily false for key 46",
