@@ -147,18 +147,30 @@ const useCounterexampleCursor = (counterexample: NarratedCounterexample): number
     return origin?.action === counterexample.origin.action ? opened?.cursor : undefined
   })
 
-/** The first click opens the counterexample at its first step. Each later click shows the next step. */
+/**
+ * The first click opens the counterexample at its first step. Each later click shows the next step. If the user has
+ * stepped past the violation, a click returns to the violation.
+ */
 function CounterexampleButton({ counterexample }: { counterexample: NarratedCounterexample }) {
   const cursor = useCounterexampleCursor(counterexample)
   const next = counterexample.steps.find(({ step }) => cursor !== undefined && step > cursor)
+  const last = counterexample.steps.at(-1)
+  const isPastEnd = cursor !== undefined && last !== undefined && cursor > last.step
+  const goal = isPastEnd ? last : next
   return (
     <Button
       weight="solid"
-      onClick={() => (next ? usePlayer.getState().seek(next.step) : useModelCheckStore.getState().showCounterexample())}
+      onClick={() => (goal ? usePlayer.getState().seek(goal.step) : useModelCheckStore.getState().showCounterexample())}
       title="Show the run that violates the invariant. It opens as a new branch, and you can step through it with the → key."
     >
       <Play size={14} fill="currentColor" aria-hidden="true" />{' '}
-      {cursor === undefined ? 'Show counterexample' : next ? 'Next step' : 'Replay'}
+      {cursor === undefined
+        ? 'Show counterexample'
+        : isPastEnd
+          ? 'Back to the violation'
+          : next
+            ? 'Next step'
+            : 'Replay'}
     </Button>
   )
 }
@@ -170,16 +182,19 @@ function CounterexampleSteps({ counterexample }: { counterexample: NarratedCount
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
     const row = list.current?.querySelector<HTMLElement>('[aria-current]')
-    if (cursor !== undefined && row)
-      list.current?.scrollTo({ top: row.offsetTop - (list.current.clientHeight - row.offsetHeight) / 2 })
+    if (cursor === undefined || !row) return
+    list.current?.scrollTo({ top: row.offsetTop - (list.current.clientHeight - row.offsetHeight) / 2 })
+    // In a short pane, the list itself is partly out of view.
+    row.scrollIntoView({ block: 'nearest' })
   }, [cursor])
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll a long list
     <ol ref={list} className={styles.steps} tabIndex={0} aria-label="Steps of the counterexample">
-      {counterexample.steps.map(({ step, says }, i) => (
+      {counterexample.steps.map(({ step, number, says }, i) => (
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>
-          <span>{i + 1}</span>
+          <span>{number}</span>
           <StaticNarration sentence={says} toneOf={toneOf} />
+          {i === counterexample.steps.length - 1 && <b className={styles.yes}>The counterexample ends here.</b>}
         </li>
       ))}
     </ol>

@@ -12,6 +12,7 @@ import { Recorder } from '../../engine/record/recorder.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { BranchOrigin } from '../../store/session/branchTree.ts'
 
 /** A request to search for a violation of a property, starting at a given step. */
@@ -38,10 +39,11 @@ export interface NarratedCounterexample {
   readonly origin: Omit<BranchOrigin, 'parent'>
   /**
    * The noun for one whole operation, such as "turn", if the lab counts operations instead of steps (see
-   * `ModelCheckSpec.move`). In that case, `steps` omits the steps that playback skips.
+   * `ModelCheckSpec.move`).
    */
   readonly move: string | undefined
-  readonly steps: readonly { readonly step: number; readonly says: Sentence }[]
+  /** The steps that playback shows, ending with the violation. `number` is the number on the timeline's step counter. */
+  readonly steps: readonly { readonly step: number; readonly number: string; readonly says: Sentence }[]
 }
 
 /**
@@ -108,9 +110,10 @@ export class CounterexampleSearch {
       move: this.#move,
       steps: recording.steps
         .slice(from, steps)
-        .filter((step) => this.#move === undefined || !isRoutineStep(step))
+        .filter((step) => !isRoutineStep(step) || (this.#move === undefined && step.index === steps))
         .map((step) => ({
           step: step.index,
+          number: formatStepNumber(recording, step.index),
           says: narrateStepDecision(step, protocol) ?? narrateStep(step, protocol),
         })),
     }

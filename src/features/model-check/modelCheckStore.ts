@@ -146,12 +146,21 @@ function watchOpenCheck(): () => void {
     if (!properties.some(({ name }) => name === target.property)) close()
     else startCheck(target.property, target.step === 0 ? 'start' : undefined)
   })
+  // The run continues after the violation, so playback pauses there.
+  const stopCursor = useSession.subscribe(({ opened }, before) => {
+    const { report } = useModelCheckStore.getState()
+    const counterexample = report?.kind === 'resting' ? report.found.counterexample : undefined
+    if (counterexample === undefined || opened === undefined || opened.cursor === before.opened?.cursor) return
+    const isShown = opened.tree.branch(opened.branch).origin?.action === counterexample.origin.action
+    if (isShown && opened.cursor === counterexample.steps.at(-1)?.step) usePlayer.setState({ playing: false })
+  })
   // When presenter mode starts, keep the check visible beside the figure.
   const stopView = useView.subscribe(({ presenting, showPane }, before) => {
     if (presenting && !before.presenting) showPane('Checks')
   })
   return () => {
     stopSession()
+    stopCursor()
     stopView()
   }
 }

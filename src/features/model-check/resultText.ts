@@ -11,9 +11,12 @@ export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Prop
     return kind === 'always'
       ? 'Yes, it is already violated at this step.'
       : 'Yes, it is false at this step and can never hold again.'
-  const length = counterexample.move
-    ? formatCountWithSeparators(depth, counterexample.move)
-    : formatCountWithSeparators(counterexample.steps.length, 'step')
+  const { move, steps } = counterexample
+  const count = move ? formatCountWithSeparators(depth, move) : formatCountWithSeparators(steps.length, 'step')
+  const [first, last] = [steps[0]?.number, steps.at(-1)?.number]
+  // If the search starts in the middle of a run, the step counter does not end at the counterexample's length.
+  const range = first === last ? `step ${last}` : `steps ${first} to ${last}`
+  const length = last === undefined || (first === '1' && !move) ? count : `${count} (${range})`
   const answer =
     kind === 'always' ? `Yes, it can be violated in ${length}.` : `Yes, it can become permanently false in ${length}.`
   return found.mayNotBeShortest ? `${answer} ${MAY_NOT_BE_SHORTEST_TEXT}` : answer

@@ -144,7 +144,7 @@ test('the shortest counterexamples have 3 steps without notify, and 12 steps for
   expect(results.map(({ length }) => length)).toEqual([3, 12, undefined])
   expect(results.map(({ answer }) => answer)).toMatchInlineSnapshot(`
     [
-      "Yes, it can become permanently false in 3 steps.",
+      "Yes, it can become permanently false in 3 steps (steps 11 to 13).",
       "Yes, it can be violated in 12 steps.",
       "The invariant can be temporarily false, but it cannot stay false (3 reachable states).",
     ]
