@@ -50,18 +50,25 @@ export class ModelCheckActionExecutor<S, M, T, C> {
 
   act(vector: StateVector, kind: 'act' | 'may', target: number): readonly SuccessorState[] {
     const instructions = this.#instructionsOf(vector, kind, target)
-    if (instructions === undefined) return []
+    if (instructions === undefined && !(kind === 'act' && this.#canSkip(vector, target))) return []
     const begun =
       kind === 'act'
         ? vector.with(FIRST_SCRIPT_SLOT + target, (vector[FIRST_SCRIPT_SLOT + target] as number) + 1)
         : vector
     let successors: readonly SuccessorState[] = [{ row: begun, choices: [] }]
-    for (const instruction of instructions) {
+    for (const instruction of instructions ?? []) {
       const executed: SuccessorState[] = []
       for (const next of successors) executed.push(...prependChoices(next, this.execute(next.row, instruction)))
       successors = executed
     }
     return successors
+  }
+
+  /** A run skips a command at a crashed node. The search must do so too if the command holds up the node's later ones. */
+  #canSkip(vector: StateVector, part: number): boolean {
+    const sequence = this.#script.parts[part]
+    if (!this.#spec.isFullyAsynchronous || sequence?.node === undefined) return false
+    return (vector[FIRST_SCRIPT_SLOT + part] as number) + 1 < sequence.actions.length
   }
 
   /** Returns the instructions of an action in this state, or undefined if the action is not enabled. */

@@ -1,11 +1,12 @@
 import type { Address } from '../kernel/role.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
+import { toCanonicalJson } from '../text/canonical.ts'
 
 /** The scripted actions of one node, which performs them in order. */
 interface ActionSequence {
   /**
-   * The node that performs the actions. Undefined for an external event such as a crash or a partition; each such event
-   * is a sequence with only one action.
+   * The node that performs the actions. Undefined for an external event such as a crash or a partition, and for
+   * an action that may run in any order. Such a sequence has only one action, or repeats one action.
    */
   readonly node: Address | undefined
   readonly actions: readonly ScenarioAction[]
@@ -13,6 +14,20 @@ interface ActionSequence {
 
 /** Actions that affect nodes or the network regardless of what the nodes are doing. */
 export const ENVIRONMENT_ACTIONS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
+
+/**
+ * Groups equal user actions into one sequence, because their order among each other cannot matter. Adds each extra
+ * action that no user action covers.
+ */
+export function groupUnorderedActions(
+  userActions: readonly ScenarioAction[],
+  extraActions: readonly ScenarioAction[],
+): ScenarioAction[][] {
+  const keyOf = ({ at_step: _step, at_ms: _time, ...action }: ScenarioAction) => toCanonicalJson(action)
+  const groups = new Map<string, ScenarioAction[]>()
+  for (const action of userActions) groups.set(keyOf(action), [...(groups.get(keyOf(action)) ?? []), action])
+  return [...groups.values(), ...extraActions.filter((action) => !groups.has(keyOf(action))).map((action) => [action])]
+}
 
 /**
  * The actions that the model checker can try. Each action in the scenario's `actions` list runs once. Each action in
@@ -25,13 +40,13 @@ export class ModelCheckerActions {
   readonly addresses: readonly Address[]
 
   /**
-   * @param unordered Further actions that run once each, in any order.
+   * @param unordered Further sequences of actions, which need not wait for a node.
    * @param existingNodes The nodes that exist at the start of the search.
    * @param nodesOf Returns the nodes that an action applies to.
    */
   constructor(
     planned: readonly ScenarioAction[],
-    unordered: readonly ScenarioAction[],
+    unordered: readonly (readonly ScenarioAction[])[],
     may: readonly ScenarioAction[],
     existingNodes: readonly Address[],
     nodesOf: (action: ScenarioAction) => readonly Address[],
@@ -43,7 +58,7 @@ export class ModelCheckerActions {
       if (part === undefined) parts.push({ node, actions: [action] })
       else part.actions.push(action)
     }
-    this.parts = [...parts, ...unordered.map((action) => ({ node: undefined, actions: [action] }))]
+    this.parts = [...parts, ...unordered.map((actions) => ({ node: undefined, actions }))]
     const addresses = [...new Set([...existingNodes, ...[...planned, ...may].flatMap(nodesOf)])]
     this.addresses = addresses
     // An action for all nodes becomes a separate action for each node.

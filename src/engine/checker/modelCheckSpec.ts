@@ -37,6 +37,8 @@ export interface ModelCheckSpec<S, M, T> {
    * - A crashed node may recover at any time.
    * - A message in flight can outlast a crash of its receiver or a network partition.
    * - A message that a node sends to itself can be delayed like any other.
+   * - Each remaining user action (one with `at_step`) may happen once, at any time.
+   * - A scripted action may be skipped while its preconditions are false.
    */
   readonly isFullyAsynchronous?: boolean
   /** Whether the messages from one node to another arrive in sending order. It excludes ample sets and symmetry. */

@@ -1,8 +1,8 @@
 import type { Address } from '../kernel/role.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { instructionsForAction, type ScenarioRun } from '../run/run.ts'
-import type { Scenario } from '../scenario/scenario.ts'
-import { ModelCheckerActions } from './checkerScript.ts'
+import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
+import { groupUnorderedActions, ModelCheckerActions } from './checkerScript.ts'
 import { MemoryBudget } from './memoryBudget.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds, type ModelCheckSpec } from './modelCheckSpec.ts'
 import { NodeTransitionCache } from './nodeTransitions.ts'
@@ -54,12 +54,12 @@ export function createStateSpace<S, M, T, C>(
   // The nodes' startup steps cannot be postponed, so they run before the search or as its first transitions.
   while (run.isIntervening && !(spec.isFullyAsynchronous && run.pendingStartup.length > 0)) run.step()
   const startup = run.pendingStartup.filter((item) => 'node' in item && kernel.status(item.node) === 'up')
-  const planned = run.planned.filter(
-    (action) => spec.isOrderingOnly?.(action) !== true && spec.reduction?.hasNoEffect?.(action) !== true,
-  )
+  const isSearched = (action: ScenarioAction) =>
+    spec.isOrderingOnly?.(action) !== true && spec.reduction?.hasNoEffect?.(action) !== true
+  const userActions = spec.isFullyAsynchronous ? run.pendingUserActions.filter(isSearched) : []
   const script = new ModelCheckerActions(
-    planned,
-    spec.extraActions ?? [],
+    run.planned.filter(isSearched),
+    groupUnorderedActions(userActions, spec.extraActions ?? []),
     scenario.may ?? [],
     kernel.addresses,
     (action) =>

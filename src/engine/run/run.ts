@@ -122,6 +122,11 @@ export class ScenarioRun<S, M, T, C> {
     return this.#planned.slice(this.#next).map(({ action }) => action)
   }
 
+  /** The user actions (those with `at_step`) that have not started yet. */
+  get pendingUserActions(): readonly ScenarioAction[] {
+    return [...this.#userActionsByStep.values()].flat().map(({ action }) => action)
+  }
+
   /**
    * Whether instructions are waiting that must run before any other event. They come from a user action or from the
    * protocol's startup.

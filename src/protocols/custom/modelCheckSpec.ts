@@ -16,12 +16,13 @@ function customModelCheckSpec(scenario: Scenario): ModelCheckSpec<CustomNodeStat
   const { commands } = loadProtocolModule((scenario.config as unknown as CustomConfig).source)
   // Without this default, a protocol that only reacts to commands would hold because nothing ever happens.
   const triesAllCommands = scenario.may === undefined && !scripted.some(isCommand)
+  const hasClicks = scenario.actions.some((action) => isCommand(action) && action.at_step !== undefined)
   const extraActions = triesAllCommands
     ? commands.flatMap(({ name, nodes }) => nodes.map((node): ScenarioAction => ({ do: 'command', node, name })))
     : []
   const commandRule = triesAllCommands
-    ? 'The scenario lists no commands, so each command may run once at each node that offers it, at any time and in any order.'
-    : 'Each remaining command in the scenario’s actions runs once, at any time. The commands of one node keep their order.'
+    ? 'The scenario has no scripted commands, so each command may run once at each node that offers it, at any time and in any order.'
+    : 'Each remaining command in the scenario’s actions runs once, at any time. The commands of one node keep their order. A command is skipped if its node has crashed.'
   return {
     isFullyAsynchronous: true,
     isFifo,
@@ -30,13 +31,16 @@ function customModelCheckSpec(scenario: Scenario): ModelCheckSpec<CustomNodeStat
     isOrderingOnly: (action) => ORDERING_ACTIONS.includes(action.do),
     restrictions: [
       ...(isFifo ? ['FIFO channels'] : []),
-      ...(extraActions.length > 0 ? ['each command at most once per node'] : []),
+      ...(extraActions.length > 0
+        ? [`each command at most once per node${hasClicks ? ', or as often as in this run' : ''}`]
+        : []),
       ...(commands.length > 0 && !triesAllCommands ? ['only the commands that the scenario lists'] : []),
     ],
     rules: [
       'Every node runs onStart before any other event. The number of states counts only the states after that.',
       ...(commands.length > 0 ? [commandRule] : []),
-      ...(scripted.some((action) => !isCommand(action) && !ORDERING_ACTIONS.includes(action.do))
+      ...(hasClicks ? ['Each remaining command that you started with a button may run once, at any time.'] : []),
+      ...(scenario.actions.some((action) => !isCommand(action) && !ORDERING_ACTIONS.includes(action.do))
         ? ['Each remaining crash, recovery, partition and heal in the scenario’s actions may happen once, at any time.']
         : []),
     ],

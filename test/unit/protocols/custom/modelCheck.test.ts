@@ -168,6 +168,31 @@ describe('commands', () => {
     expectViolation(scenarioOf(members, commands('b', 'a')))
   })
 
+  const click = (name, at_step) => ({ do: 'command', node: 'A', name, at_step })
+
+  test('a command runs as often as the user clicked its button', () => {
+    const counter = `commands: { a(state) { state.log += 'a'; state.bad = state.log === 'aa' } }`
+    const twice = scenarioOf(counter, { actions: [click('a', 0), click('a', 1)] })
+    expect(isViolatedAfter(twice)).toBe(true)
+    expectViolation(twice)
+    expectHolds(scenarioOf(counter, { actions: [click('a', 0)] }))
+  })
+
+  test('a clicked command can run before a listed command', () => {
+    expectViolation(scenarioOf(members, { actions: [...commands('a').actions, click('b', 1)] }))
+  })
+
+  test('a crash that the user caused is part of the search', () => {
+    const actions = ['crash', 'recover'].map((verb, at_step) => ({ do: verb, node: 'A', at_step }))
+    expectViolation(scenarioOf('onRecover(state) { state.bad = true }', { actions }))
+  })
+
+  test('a command at a crashed node is skipped, and the next command still runs', () => {
+    const needsA = `durable: ['log'], commands: { a(state) { state.log = 'a' }, b(state) { state.bad = state.log === '' } }`
+    expectHolds(scenarioOf(needsA, commands('a', 'b')))
+    expectViolation(scenarioOf(needsA, commands('a', 'b')), { crashes: 1 })
+  })
+
   test('the summary says that commands outside the scenario were not tried', () => {
     expect(check(scenarioOf(members, commands('a'))).summary).toContain('only the commands that the scenario lists')
   })
@@ -175,6 +200,16 @@ describe('commands', () => {
   test('if the scenario has no commands, all commands are tried in any order', () => {
     expectViolation(scenarioOf(members))
   })
+})
+
+test('a counterexample has the step numbers of the page, which skips an idle onStart', () => {
+  const scenario = scenarioOf(`onStart(state, ctx) { if (ctx.self === 'B') ctx.send('A', 'hi') },
+    onMessage(state) { state.bad = true }`)
+  const search = new CounterexampleSearch(protocol, { scenario, step: 0, property: 'Good', bounds: {} })
+  expect(search.runFor(Number.POSITIVE_INFINITY).counterexample.steps).toMatchObject([
+    { step: 2, number: '1' },
+    { step: 3, number: '2' },
+  ])
 })
 
 test('an error that only an unusual order reaches is reported with its line', () => {
