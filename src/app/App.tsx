@@ -20,6 +20,7 @@ import { useUrlSync } from './routing/links.ts'
 import { usePageTitle } from './routing/usePageTitle.ts'
 import { AppUpdatePrompt } from './shell/AppUpdatePrompt.tsx'
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
+import { LoadingIndicator } from './shell/LoadingIndicator.tsx'
 import { loadLabRunPage, useLabViews, useLabWithContents } from './shell/labLoaders.ts'
 import { NoticeList } from './shell/NoticeList.tsx'
 import { useApplyTheme } from './shell/useTheme.ts'
@@ -123,8 +124,9 @@ function AppShell() {
           <SectionPage page={page} />
         </Suspense>
       )}
+      {page === undefined && !(lab && views) && <LoadingIndicator />}
       {page === undefined && lab && views && (
-        <Suspense>
+        <Suspense fallback={<LoadingIndicator />}>
           {layer ? (
             <LayerPage lab={lab} views={views} layer={layer} />
           ) : (
@@ -133,7 +135,7 @@ function AppShell() {
         </Suspense>
       )}
       {page?.kind === 'lab' && lab && (
-        <Suspense>
+        <Suspense fallback={<LoadingIndicator />}>
           <LabExtraPage key={page.id} lab={lab} page={page} />
           <LectureBar />
         </Suspense>
