@@ -57,6 +57,8 @@ test('the View menu opens the diagram in another lab, and a reload restores it',
 test('dragging a handle makes the cut inconsistent, and a button repairs it', async ({ page }) => {
   await open(page, `${LESSON}/18/key-steps`)
   await expect(answer(page, 'consistent')).toBeVisible()
+  const highlightedClaim = page.locator('[data-stage] mark')
+  await expect(highlightedClaim).toHaveCount(1)
   const [from, to] = [await centerOf(handle(page, 'P3')), await centerOf(event(page, 'n'))]
   await page.mouse.move(from.x, from.y)
   await page.mouse.down()
@@ -64,6 +66,7 @@ test('dragging a handle makes the cut inconsistent, and a button repairs it', as
   await page.mouse.up()
   await expect(answer(page, 'inconsistent')).toContainText(/P3.*P4.* q\).* o\)/)
   await expect(page.locator('[data-crossing="offending"]')).toHaveCount(1)
+  await expect(highlightedClaim).toHaveCount(0)
   await expectNoViolations(page, 'an inconsistent cut')
   await logicalTime.makeConsistent(page).click()
   await expect(answer(page, 'consistent')).toBeVisible()

@@ -1,6 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect } from 'react'
 import { LogicalTimeSwitch } from '../../features/logical-time/logicalTimeFeature.tsx'
+import { useChangedDiagramHeadline } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -91,13 +92,14 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
   const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
   const isAtEnd = recording.stopAfter(cursor) <= cursor
   const run = useInertWhileNavigating()
+  const diagramHeadline = useChangedDiagramHeadline()
   return (
     <TimelineLaneProviderContext value={views}>
       <main ref={run} className={styles.run} data-ready="true" data-step={cursor} data-steps={length}>
         <h1 className="visually-hidden">{scenario.title}</h1>
         <SharedSvgDefs />
         <div className={styles.narration}>
-          <StepNarration opened={opened} />
+          <StepNarration opened={opened} headline={diagramHeadline} />
         </div>
         <div className={styles.figure}>
           <KeyStepSwitchesScope>

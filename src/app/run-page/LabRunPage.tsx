@@ -1,7 +1,7 @@
 import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef } from 'react'
 import { createPortal } from 'react-dom'
 import { LogicalTimeSwitch } from '../../features/logical-time/logicalTimeFeature.tsx'
-import { useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
+import { useChangedDiagramHeadline, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { Lab, LabContents, LabViews } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -72,6 +72,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   // When presenting in Key steps mode, only the key step's headline is shown, so `StuckRunNotice` is hidden.
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
   const logicalTime = useLogicalTimeSettings()
+  const diagramHeadline = useChangedDiagramHeadline()
   const pageZoom = usePresenterZoom()
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
@@ -140,7 +141,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
                     {!presenting && <FeatureSlot name="NarrationAction" />}
                   </div>
                   <div className={styles.sentence}>
-                    <StepNarration opened={opened} />
+                    <StepNarration headline={diagramHeadline} opened={opened} />
                   </div>
                   {said === undefined && !(presenting && isKeyStepMode) && (
                     <StuckRunNotice opened={opened} views={views} presenting={presenting} />

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useState } from 'react'
+import { createPortal } from 'react-dom'
 import type { EventCut } from '../../engine/logical-time/consistentCut.ts'
 import type { EventHistory } from '../../engine/logical-time/eventHistory.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
@@ -12,6 +13,8 @@ interface DraggableCutProps {
   history: EventHistory
   layout: EventDiagramLayout
   cut: EventCut
+  /** The group in which the line is drawn. It lies behind the timestamps, so that they stay readable. */
+  lineLayer: SVGGElement
   onChange(cut: EventCut): void
   /** Called with the new position of a handle that a key has moved. */
   onReveal(x: number): void
@@ -27,7 +30,7 @@ const KEY_OFFSETS: Readonly<Record<string, number>> = {
 }
 
 /** A cut as a dashed line, with one handle on each lane. A handle is a slider over the events of its node. */
-export function DraggableCut({ history, layout, cut, onChange, onReveal }: DraggableCutProps) {
+export function DraggableCut({ history, layout, cut, lineLayer, onChange, onReveal }: DraggableCutProps) {
   // The positions after the user's last move, so that moving one handle does not shift the others.
   const [moved, setMoved] = useState<{ layout: EventDiagramLayout; cut: EventCut; xs: readonly number[] }>()
   const isAsMoved = moved?.layout === layout && moved.cut.join() === cut.join()
@@ -43,9 +46,7 @@ export function DraggableCut({ history, layout, cut, onChange, onReveal }: Dragg
 
   return (
     <>
-      <svg className={styles.cut} width={layout.width} height={layout.height} aria-hidden="true">
-        <path d={`M${pathAcrossLanes(layout, xs)}`} />
-      </svg>
+      {createPortal(<path className={styles.cut} d={`M${pathAcrossLanes(layout, xs)}`} />, lineLayer)}
       {history.eventsByNode.map((events, lane) => {
         const count = cut[lane] as number
         const last = events[count - 1]

@@ -43,6 +43,8 @@ export function EventDiagram(props: EventDiagramProps) {
   const current = history.events.findLast(({ step }) => step <= cursor)
   const [first, second] = chosen
   const [focusedIndex, setFocusedIndex] = useState<number>()
+  const [cutLayer, setCutLayer] = useState<SVGGElement | null>(null)
+  const isWiderThanView = size !== undefined && width > size.width - NODE_NAMES_WIDTH
   const tabStop = history.events[focusedIndex ?? -1] ?? current ?? history.events[0]
   // If several of these positions change at once, the last one wins.
   const [initialCut] = useState(cut)
@@ -73,6 +75,11 @@ export function EventDiagram(props: EventDiagramProps) {
   return (
     <div ref={box} className={styles.scroll} onScroll={onScroll} data-key-object>
       <svg className={styles.names} width={NODE_NAMES_WIDTH} height={height} aria-hidden="true">
+        {isWiderThanView && (
+          <text className={styles.scrollHint} x={NODE_NAMES_WIDTH - 6} y={13}>
+            ‹ Scroll ›
+          </text>
+        )}
         {history.nodes.map((node, lane) => (
           <text key={lane} x={NODE_NAMES_WIDTH - 8} y={(laneYs[lane] as number) + 5}>
             <title>{formatNodeName(node)}</title>
@@ -114,6 +121,7 @@ export function EventDiagram(props: EventDiagramProps) {
               )
             )
           })}
+          <g ref={setCutLayer} />
           {history.events.map((event) => {
             const place = placeOf(event)
             return (
@@ -134,11 +142,12 @@ export function EventDiagram(props: EventDiagramProps) {
             )
           })}
         </svg>
-        {cut && (
+        {cut && cutLayer && (
           <DraggableCut
             history={history}
             layout={layout}
             cut={cut}
+            lineLayer={cutLayer}
             onChange={onCutChange}
             onReveal={(x) => reveal({ x })}
           />

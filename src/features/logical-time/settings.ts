@@ -56,3 +56,18 @@ export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
   if (segment !== undefined) return parseLogicalTimeSettings(segment)
   return ofKeyStep ?? (isOpenByDefault ? DEFAULT_SETTINGS : undefined)
 }
+
+/**
+ * Returns a general headline if the user has changed the cut or the events that the key step's headline is about. That
+ * headline could now contradict the diagram.
+ */
+export function useChangedDiagramHeadline(): string | undefined {
+  const shown = useLogicalTimeSettings()
+  const ofKeyStep = useKeyStepLogicalTime()
+  if (shown === undefined || ofKeyStep === undefined) return undefined
+  if (ofKeyStep.cut !== undefined && ofKeyStep.cut.join() !== shown.cut?.join())
+    return 'A cut is consistent if every message that is received inside the cut is also sent inside it.'
+  if (ofKeyStep.events?.some((event) => !shown.events?.includes(event)))
+    return 'Two events are ordered by happens-before if a causal path connects them. Otherwise they are concurrent.'
+  return undefined
+}

@@ -5,11 +5,17 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
 
+interface StepNarrationProps {
+  opened: LoadedRun
+  /** Replaces the key step's headline. */
+  headline?: string | undefined
+}
+
 /**
  * The sentence above the figure. It is the first of these that exists: a preview of the user's pending action, a
  * question to the user, the error of a failed user function, the key step's headline, or a description of the event.
  */
-export function StepNarration({ opened }: { opened: LoadedRun }) {
+export function StepNarration({ opened, headline }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
@@ -17,7 +23,10 @@ export function StepNarration({ opened }: { opened: LoadedRun }) {
   // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
   const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)
   const claim = isKeyStepMode
-    ? (userCodeFailureHeadline(shown) ?? currentKeyStepHeadline(shown) ?? finalKeyStepHeadline(shown))
+    ? (userCodeFailureHeadline(shown) ??
+      (headline ? [headline] : undefined) ??
+      currentKeyStepHeadline(shown) ??
+      finalKeyStepHeadline(shown))
     : undefined
   return (
     <Narration
