@@ -1,3 +1,5 @@
+import type { Scenario } from '../engine/scenario/scenario.ts'
+
 /**
  * An entry of the Topics menu and the home page. Most labs are one topic. HDFS shares the MapReduce lab, and the lab
  * `custom` has several topics.
@@ -60,9 +62,12 @@ export function findTopic(lab: string, scenarioName = ''): Topic | undefined {
 
 /** Returns the topic of a run. A user's own scenario in the MapReduce lab teaches HDFS if it has no job. */
 export function findTopicOfScenario(
-  { lab, config }: { readonly lab: string; readonly config: unknown },
+  { lab, config, beats }: Pick<Scenario, 'lab' | 'config' | 'beats'>,
   builtInName: string | undefined,
 ): Topic | undefined {
+  // The run of a practice problem is not built in, but all its key steps show the logical time diagram.
+  if (lab === 'custom' && builtInName === undefined && beats?.length && beats.every((beat) => beat.logical_time))
+    return TOPICS.find(({ id }) => id === 'logical-clocks')
   const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !(config as { input?: unknown }).input
   return isOwnHdfsRun ? TOPICS.find(({ id }) => id === 'hdfs') : findTopic(lab, builtInName)
 }

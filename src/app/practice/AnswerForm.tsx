@@ -20,7 +20,6 @@ export function AnswerForm({ problem, draft }: { problem: PracticeProblem; draft
   const entries = problem.parts.map((_, index) => draft?.[index] ?? '')
   const [errors, setErrors] = useState<readonly (string | undefined)[]>([])
   const id = useId()
-  const listKinds = (['list', 'set'] as const).filter((kind) => problem.parts.some(({ input }) => input.kind === kind))
 
   function changeEntry(index: number, text: string): void {
     updatePracticeProgress((progress) => withDraftAnswer(progress, problem, entries.with(index, text)))
@@ -55,15 +54,11 @@ export function AnswerForm({ problem, draft }: { problem: PracticeProblem; draft
             text={entries[index] ?? ''}
             error={errors[index]}
             hintId={`${id}-${part.input.kind}`}
+            isLastOfKind={problem.parts.findLast(({ input }) => input.kind === part.input.kind) === part}
             onChange={(text) => changeEntry(index, text)}
           />
         ))}
       </ol>
-      {listKinds.map((kind) => (
-        <p key={kind} id={`${id}-${kind}`} className={styles.hint}>
-          {LIST_HINTS[kind]}
-        </p>
-      ))}
       <div className={styles.actions}>
         <Button type="submit" weight="solid">
           Check answer
@@ -80,10 +75,12 @@ interface PartFieldProps {
   readonly error: string | undefined
   /** The id of the hint that says how to write a list. */
   readonly hintId: string
+  /** The hint appears once, below the last field that it applies to. */
+  readonly isLastOfKind: boolean
   onChange(text: string): void
 }
 
-function PartField({ part: { label, input }, text, error, hintId, onChange }: PartFieldProps) {
+function PartField({ part: { label, input }, text, error, hintId, isLastOfKind, onChange }: PartFieldProps) {
   const id = useId()
   const isList = input.kind === 'list' || input.kind === 'set'
   const describedBy = error !== undefined ? `${id}-error` : isList ? hintId : undefined
@@ -133,6 +130,11 @@ function PartField({ part: { label, input }, text, error, hintId, onChange }: Pa
           aria-describedby={describedBy}
           onChange={(event) => onChange(event.target.value)}
         />
+      )}
+      {isList && isLastOfKind && (
+        <p id={hintId} className={styles.hint}>
+          {LIST_HINTS[input.kind]}
+        </p>
       )}
       {error !== undefined && (
         <p id={`${id}-error`} className={styles.unreadable} role="alert">

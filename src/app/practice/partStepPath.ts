@@ -27,6 +27,7 @@ export async function findPathToPartStep(
     { source: { builtIn: undefined }, scenario, tree, branch: 0, cursor, recording },
     undefined,
     'beats',
+    part.logicalTime,
   )
   if (path === undefined) throw new Error('The scenario is too large for a link.')
   return path

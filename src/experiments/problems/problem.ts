@@ -23,6 +23,8 @@ export interface ProblemPart {
   readonly diagnose?: (value: ProblemPartValue) => string | undefined
   /** The step of the scenario that shows the right value, in the form of a key step's `at`. */
   readonly at: string
+  /** Replaces the key step's logical time diagram, in the form of a link's last segment. */
+  readonly logicalTime?: string
   /** Returns the key step that shows where a wrong value first goes wrong, if that step differs from `at`. */
   readonly findStepOfMistake?: (value: ProblemPartValue) => string | undefined
 }

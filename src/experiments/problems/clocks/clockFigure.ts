@@ -1,5 +1,5 @@
 import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
-import { CLOCK_NODES, formatVectorInParentheses, type TimestampedEvent } from './clockRun.ts'
+import { CLOCK_NODES, formatVectorInBrackets, type TimestampedEvent } from './clockRun.ts'
 
 const WIDTH = 480
 const LINE_START = 34
@@ -69,7 +69,7 @@ export function drawClockFigure(
 }
 
 const formatTimestamps = ({ name, lamport, vector }: TimestampedEvent) =>
-  `${name}: ${lamport} and ${formatVectorInParentheses(vector)}`
+  `${name}: ${lamport} and ${formatVectorInBrackets(vector)}`
 
 /** Draws an arrow that ends at the edge of the circle around `to`. */
 function drawArrow(from: { x: number; y: number }, to: { x: number; y: number }): FigureShape[] {

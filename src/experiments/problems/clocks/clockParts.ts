@@ -1,5 +1,5 @@
 import type { ProblemPart } from '../problem.ts'
-import { CLOCK_NODES, formatVectorInParentheses as formatVector, type TimestampedEvent } from './clockRun.ts'
+import { CLOCK_NODES, formatVectorInBrackets as formatVector, type TimestampedEvent } from './clockRun.ts'
 
 /** An event that receives a message. */
 export type ReceiveEvent = TimestampedEvent & { readonly send: TimestampedEvent }
@@ -40,8 +40,8 @@ export function createVectorPart({ name, node, vector, previous, send, at }: Rec
     label: `Vector timestamp of event ${name}`,
     input: { kind: 'list' },
     expected: vector,
-    working: `max(${formatVector(own)}, ${formatVector(send.vector)}) = ${formatVector(maximum)}`,
-    explanation: `${node} takes the maximum of each entry of its clock and of the timestamp from event ${send.name}. Then it adds 1 to its own entry, which gives ${formatVector(vector)}.`,
+    working: `max(${formatVector(own)}, ${formatVector(send.vector)}) + ${formatVector(own.map((_, entry) => Number(entry === ownEntry)))} = ${formatVector(vector)}`,
+    explanation: `${node} takes the maximum of each entry of its clock and of the timestamp from event ${send.name}: ${formatVector(maximum)}. Then it adds 1 to its own entry, which gives ${formatVector(vector)}.`,
     diagnose: (wrong) =>
       (wrong as readonly number[]).length === CLOCK_NODES.length
         ? mistakes.find(([mistake]) => String(mistake) === String(wrong))?.[1]
@@ -69,5 +69,6 @@ export function createOrderPart(earlier: TimestampedEvent, later: TimestampedEve
         : undefined
     },
     at: later.at,
+    logicalTime: `clocks-vector-${earlier.name}-${later.name}`,
   }
 }

@@ -65,7 +65,8 @@ export interface TimestampedEvent extends Clocks {
   readonly at: string
 }
 
-export const formatVectorInParentheses = (vector: readonly number[]): string => `(${vector.join(', ')})`
+/** Uses the notation of the logical time diagram. */
+export const formatVectorInBrackets = (vector: readonly number[]): string => `[${vector.join(',')}]`
 
 /** Runs the commands. Returns the events in the order of time, and a scenario with a key step for each event. */
 export function runClockCommands(commands: readonly ClockCommand[]): {
@@ -121,7 +122,7 @@ function planEvents(commands: readonly ClockCommand[]): { node: string; time_ms:
 const toKeyStep = ({ at, name, node, lamport, vector }: TimestampedEvent) => ({
   at,
   label: `Event ${name}`,
-  claim: `Event ${name} at [${node}] has the *Lamport timestamp ${lamport}* and the *vector timestamp ${formatVectorInParentheses(vector)}*.`,
+  claim: `Event ${name} at [${node}] has the *Lamport timestamp ${lamport}* and the *vector timestamp ${formatVectorInBrackets(vector)}*.`,
   check: [
     { path: `nodes.${node}.lamport`, equals: lamport },
     { path: `nodes.${node}.vector`, equals: vector },
