@@ -1,4 +1,4 @@
-import type { EditorView } from '@codemirror/view'
+import { EditorView } from '@codemirror/view'
 import { useEffect, useEffectEvent, useRef } from 'react'
 import { createJavaScriptEditor } from './createJavaScriptEditor.ts'
 import { type CodeErrorMark, markErrorLine, markRunningCode, type RunningCodeMark } from './lineMarks.ts'
@@ -10,6 +10,8 @@ export interface CodeEditorProps {
   /** Each new object marks its line again and may move the cursor there, so keep the same object between renders. */
   readonly error?: CodeErrorMark | undefined
   readonly running?: RunningCodeMark | undefined
+  /** Each new object moves the cursor and the focus to its line. The first line is 1. */
+  readonly jumpTarget?: { readonly line: number } | undefined
   /** Whether the editor has the height of its parent and scrolls. By default, it grows with the text. */
   readonly fillsParent?: boolean
   /** Called for the user's edits, but not when the `text` prop changes. */
@@ -17,7 +19,15 @@ export interface CodeEditorProps {
 }
 
 /** The implementation of `CodeEditor`. Use that component, which loads this file on demand. */
-export function CodeMirrorEditor({ label, text, error, running, fillsParent = false, onChange }: CodeEditorProps) {
+export function CodeMirrorEditor({
+  label,
+  text,
+  error,
+  running,
+  jumpTarget,
+  fillsParent = false,
+  onChange,
+}: CodeEditorProps) {
   const host = useRef<HTMLDivElement>(null)
   const editor = useRef<EditorView>(undefined)
   const isReplacingText = useRef(false)
@@ -58,6 +68,14 @@ export function CodeMirrorEditor({ label, text, error, running, fillsParent = fa
   useEffect(() => {
     if (editor.current !== undefined) markRunningCode(editor.current, running)
   }, [running])
+
+  useEffect(() => {
+    const view = editor.current
+    if (view === undefined || jumpTarget === undefined) return
+    const { from } = view.state.doc.line(Math.min(jumpTarget.line, view.state.doc.lines))
+    view.focus()
+    view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) })
+  }, [jumpTarget])
 
   return <div ref={host} />
 }

@@ -27,6 +27,7 @@ export function ProtocolEditor() {
   useLayoutEffect(syncEditorWithRun, [example, source, stoppedRecording])
   const { text, error, example: shownExample } = useProtocolEditor()
   const [jump, setJump] = useState<{ readonly to: unknown }>()
+  const [jumpTarget, setJumpTarget] = useState<{ readonly line: number }>()
   const errorMark = useMemo(
     () => error && { line: error.line, inlineMessage: error.reason, keepsCursor: jump?.to !== error },
     [error, jump],
@@ -57,11 +58,16 @@ export function ProtocolEditor() {
           text={text}
           error={errorMark}
           running={running}
+          jumpTarget={jumpTarget}
           fillsParent
           onChange={editProtocolText}
         />
       </div>
-      <ProtocolEditorStatus opened={opened} onShowError={() => setJump({ to: error })} />
+      <ProtocolEditorStatus
+        opened={opened}
+        onShowError={() => setJump({ to: error })}
+        onShowLine={(line) => setJumpTarget({ line })}
+      />
       <ProtocolInvariantBar opened={opened} />
     </>
   )

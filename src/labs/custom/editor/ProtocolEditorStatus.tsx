@@ -4,16 +4,33 @@ import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage
 import { useProtocolEditor } from './editorStore.ts'
 import styles from './ProtocolEditor.module.css'
 
+interface ProtocolEditorStatusProps {
+  opened: LoadedRun
+  onShowError(): void
+  onShowLine(line: number): void
+}
+
 /** Says whether the figure shows the code in the editor. */
-export function ProtocolEditorStatus({ opened, onShowError }: { opened: LoadedRun; onShowError(): void }) {
+export function ProtocolEditorStatus({ opened, onShowError, onShowLine }: ProtocolEditorStatusProps) {
   const { text, runSource, error, leftOut, isDraftSaved } = useProtocolEditor()
   const skipped = leftOut?.of === opened.scenario ? leftOut.all.length - opened.scenario.actions.length : 0
   const language = error && detectOtherLanguage(text)
   const state = error ? 'error' : text === runSource ? 'current' : 'pending'
+  const exerciseLine = text.split('\n').findIndex((line) => line.includes('// Break it:')) + 1
   return (
     <p className={styles.status} data-editor-status={state}>
       {state === 'current' && 'No errors. The protocol runs again after each edit.'}
       {state === 'pending' && 'Running your changes…'}
+      {state !== 'error' && exerciseLine > 0 && (
+        <button
+          type="button"
+          className={styles.exerciseLink}
+          onClick={() => onShowLine(exerciseLine)}
+          data-show-exercise
+        >
+          Go to “Break it” in line {exerciseLine}
+        </button>
+      )}
       {/* Screen readers announce only problems, because the other texts alternate while the user types. */}
       <span role="status">
         {error !== undefined && (
