@@ -1,4 +1,5 @@
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { formatProtocolValue } from './formatValue.ts'
 import type { ProtocolJson } from './runtime/types.ts'
 import type { CustomMessage } from './state.ts'
 
@@ -20,6 +21,14 @@ export function wrapCustomMessage(body: ProtocolJson): CustomMessage {
 /** Returns a message's type, or the start of its JSON text if it has no type. */
 export function formatCustomMessageLabel({ body }: Pick<CustomMessage, 'body'>): string {
   return shortenWithEllipsis(typeOfBody(body) ?? JSON.stringify(body), MAX_LABEL_CHARACTERS)
+}
+
+/** Returns the fields that a message's label does not show, each with its value as a JavaScript literal. */
+export function listCustomMessageFields({ body }: Pick<CustomMessage, 'body'>): { name: string; value: string }[] {
+  if (!isObject(body) || typeOfBody(body) === undefined) return []
+  return Object.entries(body)
+    .filter(([name]) => name !== 'type')
+    .map(([name, value]) => ({ name, value: formatProtocolValue(value as ProtocolJson) }))
 }
 
 export function shortenWithEllipsis(text: string, maxCharacters: number): string {

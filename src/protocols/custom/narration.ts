@@ -13,13 +13,14 @@ import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { formatProtocolValue } from './formatValue.ts'
 import { customSourceLineId } from './listing.ts'
-import { formatCustomMessageLabel, shortenWithEllipsis } from './messages.ts'
+import { formatCustomMessageLabel, listCustomMessageFields, shortenWithEllipsis } from './messages.ts'
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJson, ProtocolModule } from './runtime/types.ts'
 import type { CustomCommand, CustomNodeState, CustomTimer } from './state.ts'
 
 /** A sentence names at most this many fields, messages, receivers or timers. It only counts the others. */
 const MAX_NAMED_ITEMS = 3
 const MAX_VALUE_CHARACTERS = 40
+const MAX_MESSAGE_FIELD_CHARACTERS = 60
 
 /** One call of a user's handler, with its outcome. */
 interface HandlerCall {
@@ -104,7 +105,7 @@ function describeInput(input: ProtocolHandlerInput): Sentence {
     case 'onRecover':
       return ['recovers']
     case 'onMessage':
-      return say`receives ${quoteMessage(formatCustomMessageLabel({ body: input.message }))} from ${nodeNounPhrase(input.from)}`
+      return say`receives ${quoteMessage(input.message)} from ${nodeNounPhrase(input.from)}`
     case 'onTimer':
       return say`handles its timer “${input.name}”`
     case 'command':
@@ -131,18 +132,19 @@ function changedFields(before: CustomNodeState, after: CustomNodeState): string[
     .sort()
 }
 
-/** Returns one clause for each message label, with all receivers of that label. */
+/** Returns one clause for each distinct message, with all its receivers. */
 function describeSends(effects: readonly ProtocolEffect[]): readonly Sentence[] {
-  const receiversByLabel = new Map<string, Set<string>>()
+  const sendsByText = new Map<string, { quoted: Sentence; receivers: Set<string> }>()
   for (const effect of effects) {
     if (effect.kind !== 'send') continue
-    const label = formatCustomMessageLabel({ body: effect.message })
-    receiversByLabel.set(label, (receiversByLabel.get(label) ?? new Set<string>()).add(effect.to))
+    const quoted = quoteMessage(effect.message)
+    const text = JSON.stringify(quoted)
+    sendsByText.set(text, { quoted, receivers: (sendsByText.get(text)?.receivers ?? new Set<string>()).add(effect.to) })
   }
-  const clauses = [...receiversByLabel].map(
-    ([label, receivers]) => say`sends ${quoteMessage(label)} to ${describeReceivers([...receivers])}`,
+  const clauses = [...sendsByText.values()].map(
+    ({ quoted, receivers }) => say`sends ${quoted} to ${describeReceivers([...receivers])}`,
   )
-  return limitItems(clauses, (count) => `sends ${formatCount(count, 'other kind')} of message`)
+  return limitItems(clauses, (count) => `sends ${formatCount(count, 'other message')}`)
 }
 
 function describeReceivers(nodes: readonly string[]): Sentence {
@@ -161,7 +163,13 @@ function describeTimers(effects: readonly ProtocolEffect[]): readonly Sentence[]
   return limitItems([...clauses.values()], (count) => `changes ${formatCount(count, 'other timer')}`)
 }
 
-const quoteMessage = (label: string): Sentence => say`“${messageInSentence(label)}”`
+/** Names a message with its fields, as in: “accept” (ballot: 2, value: 'red'). */
+function quoteMessage(body: ProtocolJson): Sentence {
+  const label = say`“${messageInSentence(formatCustomMessageLabel({ body }))}”`
+  const fields = listCustomMessageFields({ body }).map(({ name, value }) => `${name}: ${value}`)
+  if (fields.length === 0) return label
+  return say`${label} (${shortenWithEllipsis(fields.join(', '), MAX_MESSAGE_FIELD_CHARACTERS)})`
+}
 
 const formatValue = (value: ProtocolJson): string =>
   shortenWithEllipsis(formatProtocolValue(value), MAX_VALUE_CHARACTERS)

@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, wrapText } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { CustomFigureLayout } from '../layout/nodeBoxes.ts'
 import { layOutPartitionBorder } from '../layout/partitionLayout.ts'
@@ -21,15 +21,13 @@ function FigureNote({ model, rect, hasCards }: { model: CustomViewModel; rect: P
   const warning = isViolated ? `✕ Violated: ${violatedInvariants.join(', ')}` : groups && `Partition: ${groups}`
   if (warning)
     return (
-      <text
-        className={styles.note}
-        x={x}
-        y={y + 5}
-        textAnchor="middle"
-        data-violated-invariants={isViolated || undefined}
-      >
+      <text className={styles.note} textAnchor="middle" data-violated-invariants={isViolated || undefined}>
         <title>{warning}</title>
-        {truncateTextToWidth(warning, rect.width - 8, 13)}
+        {wrapText(warning, rect.width - 8, 13, 2).map((line, index, lines) => (
+          <tspan key={index} x={x} y={lines.length === 1 ? y + 5 : y - 6 + 14 * index}>
+            {index === 0 ? line : ` ${line}`}
+          </tspan>
+        ))}
       </text>
     )
   if (module.durable.length === 0 || !hasCards) return null

@@ -1,6 +1,8 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
+import { listCustomMessageFields, shortenWithEllipsis } from '../../../protocols/custom/messages.ts'
+import type { CustomMessage } from '../../../protocols/custom/state.ts'
 import {
   type BezierCurve,
   distance,
@@ -16,7 +18,7 @@ import {
   type DrawnMessage,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
-import { visibleMessages } from '../../../scene/visibleMessages.ts'
+import { messagesByImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
 import { type CustomFigureLayout, type CustomNodeBox, getNodeBoxRect } from './nodeBoxes.ts'
 
 /** How far a path may curve to its right, in order of preference. The curve keeps a request and its reply apart. */
@@ -29,6 +31,10 @@ const POSITIONS_IN_SECTION = [0.5, 0.7, 0.3, 0.9, 0.1]
 const MAX_LABELS = 8
 /** Among many nodes, a label covers the captions. */
 const MAX_LABELS_IN_GRID = 2
+const MAX_TYPE_CHARACTERS = 18
+const MAX_VALUES_CHARACTERS = 18
+/** With more messages in flight, the figure has no space for their values. */
+const MAX_MESSAGES_WITH_VALUES = 24
 
 /** Returns the point near the outline of a node that faces `target`. */
 function findPointOnOutline(box: CustomNodeBox, target: Point, gap: number): Point {
@@ -78,7 +84,18 @@ function findPositionsInQueue(record: MessageRecord, inFlight: readonly MessageR
   return POSITIONS_IN_SECTION.map((offset) => QUEUE.front - (QUEUE.length * (index + offset)) / queue.length)
 }
 
-/** Lays out the messages in flight, the most important last. */
+/** Adds the values of a message's fields to its label, as in: accept(2, 'red'). */
+function appendFieldValues(label: string, message: unknown): string {
+  const values = listCustomMessageFields(message as CustomMessage).map(({ value }) => value)
+  return values.length === 0 ? label : `${label}(${shortenWithEllipsis(values.join(', '), MAX_VALUES_CHARACTERS)})`
+}
+
+const countLabels = (messages: readonly DrawnMessage[]): number => messages.filter(({ small }) => !small).length
+
+/**
+ * Lays out the messages in flight, the most important last. The most important messages also show their values, as
+ * long as no other message loses its label.
+ */
 export function layOutCustomMessages(
   frame: Frame<unknown>,
   layout: CustomFigureLayout,
@@ -91,7 +108,7 @@ export function layOutCustomMessages(
     return {
       record,
       look,
-      label: formatLabel(record.message),
+      label: shortenWithEllipsis(formatLabel(record.message), MAX_TYPE_CHARACTERS),
       candidates: (isDot: boolean) =>
         candidatePositionsAlongPaths(
           findPaths(...ends, layout).slice(0, isDot ? 1 : 3),
@@ -99,10 +116,22 @@ export function layOutCustomMessages(
         ),
     }
   })
-  return placeMessages(routes, {
+  const constraints = {
     obstacles: nodes.flatMap((box) => [getNodeBoxRect(box), ...(box.caption ? [{ ...box.caption, weight: 1 }] : [])]),
     area: { left: network.x, right: network.x + network.width, top: network.y, bottom: network.y + network.height },
     maxLabels: nodes.length > MAX_LABELS ? MAX_LABELS_IN_GRID : MAX_LABELS,
-    maxLabelLength: 18,
-  })
+  }
+  const plain = placeMessages(routes, constraints)
+  if (routes.length > MAX_MESSAGES_WITH_VALUES) return plain
+  const ranked = messagesByImportance(frame).map(({ record }) => record.id)
+  for (let count = countLabels(plain); count > 0; count--) {
+    const withValues = routes.map((route) =>
+      ranked.indexOf(route.record.id) < count
+        ? { ...route, label: appendFieldValues(route.label, route.record.message) }
+        : route,
+    )
+    const placed = placeMessages(withValues, constraints)
+    if (countLabels(placed) >= countLabels(plain)) return placed
+  }
+  return plain
 }
