@@ -10,7 +10,8 @@ export default {
 
   onStart(_state, ctx) {
     ctx.setTimer('timeout', 100) // milliseconds
-    if (ctx.self !== 'C') return ctx.say(`${ctx.self} waits for prepare.`)
+    if (ctx.self !== 'C')
+      return ctx.say(`${ctx.self} starts a timer to limit its wait for C.`)
     ctx.broadcast({ type: 'prepare' })
     ctx.say('Coordinator C asks each participant whether it can commit.')
   },
