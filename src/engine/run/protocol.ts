@@ -94,6 +94,8 @@ export function propertySuiteOf<S>(
 interface ProtocolScript<S, T, C> {
   /** Returns the instructions that run before the scenario's first action, one step each, in order. */
   startupInstructions?(scenario: Scenario, world: World<S>): Iterable<KernelInstruction<C>>
+  /** Returns the number of startup steps that a user action cannot interrupt. An earlier action waits until they end. */
+  uninterruptedSteps?(scenario: Scenario): number
   /**
    * Returns the reasons why an action is not possible in the current world, or an empty list if it is possible. The
    * action has already passed schema validation.

@@ -105,7 +105,7 @@ export class ScenarioRun<S, M, T, C> {
     }))
     const actions = scenario.actions.map((action, index): IndexedAction => ({ action, index }))
     this.#planned = actions.filter(({ action }) => action.at_step === undefined)
-    this.#userActionsByStep = groupUserActionsByStep(actions)
+    this.#userActionsByStep = groupUserActionsByStep(actions, protocol.script?.uninterruptedSteps?.(scenario) ?? 0)
     this.#until_us = scenario.until_ms === undefined ? Number.POSITIVE_INFINITY : fromMilliseconds(scenario.until_ms)
   }
 
@@ -333,12 +333,13 @@ export function instructionsForAction<S, M, T, C>(
   return [says === undefined ? common : { ...common, note: { says } }]
 }
 
-function groupUserActionsByStep(actions: readonly IndexedAction[]): Map<number, IndexedAction[]> {
+function groupUserActionsByStep(actions: readonly IndexedAction[], firstStep: number): Map<number, IndexedAction[]> {
   const byStep = new Map<number, IndexedAction[]>()
   for (const entry of actions) {
     const { at_step } = entry.action
     if (at_step === undefined) continue
-    byStep.set(at_step, [...(byStep.get(at_step) ?? []), entry])
+    const step = Math.max(at_step, firstStep)
+    byStep.set(step, [...(byStep.get(step) ?? []), entry])
   }
   return byStep
 }

@@ -16,6 +16,11 @@ type CustomProtocol = LabProtocol<CustomNodeState, CustomMessage, CustomTimer, C
 
 const moduleOf = (config: unknown): ProtocolModule => loadProtocolModule((config as CustomConfig).source)
 
+function nodesToStart(config: unknown): readonly string[] {
+  const { nodes, handlers } = moduleOf(config)
+  return handlers.onStart === undefined ? [] : nodes
+}
+
 /** Runs the protocol that the user wrote in `config.source`. An error in that code throws a `ProtocolCodeError`. */
 const customProtocol: CustomProtocol = {
   lab: 'custom',
@@ -41,11 +46,10 @@ const customProtocol: CustomProtocol = {
     crashed: world.addresses.filter((node) => world.status(node) === 'crashed'),
   }),
   script: {
-    startupInstructions({ config }) {
-      const { nodes, handlers } = moduleOf(config)
-      if (handlers.onStart === undefined) return []
-      return nodes.map((node) => createCommandInstruction(node, { do: 'start', handler: 'onStart' }))
-    },
+    startupInstructions: ({ config }) =>
+      nodesToStart(config).map((node) => createCommandInstruction(node, { do: 'start', handler: 'onStart' })),
+    // The model checker runs every onStart first, so no run may do otherwise.
+    uninterruptedSteps: ({ config }) => nodesToStart(config).length,
     checkPreconditions: ({ do: verb, node }, world) =>
       verb === 'command' && world.status(node as string) === 'crashed'
         ? [{ path: '', text: `Node ${node} cannot run a command, because it has crashed.` }]

@@ -94,6 +94,9 @@ export function applyUserActions(
   const { protocol, frame, cursor } = opened
   const [first, ...others] = actions
   if (first === undefined) return { ok: true, next: opened }
+  const firstStep = Math.min(protocol.script?.uninterruptedSteps?.(opened.scenario) ?? 0, opened.recording.length)
+  if (cursor < firstStep)
+    return applyUserActions({ ...opened, cursor: firstStep, frame: opened.recording.frame(firstStep) }, actions, steps)
   const refused = validateChallengeActions(opened, actions)
   if (refused.length > 0) return { ok: false, faults: refused }
   if (first.do === 'deliver' && opened.scenario.network.fifo && hasEarlierMessageInChannel(opened, first.message))

@@ -203,3 +203,10 @@ test('validation refuses an invariant that throws for the initial states', () =>
   const errors = validationErrors(customDocument('invariants: { Safe: (all) => all[5].log }'))
   expect(errors).toEqual([expect.stringMatching(/^config\.source: .*line 2/)])
 })
+
+test('a button click waits until every node has run onStart', () => {
+  const members = `
+    onStart(state) { state.log.push('start') }, commands: { click(state) { state.log.push('click') } }`
+  const { nodes } = run(members, { actions: [command('click', 'B', { at_step: 0 })] })
+  expect(nodes.B.log).toEqual(['start', 'click'])
+})
