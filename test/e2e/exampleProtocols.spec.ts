@@ -17,7 +17,7 @@ const INVARIANTS = {
   'primary-backup': 'UniqueTickets',
 }
 
-const violationNote = (page: Page) => page.locator('[data-figure] [data-violation]')
+const violationNote = (page: Page) => page.locator('[data-figure] [data-violated-invariants]')
 
 async function expectCounterexampleToReplay(page: Page) {
   await expect(modelChecker.result(page)).toHaveAttribute('data-outcome', 'violated', SEARCH)
