@@ -1,0 +1,103 @@
+// The entry points are in programSandbox.ts:
+//   await loadSparkSandbox()
+//   runSparkProgram(program: SparkProgram, results: readonly SparkRecord[], budget?): SparkProgramState
+// Bad user code makes that function and the methods below throw a `UserCodeError` (sandbox/codeError.ts), which has a
+// `reason`, a `line` and a `column`.
+
+/** Any JSON value. A pair is an array with two elements. */
+export type SparkRecord =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly SparkRecord[]
+  | { readonly [field: string]: SparkRecord }
+
+export type SparkRecords = readonly SparkRecord[]
+
+export interface SparkProgram {
+  readonly source: string
+  /** `data` has one character per UTF-8 byte. `sc.textFile` reads the file with the given name, or else all files. */
+  readonly files: readonly { readonly name: string; readonly data: string }[]
+  /** The default number of partitions of `sc.parallelize`. In Spark, it is the number of cores of all executors. */
+  readonly defaultParallelism: number
+}
+
+export type RddOperation =
+  | 'textFile'
+  | 'parallelize'
+  | 'map'
+  | 'flatMap'
+  | 'filter'
+  | 'mapValues'
+  | 'keys'
+  | 'values'
+  | 'union'
+  | 'distinct'
+  | 'groupByKey'
+  | 'reduceByKey'
+  | 'join'
+  | 'partitionBy'
+
+export type RddDependency =
+  /** Partition `p` needs partition `p - offset` of the parent, if that exists. Only `union` has an offset above 0. */
+  | { readonly kind: 'narrow'; readonly parent: number; readonly offset: number }
+  /** Every partition needs records from every partition of the parent. Shuffles are numbered from 0. */
+  | { readonly kind: 'shuffle'; readonly parent: number; readonly shuffle: number }
+
+/** One node of the lineage graph. Each operation creates one RDD, even where Spark uses several internally. */
+export interface Rdd {
+  /** The index in the lineage. Parents have smaller ids than their children. */
+  readonly id: number
+  /** The variable that the source assigns the RDD to. Null for an RDD in the middle of a chain of calls. */
+  readonly name: string | null
+  readonly operation: RddOperation
+  /** The position of the call in the source, starting at 1. All iterations of a loop have the same position. */
+  readonly line: number
+  readonly column: number
+  /** The number of earlier RDDs from the same position: 0 in the first iteration of a loop, 1 in the second. */
+  readonly iteration: number
+  readonly partitions: number
+  /** 'hash' if each key is known to be in the partition that `HashPartitioner(partitions)` assigns to it. */
+  readonly partitioner: 'hash' | null
+  readonly dependencies: readonly RddDependency[]
+  /** Whether the program has called `cache()` on the RDD so far. */
+  readonly isCached: boolean
+  /** Only for `textFile`: the bytes of the input that each partition reads. */
+  readonly splits?: readonly { readonly file: number; readonly offset: number; readonly length: number }[]
+}
+
+export interface RddAction {
+  readonly operation: 'collect' | 'count' | 'reduce' | 'take'
+  readonly rdd: number
+  readonly line: number
+  /** Only for `take`: the number of records. */
+  readonly count?: number
+}
+
+/** The program, paused at an action or finished. It holds functions, so keep only `rdds` and `action` in a state. */
+export interface SparkProgramState {
+  /** Every RDD that the program has created so far. */
+  readonly rdds: readonly Rdd[]
+  /** The first action that has no result yet. Null if the program has finished. */
+  readonly action: RddAction | null
+  /**
+   * Computes one partition. `inputs` has one list for each dependency: the records of the parent's partition (none if
+   * a `union` does not need this parent), or the shuffle buckets for this partition, concatenated in map task order.
+   */
+  computePartition(rdd: number, partition: number, inputs: readonly SparkRecords[]): SparkRecords
+  /**
+   * The map side of a shuffle: divides one partition of the parent into one bucket for each partition of the child.
+   * `reduceByKey` and `distinct` combine the records first.
+   */
+  writeShuffle(shuffle: number, records: SparkRecords): readonly SparkRecords[]
+  /**
+   * The partitions that the action's next job must compute, or none if the action is complete. Only `take` can need
+   * several jobs. `taskResults` holds the results of the earlier jobs, by partition.
+   */
+  nextJobPartitions(taskResults: readonly SparkRecords[]): readonly number[]
+  /** What a task of the final stage sends to the driver: its records, `[count]`, or `[reduced value]`. */
+  computeTaskResult(records: SparkRecords): SparkRecords
+  /** The value that the action returns to the program. `taskResults` is in the order of the partitions. */
+  mergeTaskResults(taskResults: readonly SparkRecords[]): SparkRecord
+}
