@@ -1,6 +1,6 @@
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
+import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../engine/scenario/validationError.ts'
-import { ProtocolCodeError } from '../protocols/custom/runtime/codeError.ts'
 import type { CliOptionSpec } from './arguments.ts'
 import { formatDidYouMean, parseCliArguments, validateCliOptions } from './arguments.ts'
 import { cliCommandPrefix, readPackageVersion } from './installation.ts'
@@ -108,7 +108,7 @@ function reportError(error: unknown): number {
       [...lines.slice(0, MAX_PRINTED_ERRORS), ...(more > 0 ? [`… and ${more} more`] : [])].join('\n'),
     )
   }
-  if (error instanceof PendingEventLimitError || error instanceof ProtocolCodeError)
+  if (error instanceof PendingEventLimitError || error instanceof UserCodeError)
     return reportInvalidInput(error.message)
   if (error instanceof OutputError) {
     // The reading process, such as `head`, closed the pipe. This is not an error.

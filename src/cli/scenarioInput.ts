@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
+import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import type { ProtocolOptions } from '../libraryTypes.ts'
-import { ProtocolCodeError } from '../protocols/custom/runtime/codeError.ts'
 import type { CliOptionValues } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { InputError } from './portable/inputError.ts'
@@ -34,7 +34,7 @@ export async function runVerbOnScenario(
     const scenarioText = await createProtocolScenarioText(text, options, { title: basename(name), optionPrefix: '--' })
     return await runVerb(scenarioText, verbOptions)
   } catch (error) {
-    if (!(error instanceof ProtocolCodeError)) throw error
+    if (!(error instanceof UserCodeError)) throw error
     throw new InputError([{ path: error.line === null ? name : `${name}:${error.line}`, text: error.reason }])
   }
 }

@@ -1,9 +1,9 @@
+import { isLastRecordIncomplete, readRecordsOfSplit } from '../../src/engine/input/recordReader.ts'
+import { encodeUtf8 } from '../../src/engine/input/utf8.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../src/protocols/mapreduce/config.ts'
-import { encodeUtf8 } from '../../src/protocols/mapreduce/data/byteStrings.ts'
-import { isLastRecordIncomplete, readRecordsOfSplit } from '../../src/protocols/mapreduce/data/recordReader.ts'
 import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {

@@ -1,13 +1,14 @@
+import { type InputSplitByteRange, inputSplitRanges } from '../../src/engine/input/inputSplits.ts'
+import { isLastRecordIncomplete, readRecordsOfSplit } from '../../src/engine/input/recordReader.ts'
+import type { ByteString } from '../../src/engine/input/utf8.ts'
+import { decodeUtf8 } from '../../src/engine/input/utf8.ts'
 import { hadoopTaskCounters } from '../../src/protocols/mapreduce/counters.ts'
-import { decodeUtf8 } from '../../src/protocols/mapreduce/data/byteStrings.ts'
-import { type InputSplitByteRange, inputSplitRanges } from '../../src/protocols/mapreduce/data/inputSplits.ts'
-import { isLastRecordIncomplete, readRecordsOfSplit } from '../../src/protocols/mapreduce/data/recordReader.ts'
 import {
   executeMapTask,
   executeReduceTask,
   type JobProcessingOptions,
 } from '../../src/protocols/mapreduce/data/taskExecution.ts'
-import type { ByteString, KeyValuePair } from '../../src/protocols/mapreduce/state.ts'
+import type { KeyValuePair } from '../../src/protocols/mapreduce/state.ts'
 
 /**
  * Computes the expected output of `wordcount` by running the lab's map and reduce tasks sequentially, without a

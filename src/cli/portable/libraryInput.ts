@@ -1,5 +1,5 @@
+import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import type { ProtocolOptions } from '../../libraryTypes.ts'
-import { ProtocolCodeError } from '../../protocols/custom/runtime/codeError.ts'
 import { InputError } from './inputError.ts'
 import { createProtocolScenarioText, isProtocolSource, rejectProtocolOptions } from './protocolScenario.ts'
 import { formatProtocolAsSource, isProtocolDefinition, PASS_THE_TEXT_ADVICE } from './protocolSource.ts'
@@ -16,7 +16,7 @@ export async function withScenarioText<Result>(
   try {
     return await task(await toScenarioText(input, options))
   } catch (error) {
-    if (!(error instanceof ProtocolCodeError)) throw error
+    if (!(error instanceof UserCodeError)) throw error
     // The lines of a copied object differ from the lines of the user's file.
     const text = isProtocolDefinition(input) ? explainErrorInCopy(error.reason) : error.message
     throw new InputError([{ path: isProtocol(input) ? 'protocol' : 'config.source', text }])

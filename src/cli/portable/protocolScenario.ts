@@ -9,7 +9,7 @@ export const isProtocolSource = (text: string): boolean => !/^\s*[{[]/.test(text
 
 /**
  * Returns the JSON of a scenario that runs a protocol. The source is evaluated only in the sandbox. Throws a
- * ProtocolCodeError if the source is invalid, and an InputError if a command is unknown.
+ * UserCodeError if the source is invalid, and an InputError if a command is unknown.
  *
  * @param optionPrefix the text before the name of an option in an error message, such as `--`.
  */

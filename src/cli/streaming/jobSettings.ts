@@ -1,7 +1,7 @@
+import type { ByteString } from '../../engine/input/utf8.ts'
+import { encodeUtf8 } from '../../engine/input/utf8.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
-import { encodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
 import { findInvalidKeyFieldOptions, type KeyFieldOptions } from '../../protocols/mapreduce/hadoop/keyFields.ts'
-import type { ByteString } from '../../protocols/mapreduce/state.ts'
 import {
   describeOtherProperty,
   findHadoopPropertyId,

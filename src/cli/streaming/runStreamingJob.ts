@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { basename, relative, resolve } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { countInputSplits } from '../../protocols/mapreduce/data/inputSplits.ts'
+import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import { invocationFolder } from '../installation.ts'
 import { InputError } from '../portable/inputError.ts'
 import { listStreamingInputFiles, type StreamingInputFile } from './run/inputPaths.ts'

@@ -1,6 +1,6 @@
+import type { ByteString } from '../../engine/input/utf8.ts'
 import type { KeyFieldOptions } from '../../protocols/mapreduce/hadoop/keyFields.ts'
 import type { KeyValueFormat } from '../../protocols/mapreduce/hadoop/keyValueLines.ts'
-import type { ByteString } from '../../protocols/mapreduce/state.ts'
 
 /** A mapper, combiner or reducer. */
 export interface StreamingCommand {

@@ -1,4 +1,4 @@
-import type { ByteString } from '../../protocols/mapreduce/state.ts'
+import type { ByteString } from '../../engine/input/utf8.ts'
 
 export interface StreamingRunOptions {
   /** Called a few times per second, and when the last task has finished. */

@@ -1,9 +1,9 @@
+import { countInputSplits, inputSplitRanges } from '../../engine/input/inputSplits.ts'
+import { splitTextIntoLines } from '../../engine/input/lineEndings.ts'
+import { byteRangeOfLinesInSplit } from '../../engine/input/recordReader.ts'
+import type { ByteString } from '../../engine/input/utf8.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
-import { countInputSplits, inputSplitRanges } from '../../protocols/mapreduce/data/inputSplits.ts'
-import { splitTextIntoLines } from '../../protocols/mapreduce/data/lineEndings.ts'
-import { byteRangeOfLinesInSplit } from '../../protocols/mapreduce/data/recordReader.ts'
-import type { ByteString } from '../../protocols/mapreduce/state.ts'
 
 /** Returns the total number of splits that the files are divided into. */
 export function countSplitsOfFiles(files: readonly ByteString[], splitBytes: number): number {

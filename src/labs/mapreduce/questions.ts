@@ -1,5 +1,7 @@
+import type { ByteString } from '../../engine/input/utf8.ts'
 import { nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { javaStringHash } from '../../engine/text/javaStringHash.ts'
 import type { QuestionGenerator } from '../../features/predict/question.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { keyAsText, withoutTuplePrefix } from '../../protocols/mapreduce/data/keys.ts'
@@ -8,12 +10,11 @@ import {
   alphabetIndexOfFirstLetter,
   formatReducerLetterRange,
   hadoopTextHash,
-  javaStringHash,
 } from '../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
 import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
-import type { ByteString, MapAttempt, MapReduceState, MapReduceWorkerState } from '../../protocols/mapreduce/state.ts'
+import type { MapAttempt, MapReduceState, MapReduceWorkerState } from '../../protocols/mapreduce/state.ts'
 import { formatQuotedKey } from '../../protocols/mapreduce/text/phrases.ts'
 import { findValuesForKey } from './follow-word/wordEvents.ts'
 

@@ -1,10 +1,10 @@
+import type { ByteString } from '../../engine/input/utf8.ts'
+import { decodeUtf8, encodeUtf8 } from '../../engine/input/utf8.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { decodeUtf8, encodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
 import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
-import type { ByteString } from '../../protocols/mapreduce/state.ts'
 import { configuredSplitBytes, countSplitsOfFiles, findSplitSizeForMapCount } from './jobSizes.ts'
 
 /** A sample text that ships with the app. */

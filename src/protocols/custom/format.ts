@@ -3,6 +3,7 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, scenarioSchema, textSchema } from '../../engine/scenario/schema.ts'
 import { isObject, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import {
   type DocumentPath,
   type IsValidAtPath,
@@ -11,7 +12,6 @@ import {
 } from '../../engine/scenario/validationError.ts'
 import { actionsAcceptedBySchema } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
-import { ProtocolCodeError } from './runtime/codeError.ts'
 import { PROTOCOL_LIMITS } from './runtime/limits.ts'
 import { checkProtocolInvariants, loadProtocolModule } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
@@ -53,7 +53,7 @@ export const customScenarioFormat: ScenarioFormat = {
         ...validateExpectedInvariants(module, document.expect, isValidAt),
       ]
     } catch (error) {
-      if (error instanceof ProtocolCodeError) return [{ path: 'config.source', text: error.message }]
+      if (error instanceof UserCodeError) return [{ path: 'config.source', text: error.message }]
       throw error
     }
   },

@@ -21,7 +21,7 @@ function nodesToStart(config: unknown): readonly string[] {
   return handlers.onStart === undefined ? [] : nodes
 }
 
-/** Runs the protocol that the user wrote in `config.source`. An error in that code throws a `ProtocolCodeError`. */
+/** Runs the protocol that the user wrote in `config.source`. An error in that code throws a `UserCodeError`. */
 const customProtocol: CustomProtocol = {
   lab: 'custom',
   format: customScenarioFormat,

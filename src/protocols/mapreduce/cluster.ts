@@ -1,8 +1,8 @@
+import type { ByteString } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { contentsOfFileData } from '../hdfs/fileData.ts'
 import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
 import {
-  type ByteString,
   MAPREDUCE_CLIENT,
   MAPREDUCE_MASTER,
   type MapReduceClientState,

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
 import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
@@ -19,7 +20,6 @@ import {
   workerConfigsOf,
 } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
-import { countInputSplits } from './data/inputSplits.ts'
 import { mapReduceProperties } from './properties.ts'
 import { recordedOutputLines } from './recorded/replay.ts'
 import { whyRecordingForbidsMutation } from './recorded/restrictions.ts'

@@ -9,6 +9,8 @@ import {
   VERDICT_NOT_APPLICABLE,
   verdictFromOffenders,
 } from '../../engine/checker/property.ts'
+import { readRecordsOfSplit } from '../../engine/input/recordReader.ts'
+import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import {
   checkAppendedAtLeastOnce,
@@ -22,12 +24,10 @@ import {
 import type { BlockInfo } from '../hdfs/state.ts'
 import { lastJobWithInput } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
-import { decodeUtf8 } from './data/byteStrings.ts'
 import { countOutputLines, findUnexpectedPairs, type OutputLineCounts } from './data/compareOutput.ts'
 import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
 import { formatOutputFile } from './data/outputFile.ts'
 import { parsePairs } from './data/pairs.ts'
-import { readRecordsOfSplit } from './data/recordReader.ts'
 import { executeMapTask, executeReduceTask } from './data/taskExecution.ts'
 import { checkRecordedOutput, RECORDED_OUTPUT_PROPERTY } from './recorded/recordedOutput.ts'
 import {

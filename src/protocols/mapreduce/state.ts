@@ -1,3 +1,4 @@
+import type { ByteString } from '../../engine/input/utf8.ts'
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type {
   BlockAwaitingPipelineAck,
@@ -27,12 +28,6 @@ export type MapReduceTaskKind = 'map' | 'reduce'
 
 /** Where a map task's input is stored relative to its worker: on the same node, in the same rack, or elsewhere. */
 export type DataLocality = 'node' | 'rack' | 'remote'
-
-/**
- * A string in which each character is one byte (0..255). Data on disks and in messages uses this form, so that sizes
- * and boundaries match Hadoop's. `decodeUtf8` converts it to text.
- */
-export type ByteString = string
 
 /** A number, a string, or a list or object as JSON. A string that looks like a number or JSON begins with `STRING_TYPE_PREFIX`. */
 export type ValueOfPair = number | ByteString

@@ -2,9 +2,9 @@ import { createContext } from 'react'
 import { createStore } from 'zustand'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { ProtocolCodeError } from '../../protocols/custom/runtime/codeError.ts'
 import { type AnyProtocol, getLoadedProtocol } from '../../protocols/registry.ts'
 import { getCachedBuiltInScenario, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../notices.ts'
@@ -113,11 +113,11 @@ const frameOf = (recording: Recording<unknown>, cursor: number) =>
   recording.frame(cursor, useView.getState().revealsFuture)
 
 /** Applying a change may already run a protocol that the user wrote. If that code fails, the change is refused. */
-function catchProtocolCodeError(applyChange: () => SessionChangeResult): SessionChangeResult {
+function catchUserCodeError(applyChange: () => SessionChangeResult): SessionChangeResult {
   try {
     return applyChange()
   } catch (error) {
-    if (error instanceof ProtocolCodeError) return { ok: false, faults: [{ path: '', text: error.message }] }
+    if (error instanceof UserCodeError) return { ok: false, faults: [{ path: '', text: error.message }] }
     throw error
   }
 }
@@ -231,7 +231,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
 
     /** Shows the result of a user's action or edit, and adds it to the undo history. */
     function finish(applyChange: () => SessionChangeResult, what: UndoEntry['change']): readonly ValidationError[] {
-      const outcome = catchProtocolCodeError(applyChange)
+      const outcome = catchUserCodeError(applyChange)
       const { opened, undoHistory } = get()
       if (!outcome.ok) return outcome.faults
       if (opened === undefined) return []

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import { describe, expect, inject, test } from 'vitest'
-import { countInputSplits } from '../../../src/protocols/mapreduce/data/inputSplits.ts'
+import { countInputSplits } from '../../../src/engine/input/inputSplits.ts'
 import {
   countWordsInChunks,
   createSameThreadWordCounter,

@@ -1,5 +1,5 @@
 import { closeSync, openSync, writeSync } from 'node:fs'
-import type { ByteString } from '../../../protocols/mapreduce/state.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import { OutputError } from '../../output.ts'
 
 /** Up to this length, a loop is faster than a call of the native copy function. */

@@ -1,5 +1,5 @@
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import { createKeyComparator } from '../../../protocols/mapreduce/hadoop/keyComparator.ts'
-import type { ByteString } from '../../../protocols/mapreduce/state.ts'
 import { ByteBuffer } from './byteBuffer.ts'
 import type { StreamingJobContext } from './jobContext.ts'
 import { withMergedRuns } from './mergeRuns.ts'

@@ -1,4 +1,4 @@
-import { CARRIAGE_RETURN, LINE_FEED } from '../../../protocols/mapreduce/data/lineEndings.ts'
+import { CARRIAGE_RETURN, LINE_FEED } from '../../../engine/input/lineEndings.ts'
 
 /** Receives a line without its line ending. The bytes are valid only during the call. */
 export type LineHandler = (bytes: Buffer, start: number, end: number) => void

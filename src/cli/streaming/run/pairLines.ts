@@ -1,4 +1,4 @@
-import { LINE_FEED } from '../../../protocols/mapreduce/data/lineEndings.ts'
+import { LINE_FEED } from '../../../engine/input/lineEndings.ts'
 import type { KeyValueFormat } from '../../../protocols/mapreduce/hadoop/keyValueLines.ts'
 import type { ByteBuffer } from './byteBuffer.ts'
 import type { LineHandler } from './lineSplitter.ts'

@@ -4,7 +4,7 @@
 // the same key, exactly as the reducer reads them. A merge therefore compares and copies blocks, not lines.
 
 import { closeSync, openSync, readSync } from 'node:fs'
-import { LINE_FEED } from '../../../protocols/mapreduce/data/lineEndings.ts'
+import { LINE_FEED } from '../../../engine/input/lineEndings.ts'
 import { BufferedFile, IO_CHUNK_BYTES } from './byteBuffer.ts'
 import type { PairHandler } from './pairLines.ts'
 

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs'
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import { sizeWithLengthField } from '../../../protocols/mapreduce/data/pairs.ts'
-import type { ByteString } from '../../../protocols/mapreduce/state.ts'
 import type { StreamingMapRecording, StreamingPair } from '../streamingResult.ts'
 import { combineSortedRuns } from './combiner.ts'
 import type { StreamingJobContext } from './jobContext.ts'

@@ -1,4 +1,4 @@
-import type { ByteString } from '../../../protocols/mapreduce/state.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { StreamingPair, StreamingRecordingLimits } from '../streamingResult.ts'
 import type { LineHandler } from './lineSplitter.ts'
 import type { PairHandler } from './pairLines.ts'

@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer'
+import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../engine/scenario/scenario.ts'
-import { inputSplitRanges } from '../../../protocols/mapreduce/data/inputSplits.ts'
 import type { KeyFieldOptions } from '../../../protocols/mapreduce/hadoop/keyFields.ts'
 import {
   checksumOfMapInput,
@@ -8,7 +9,6 @@ import {
   checksumOfReduceTask,
 } from '../../../protocols/mapreduce/recorded/checksums.ts'
 import type { RecordedJob, RecordedPair } from '../../../protocols/mapreduce/recorded/schema.ts'
-import type { ByteString } from '../../../protocols/mapreduce/state.ts'
 import type { StreamingJob } from '../streamingJob.ts'
 import type { StreamingPair, StreamingRecording } from '../streamingResult.ts'
 import { commandsForScenario, fileNamesForScenario, shortenedTo } from './displayNames.ts'

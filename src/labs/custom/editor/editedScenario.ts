@@ -1,8 +1,8 @@
 import { Recorder } from '../../../engine/record/recorder.ts'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../../engine/scenario/scenario.ts'
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
-import { ProtocolCodeError } from '../../../protocols/custom/runtime/codeError.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../protocols/registry.ts'
 import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
@@ -10,7 +10,7 @@ import { recordingStepLimit } from '../../../store/session/session.ts'
 
 /**
  * Returns the scenario with other code, and without the parts that no longer fit, such as an action for a removed node.
- * Throws a `ProtocolCodeError` if the code cannot be loaded.
+ * Throws a `UserCodeError` if the code cannot be loaded.
  */
 export function withProtocolSource(scenario: Scenario, source: string): Scenario {
   // Validation would also report an error in the code, but without its line number.
@@ -38,7 +38,7 @@ export function withProtocolSource(scenario: Scenario, source: string): Scenario
     },
     scenarioFormats,
   )
-  if (!second.ok) throw new ProtocolCodeError(formatErrorLines(second.faults).join(' '))
+  if (!second.ok) throw new UserCodeError(formatErrorLines(second.faults).join(' '))
   return second.scenario
 }
 

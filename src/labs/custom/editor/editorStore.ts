@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
-import { ProtocolCodeError } from '../../../protocols/custom/runtime/codeError.ts'
 import { stopPlayback } from '../../../store/player/player.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -31,7 +31,7 @@ interface ProtocolEditorState {
   readonly draft: ProtocolDraft | undefined
   readonly isDraftSaved: boolean
   /** The reason why `text` does not run. */
-  readonly error: ProtocolCodeError | undefined
+  readonly error: UserCodeError | undefined
   /**
    * Set if an edit left out actions that name a missing node or command. The next edit tries `all` actions again,
    * because the user may be halfway through retyping a name.
@@ -119,7 +119,7 @@ export const hasRunStoppedEarly = ({ recording, isRecording }: LoadedRun): boole
   !isRecording && !recording.complete
 
 function showError(thrown: unknown, signal: AbortSignal): void {
-  const error = thrown instanceof ProtocolCodeError ? thrown : new ProtocolCodeError(thrownErrorMessage(thrown))
+  const error = thrown instanceof UserCodeError ? thrown : new UserCodeError(thrownErrorMessage(thrown))
   if (!signal.aborted) setState({ error })
 }
 

@@ -1,3 +1,4 @@
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { formatHdfsFailure } from '../../../protocols/hdfs/failures.ts'
@@ -9,7 +10,6 @@ import {
 } from '../../../protocols/hdfs/fileData.ts'
 import type { HdfsClientState, NamenodeState } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceCluster } from '../../../protocols/mapreduce/cluster.ts'
-import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { CLIENT_PHASE_LABELS } from '../../mapreduce/text/statusText.ts'
 

@@ -1,7 +1,7 @@
 import { type ChangeEvent, type FormEvent, useState } from 'react'
+import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { decodeUtf8, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'

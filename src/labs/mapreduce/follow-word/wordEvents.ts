@@ -1,12 +1,12 @@
+import { type ByteString, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { encodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { keyAsText, keysShownAs, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePair, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
-  type ByteString,
   type KeyValuePair,
   type MapAttempt,
   type MapReduceState,

@@ -1,13 +1,13 @@
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
+import { javaStringHash } from '../../../engine/text/javaStringHash.ts'
 import type { CausalChainEntry } from '../../../features/why/causalChain.ts'
 import type { LabExplanations } from '../../../features/why/labExplanations.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import {
   alphabetIndexOfFirstLetter,
   formatReducerLetterRange,
   hadoopTextHash,
-  javaStringHash,
 } from '../../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'

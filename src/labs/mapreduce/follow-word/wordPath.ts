@@ -1,4 +1,4 @@
-import { encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { reducerForKey } from '../../../protocols/mapreduce/data/partitioners.ts'
 import { curveToSvgPath, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 import { boxAtJobColumnAndRow, type JobLayout } from '../layout/jobLayout.ts'

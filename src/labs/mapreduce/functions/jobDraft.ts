@@ -1,7 +1,7 @@
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
-import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import type { UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'

@@ -1,6 +1,7 @@
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { encodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'

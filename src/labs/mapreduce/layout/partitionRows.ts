@@ -1,4 +1,5 @@
-import { encodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'

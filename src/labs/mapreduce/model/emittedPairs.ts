@@ -1,22 +1,18 @@
+import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { contentsOfFileData } from '../../../protocols/hdfs/fileData.ts'
 import type { FileReadProgress } from '../../../protocols/hdfs/state.ts'
 import { PREVIEW_LINE_LIMITS } from '../../../protocols/mapreduce/constants.ts'
-import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { keyAsText, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
-import { readRecordsOfSplit } from '../../../protocols/mapreduce/data/recordReader.ts'
 import {
   type JobProcessingOptions,
   mapEachRecord,
   wordCountMap,
 } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { recordedMapperOutput } from '../../../protocols/mapreduce/recorded/replay.ts'
-import type {
-  ByteString,
-  KeyValuePair,
-  MapAttempt,
-  MapInputMode,
-  ValueOfPair,
-} from '../../../protocols/mapreduce/state.ts'
+import type { KeyValuePair, MapAttempt, MapInputMode, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { catchUserFunctionError, UserFunctionError } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 

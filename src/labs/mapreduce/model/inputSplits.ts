@@ -1,14 +1,11 @@
+import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
+import { splitTextIntoLines } from '../../../engine/input/lineEndings.ts'
+import { byteRangeOfLinesInSplit, findLineStart, firstRecordOffset } from '../../../engine/input/recordReader.ts'
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { contentsOfFileData } from '../../../protocols/hdfs/fileData.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import { inputSplitRanges } from '../../../protocols/mapreduce/data/inputSplits.ts'
-import { splitTextIntoLines } from '../../../protocols/mapreduce/data/lineEndings.ts'
-import {
-  byteRangeOfLinesInSplit,
-  findLineStart,
-  firstRecordOffset,
-} from '../../../protocols/mapreduce/data/recordReader.ts'
+import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import type {
   InputSplit,
   JobInputFile,

@@ -1,8 +1,8 @@
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
-  type ByteString,
   formatAttemptId,
   type KeyValuePair,
   type MapOutputPartition,

@@ -1,9 +1,8 @@
+import { type ByteString, decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
-import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { findReportOfReduceTask, parseOutputFile } from '../../../protocols/mapreduce/data/outputFile.ts'
 import { splitOutputLines } from '../../../protocols/mapreduce/recorded/replay.ts'
 import {
-  type ByteString,
   type KeyValuePair,
   MAPREDUCE_CLIENT,
   type MapReduceState,

@@ -1,3 +1,4 @@
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
@@ -11,7 +12,6 @@ import {
 import { alphabetIndexOfFirstLetter, formatReducerLetterRange } from '../../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
-  type ByteString,
   type FetchedPartition,
   formatAttemptId,
   type JobInputFile,

@@ -1,13 +1,8 @@
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import { sortKeysByDefault } from '../../../protocols/mapreduce/data/keys.ts'
 import { parseKeysWithValues, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { sortKeysIntoGroups } from '../../../protocols/mapreduce/data/shuffleRules.ts'
-import type {
-  ByteString,
-  KeyValuePair,
-  ReduceAttempt,
-  UserJobFunctions,
-  ValueOfPair,
-} from '../../../protocols/mapreduce/state.ts'
+import type { KeyValuePair, ReduceAttempt, UserJobFunctions, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { catchUserFunctionError, finishesWithinWorkLimit } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 

@@ -1,8 +1,9 @@
-import { encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { escapeRecordedKey } from '../../../protocols/mapreduce/recorded/replay.ts'
 import type { RecordedJob } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { keyOrderOfRecordedJob, partitionerOfRecordedJob } from '../../../protocols/mapreduce/recorded/shuffle.ts'
-import type { ByteString, KeyValuePair } from '../../../protocols/mapreduce/state.ts'
+import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 
 const keyCounts = new WeakMap<RecordedJob, readonly KeyValuePair[]>()

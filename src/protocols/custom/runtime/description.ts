@@ -1,5 +1,5 @@
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
-import { ProtocolCodeError } from './codeError.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
 import type { ProtocolCommand, ProtocolModule, SourceLineRange } from './types.ts'
 
@@ -28,7 +28,7 @@ class DescriptionError extends Error {
   }
 }
 
-/** Validates the default export of a module. Throws a `ProtocolCodeError`. */
+/** Validates the default export of a module. Throws a `UserCodeError`. */
 export function parseProtocolDescription(source: string, outline: SandboxValueOutline): Description {
   try {
     return { source, ...parseDefaultExport(outline) }
@@ -101,7 +101,7 @@ function parseFunction(outline: Outline, key: string, subject: string): SourceLi
   if (outline?.type !== 'function') throw new DescriptionError(key, `${subject} must be a function.`)
   if (outline.isPlain) return outline.lines
   const reason = `${subject} cannot be async or a generator, because it runs in one step. Use ctx.setTimer to do something later.`
-  throw new ProtocolCodeError(reason, { line: outline.lines.from })
+  throw new UserCodeError(reason, { line: outline.lines.from })
 }
 
 function parseNamed(outline: Outline, key: 'commands' | 'invariants') {
@@ -139,11 +139,11 @@ function suggest(given: string, names: readonly string[]): string | undefined {
 }
 
 /** The interpreter knows no positions of properties, so search the source. The default export is the fallback. */
-function errorAtKey(source: string, key: string, reason: string): ProtocolCodeError {
+function errorAtKey(source: string, key: string, reason: string): UserCodeError {
   const start = source.search(/\bexport\s+default\b/)
   const word = /^\w+/.exec(key)?.[0] ?? 'default'
   const offset = source.slice(Math.max(0, start)).search(new RegExp(`\\b${word}['"]?\\s*[:(,]`))
-  if (start < 0 && offset < 0) return new ProtocolCodeError(reason)
+  if (start < 0 && offset < 0) return new UserCodeError(reason)
   const lines = source.slice(0, Math.max(0, start) + Math.max(0, offset)).split('\n')
-  return new ProtocolCodeError(reason, { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 })
+  return new UserCodeError(reason, { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 })
 }

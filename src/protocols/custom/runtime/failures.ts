@@ -1,4 +1,4 @@
-import { ProtocolCodeError } from './codeError.ts'
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { PROTOCOL_FILE_NAME } from './setupScript.ts'
 
 /** The reason why a call into the sandbox failed. */
@@ -46,11 +46,11 @@ export function toProtocolCodeError(
   failure: ProtocolCallFailure,
   location?: string,
   fallbackLine?: number,
-): ProtocolCodeError {
+): UserCodeError {
   const { problem, advice } = explain(failure)
   const sentence = `${problem.replace(/\.$/, '')}${location === undefined ? '' : `, ${location}`}.`
   const [, line, column] = POSITION.exec(failure.stack) ?? []
-  return new ProtocolCodeError(advice === undefined ? sentence : `${sentence} ${advice}`, {
+  return new UserCodeError(advice === undefined ? sentence : `${sentence} ${advice}`, {
     line: line === undefined ? fallbackLine : Number(line),
     column: column === undefined ? null : Number(column),
   })

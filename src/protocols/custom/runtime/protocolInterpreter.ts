@@ -1,6 +1,6 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core'
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
-import { ProtocolCodeError } from './codeError.ts'
 import { assertDurableFieldsExist, parseProtocolDescription, type SandboxValueOutline } from './description.ts'
 import { PROTOCOL_LIMIT_FAILURES, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
@@ -24,10 +24,10 @@ interface SandboxCall {
   readonly json: string
   /** The work that the call may do. The work that it did is subtracted. */
   readonly budget: ProtocolWorkBudget
-  toError(failure: ProtocolCallFailure): ProtocolCodeError
+  toError(failure: ProtocolCallFailure): UserCodeError
 }
 
-/** Evaluates protocol modules and calls their functions. All methods throw a `ProtocolCodeError` for bad code. */
+/** Evaluates protocol modules and calls their functions. All methods throw a `UserCodeError` for bad code. */
 export class ProtocolInterpreter {
   readonly #interpreter: SandboxInterpreter
   readonly #entryPoint: QuickJSHandle
@@ -89,7 +89,7 @@ export class ProtocolInterpreter {
     }
     const words = [...new Set(source.match(/[A-Za-z_$][\w$]*/g))]
     const json = this.#enter('describe', JSON.stringify(words), context.unwrapResult(result))
-    if (json.length > MAX_OUTLINE_CHARACTERS) throw new ProtocolCodeError('The exported object is too large.')
+    if (json.length > MAX_OUTLINE_CHARACTERS) throw new UserCodeError('The exported object is too large.')
     const description = parseProtocolDescription(source, parseReply(json, toProtocolCodeError) as SandboxValueOutline)
     this.#enter('setNodes', JSON.stringify(description.nodes))
     return description

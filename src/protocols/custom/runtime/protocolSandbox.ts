@@ -1,4 +1,4 @@
-import { ProtocolCodeError } from './codeError.ts'
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { PROTOCOL_LIMIT_FAILURES, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
 import type { EvaluatedProtocol, ProtocolInterpreter } from './protocolInterpreter.ts'
@@ -19,7 +19,7 @@ const MAX_CACHED_MODULES = 8
 let interpreter: ProtocolInterpreter | undefined
 let loading: Promise<ProtocolInterpreter> | undefined
 /** Keyed by source. Errors are cached too, because finding an infinite loop takes time. */
-const cache = new Map<string, EvaluatedProtocol | ProtocolCodeError>()
+const cache = new Map<string, EvaluatedProtocol | UserCodeError>()
 
 /** Loads the interpreter. The other functions are synchronous, so this must finish first. */
 export async function loadProtocolSandbox(): Promise<void> {
@@ -32,10 +32,10 @@ export async function loadProtocolSandbox(): Promise<void> {
   }
 }
 
-/** Evaluates and validates a module, or takes it from a cache. Throws a `ProtocolCodeError`. */
+/** Evaluates and validates a module, or takes it from a cache. Throws a `UserCodeError`. */
 export const loadProtocolModule = (source: string): ProtocolModule => getEvaluated(source).module
 
-/** Runs one handler. A handler that the module does not define changes nothing. Throws a `ProtocolCodeError`. */
+/** Runs one handler. A handler that the module does not define changes nothing. Throws a `UserCodeError`. */
 export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandlerCall): ProtocolHandlerResult {
   const { node, state, input } = call
   const lines = findHandlerLines(module, input)
@@ -62,7 +62,7 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
 
 /**
  * Returns whether each invariant holds, in the order of `module.invariants`. The states are in the order of
- * `module.nodes`. Throws a `ProtocolCodeError`.
+ * `module.nodes`. Throws a `UserCodeError`.
  */
 export function checkProtocolInvariants(
   module: ProtocolModule,
@@ -88,7 +88,7 @@ export const createProtocolWorkBudget = (): ProtocolWorkBudget => ({ remaining: 
 function findHandlerLines(module: ProtocolModule, input: ProtocolHandlerInput): SourceLineRange | undefined {
   if (input.handler !== 'command') return module.handlers[input.handler]
   const command = module.commands.find(({ name }) => name === input.name)
-  if (command === undefined) throw new ProtocolCodeError(`The protocol has no command "${input.name}".`)
+  if (command === undefined) throw new UserCodeError(`The protocol has no command "${input.name}".`)
   return command.lines
 }
 
@@ -120,23 +120,23 @@ function getInterpreter(): ProtocolInterpreter {
 
 function getEvaluated(source: string): EvaluatedProtocol {
   if (source.length > PROTOCOL_LIMITS.sourceCharacters)
-    throw new ProtocolCodeError(`The protocol is longer than ${PROTOCOL_LIMITS.sourceCharacters} characters.`)
+    throw new UserCodeError(`The protocol is longer than ${PROTOCOL_LIMITS.sourceCharacters} characters.`)
   let entry = cache.get(source)
   if (entry === undefined) {
     entry = evaluate(source)
     if (cache.size >= MAX_CACHED_MODULES) cache.delete(cache.keys().next().value as string)
     cache.set(source, entry)
   }
-  if (entry instanceof ProtocolCodeError) throw entry
+  if (entry instanceof UserCodeError) throw entry
   return entry
 }
 
-function evaluate(source: string): EvaluatedProtocol | ProtocolCodeError {
+function evaluate(source: string): EvaluatedProtocol | UserCodeError {
   try {
     const { module, snapshot } = getInterpreter().evaluate(source)
     return { module: { ...module, initialStates: withSortedKeys(module.initialStates) }, snapshot }
   } catch (error) {
-    if (error instanceof ProtocolCodeError) return error
+    if (error instanceof UserCodeError) return error
     throw error
   }
 }

@@ -5,11 +5,11 @@ import {
   VERDICT_HOLDS,
   verdictFromOffenders,
 } from '../../../engine/checker/property.ts'
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createOperationSummarizer, putInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
 import { idKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
 import { changedTableKeys } from '../../../engine/record/sharedTable.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
-import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
 import { fileDataBytesInMessage } from '../../mapreduce/settings.ts'
 import { type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'

@@ -1,5 +1,5 @@
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
 import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'

@@ -1,5 +1,5 @@
+import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { formatOutputFile } from '../data/outputFile.ts'
-import { readRecordsOfSplit } from '../data/recordReader.ts'
 import { executeMapTask, executeReduceTask, type JobProcessingOptions } from '../data/taskExecution.ts'
 import { type ChainPosition, type JobInputFile, type MapReduceClientState, nameOfOutputFile } from '../state.ts'
 import { checkMapOutputSize, checkReduceOutputSize } from '../user-functions/outputLimit.ts'

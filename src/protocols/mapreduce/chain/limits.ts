@@ -1,6 +1,6 @@
+import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../config.ts'
-import { countInputSplits } from '../data/inputSplits.ts'
 import { JOB_LIMITS } from '../jobSchema.ts'
 import { type ChainLimitFailure, formatChainLimit } from '../text/failures.ts'
 import { jobsOf } from './jobs.ts'

@@ -1,5 +1,5 @@
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { KeyValuePair, ValueOfPair } from '../state.ts'
-import { decodeUtf8 } from './byteStrings.ts'
 
 /** How often each value occurs with each key in a job's output. The keys are text. */
 export type OutputLineCounts = ReadonlyMap<string, ReadonlyMap<ValueOfPair, number>>

@@ -1,6 +1,6 @@
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { MapReduceConfig } from '../config.ts'
 import type { JobInputFile } from '../state.ts'
-import { encodeUtf8 } from './byteStrings.ts'
 import { serializePairs } from './pairs.ts'
 
 /** The HDFS file name for input that is given as plain text. */

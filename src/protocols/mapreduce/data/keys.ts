@@ -1,5 +1,5 @@
-import type { ByteString } from '../state.ts'
-import { decodeUtf8, encodeUtf8 } from './byteStrings.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 
 type TupleKey = readonly (string | number)[]
 

@@ -1,12 +1,7 @@
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { hasTasksOfJob } from '../chain/progress.ts'
-import {
-  type ByteString,
-  type KeyValuePair,
-  MAPREDUCE_MASTER,
-  type MapReduceState,
-  type ReduceTaskReport,
-} from '../state.ts'
+import { type KeyValuePair, MAPREDUCE_MASTER, type MapReduceState, type ReduceTaskReport } from '../state.ts'
 import { STRING_TYPE_PREFIX, withoutStringTypePrefix } from './byteStrings.ts'
 import { withoutTuplePrefix } from './keys.ts'
 import { parsePairs, serializePairs } from './pairs.ts'

@@ -1,4 +1,5 @@
-import type { ByteString, KeyValuePair, ValueOfPair } from '../state.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import type { KeyValuePair, ValueOfPair } from '../state.ts'
 import { withoutStringTypePrefix } from './byteStrings.ts'
 import { isTupleKey } from './keys.ts'
 

@@ -1,5 +1,11 @@
+import {
+  CARRIAGE_RETURN,
+  findLastLineEnding,
+  findLineEnding,
+  indexAfterLineEnding,
+  LINE_FEED,
+} from '../../../engine/input/lineEndings.ts'
 import type { MapReduceConfig } from '../config.ts'
-import { CARRIAGE_RETURN, findLastLineEnding, findLineEnding, indexAfterLineEnding, LINE_FEED } from './lineEndings.ts'
 import {
   type InputSplitSizeAndCount,
   indexOfSplitContainingLine,

@@ -1,5 +1,6 @@
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import { javaStringHash } from '../../../engine/text/javaStringHash.ts'
 import type { Partitioner } from '../config.ts'
-import type { ByteString } from '../state.ts'
 import { keyAsText, withoutTuplePrefix } from './keys.ts'
 
 /**
@@ -15,13 +16,6 @@ export function reducerForKey(key: ByteString, partitioner: Partitioner, reducer
     case 'firstLetter':
       return reducerForFirstLetter(key, reducers)
   }
-}
-
-/** Java's `String.hashCode`: a signed 32-bit hash of the UTF-16 code units. */
-export function javaStringHash(text: string): number {
-  let hash = 0
-  for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0
-  return hash
 }
 
 /** Hadoop's `Text.hashCode`: a hash of the signed UTF-8 bytes, starting from 1. */

@@ -1,5 +1,6 @@
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { Partitioner } from '../config.ts'
-import type { ByteString, UserJobFunctions } from '../state.ts'
+import type { UserJobFunctions } from '../state.ts'
 import { applyUserCompare, applyUserPartition } from '../user-functions/functionCalls.ts'
 import { sortKeysByDefault } from './keys.ts'
 import { reducerForKey } from './partitioners.ts'

@@ -1,7 +1,8 @@
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Partitioner } from '../config.ts'
 import type { RecordedJob } from '../recorded/schema.ts'
 import type {
-  ByteString,
   KeyValuePair,
   MapInputMode,
   MapOutputPartition,
@@ -11,7 +12,6 @@ import type {
   ValueOfPair,
 } from '../state.ts'
 import { applyUserMap, applyUserReduce } from '../user-functions/functionCalls.ts'
-import { decodeUtf8, encodeUtf8 } from './byteStrings.ts'
 import { splitIntoNormalizedWords } from './normalizeWords.ts'
 import {
   comparePairValues,

@@ -1,5 +1,6 @@
-import type { ByteString, KeyValuePair } from '../state.ts'
-import { CARRIAGE_RETURN, indexAfterLineEnding, isLineEnding, LINE_FEED } from './lineEndings.ts'
+import { CARRIAGE_RETURN, indexAfterLineEnding, isLineEnding, LINE_FEED } from '../../../engine/input/lineEndings.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import type { KeyValuePair } from '../state.ts'
 import { splitIntoNormalizedWords } from './normalizeWords.ts'
 import {
   PARTITION_FILE_OVERHEAD_BYTES,

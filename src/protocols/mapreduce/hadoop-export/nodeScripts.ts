@@ -1,5 +1,5 @@
+import { INPUT_SPLIT_SLOP } from '../../../engine/input/inputSplits.ts'
 import { MAPREDUCE_LIMITS, type Partitioner } from '../config.ts'
-import { INPUT_SPLIT_SLOP } from '../data/inputSplits.ts'
 import type { UserJobFunctions } from '../state.ts'
 import { GROUPING_SOURCE, VALUE_ORDER_SOURCE } from './groupingSource.ts'
 import { BUILT_IN_PARTITIONER_SOURCES, REDUCER_PREFIX_SOURCE } from './partitionSource.ts'

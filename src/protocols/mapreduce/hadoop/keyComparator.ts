@@ -1,4 +1,4 @@
-import type { ByteString } from '../state.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import {
   endOfKeyRange,
   fieldOffsetsOfKey,

@@ -1,6 +1,7 @@
-import { decodeUtf8, encodeUtf8 } from '../data/byteStrings.ts'
-import { hadoopTextHash, javaStringHash } from '../data/partitioners.ts'
-import type { ByteString } from '../state.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { javaStringHash } from '../../../engine/text/javaStringHash.ts'
+import { hadoopTextHash } from '../data/partitioners.ts'
 import {
   endOfKeyRange,
   fieldOffsetsOfKey,

@@ -1,4 +1,4 @@
-import type { ByteString } from '../state.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
 
 /** How Hadoop Streaming divides a command's output line into a key and a value. */
 export interface KeyValueFormat {

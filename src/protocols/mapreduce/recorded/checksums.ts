@@ -1,4 +1,4 @@
-import type { ByteString } from '../state.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { RecordedMapTask, RecordedReduceTask } from './schema.ts'
 
 /** A 32-bit FNV-1a hash of the value's JSON. It detects accidental edits, and is not a signature. */

@@ -5,9 +5,9 @@ import {
   VERDICT_HOLDS,
   VERDICT_NOT_APPLICABLE,
 } from '../../../engine/checker/property.ts'
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { BlockInfo } from '../../hdfs/state.ts'
 import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
-import { decodeUtf8 } from '../data/byteStrings.ts'
 import { splitOutputLines } from './replay.ts'
 import { type RecordedPair, recordedJobOf } from './schema.ts'
 

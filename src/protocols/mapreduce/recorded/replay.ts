@@ -1,6 +1,8 @@
 // Replays a recorded job: a task's recorded output takes the place of running its command.
 
-import { encodeUtf8, STRING_TYPE_PREFIX } from '../data/byteStrings.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { STRING_TYPE_PREFIX } from '../data/byteStrings.ts'
 import {
   type KeyWithValues,
   PARTITION_FILE_OVERHEAD_BYTES,
@@ -9,14 +11,7 @@ import {
   serializePairs,
   sizeOfPairInPartitionFile,
 } from '../data/pairs.ts'
-import type {
-  ByteString,
-  KeyValuePair,
-  MapOutputPartition,
-  MapTaskReport,
-  ReduceTaskReport,
-  ValueOfPair,
-} from '../state.ts'
+import type { KeyValuePair, MapOutputPartition, MapTaskReport, ReduceTaskReport, ValueOfPair } from '../state.ts'
 import type { RecordedJob, RecordedMapTask, RecordedPair, RecordedReduceTask } from './schema.ts'
 import { partitionRecordedMapOutput } from './shuffle.ts'
 

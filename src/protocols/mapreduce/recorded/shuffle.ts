@@ -1,10 +1,10 @@
 // The part of a recorded job that needs no command: Hadoop's partitioning and sorting.
 
-import { encodeUtf8 } from '../data/byteStrings.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createKeyComparator } from '../hadoop/keyComparator.ts'
 import type { KeyFieldOptions } from '../hadoop/keyFields.ts'
 import { createPartitioner } from '../hadoop/keyPartitioner.ts'
-import type { ByteString } from '../state.ts'
 import type { RecordedJob, RecordedMapTask, RecordedPair } from './schema.ts'
 
 const withByteSeparator = (fields: RecordedJob['partitioner']): KeyFieldOptions | undefined =>

@@ -1,3 +1,4 @@
+import { isLastRecordIncomplete, readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import {
   changedValueInSentence,
   nodeInSentence,
@@ -10,7 +11,6 @@ import { extendFileRead, startFileRead, stopFileRead } from '../../hdfs/client/r
 import { stopFileWrite } from '../../hdfs/client/writer.ts'
 import { contentsOfFileData } from '../../hdfs/fileData.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
-import { isLastRecordIncomplete, readRecordsOfSplit } from '../data/recordReader.ts'
 import { executeMapTask, mapEachRecord } from '../data/taskExecution.ts'
 import type { MapReduceMessage } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'

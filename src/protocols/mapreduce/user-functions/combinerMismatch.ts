@@ -1,6 +1,7 @@
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
-import { decodeUtf8, pairValueForDisplay } from '../data/byteStrings.ts'
+import { pairValueForDisplay } from '../data/byteStrings.ts'
 import { findUnexpectedPairs } from '../data/compareOutput.ts'
 import { parsePairs } from '../data/pairs.ts'
 import { sequentialJobResult } from '../properties.ts'

@@ -1,10 +1,11 @@
 // Converts between the simulator's byte strings and the arguments and results of a job's functions. Each function here
 // makes one call into the sandbox, and throws a `UserFunctionError` if the user's function fails.
 
-import { decodeUtf8, encodeUtf8 } from '../data/byteStrings.ts'
+import type { ByteString } from '../../../engine/input/utf8.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { decodeUserKey, encodeUserKey, type UserKey } from '../data/keys.ts'
 import { type KeyWithValues, parsePair } from '../data/pairs.ts'
-import type { ByteString, KeyValuePair, MapInputMode, UserJobFunctions, ValueOfPair } from '../state.ts'
+import type { KeyValuePair, MapInputMode, UserJobFunctions, ValueOfPair } from '../state.ts'
 import { runFunctionInSandboxCached } from './resultCache.ts'
 
 type UserPair = readonly [UserKey, ValueOfPair]

@@ -1,8 +1,8 @@
 // Each task may keep only its share of the job's output. Without this limit, 2,000 tasks that each stay within the limits
 // of the sandbox could exhaust the memory together.
 
+import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { JOB_OUTPUT_LIMIT_BYTES } from '../../../sandbox/limits.ts'
-import { countInputSplits } from '../data/inputSplits.ts'
 import type { MapReduceSettings } from '../settings.ts'
 import type { InputSplit, KeyValuePair, MapOutputPartition, ReduceTaskReport } from '../state.ts'
 import type { JobFunctionName } from '../text/failures.ts'

@@ -1,7 +1,7 @@
 // The entry points are in programSandbox.ts:
 //   await loadSparkSandbox()
 //   runSparkProgram(program: SparkProgram, results: readonly SparkRecord[], budget?): SparkProgramState
-// Bad user code makes that function and the methods below throw a `UserCodeError` (sandbox/codeError.ts), which has a
+// Bad user code makes that function and the methods below throw a `UserCodeError` (engine/scenario), which has a
 // `reason`, a `line` and a `column`.
 
 /** Any JSON value. A pair is an array with two elements. */

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { inputSplitRanges } from '../../../../src/engine/input/inputSplits.ts'
 import {
   createChunkSearcher,
   searchTextForWord,
@@ -19,7 +20,6 @@ import {
   urlSegmentForJob,
   urlSegmentForOutput,
 } from '../../../../src/labs/mapreduce/pages/word-counts/inputUrl.ts'
-import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
 import { splitIntoNormalizedWords } from '../../../../src/protocols/mapreduce/data/normalizeWords.ts'
 import {
   countWordsInChunks,

@@ -4,7 +4,7 @@ import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { ProtocolCodeError } from '../../../../src/protocols/custom/runtime/codeError.ts'
+import { UserCodeError } from '../../../../src/engine/scenario/userCodeError.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { customDocument, customScenario } from '../../../support/customProtocol.ts'
 import { recorded, validationErrors } from '../../../support/scenarios.ts'
@@ -180,7 +180,7 @@ test('a recording keeps the steps before an error, and never continues past it',
   )
   const recorder = new Recorder(protocol, scenario)
   expect(() => recorder.advance(10)).toThrow(expect.objectContaining({ line: 3 }))
-  expect(() => recorder.advance(10)).toThrow(ProtocolCodeError)
+  expect(() => recorder.advance(10)).toThrow(UserCodeError)
   expect(recorder.recording.length).toBe(2)
 })
 

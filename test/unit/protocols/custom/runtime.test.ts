@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { ProtocolCodeError } from '../../../../src/protocols/custom/runtime/codeError.ts'
+import { UserCodeError } from '../../../../src/engine/scenario/userCodeError.ts'
 import {
   checkProtocolInvariants,
   createProtocolWorkBudget,
@@ -23,10 +23,10 @@ function errorOf(work) {
   try {
     work()
   } catch (error) {
-    if (error instanceof ProtocolCodeError) return error
+    if (error instanceof UserCodeError) return error
     throw error
   }
-  throw new Error('Expected a ProtocolCodeError')
+  throw new Error('Expected a UserCodeError')
 }
 
 describe('loading', { tags: ['slow'] }, () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { countInputSplits, inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
+import { countInputSplits, inputSplitRanges } from '../../../../src/engine/input/inputSplits.ts'
 import { countWords } from '../../../support/referenceWordCount.ts'
 import { job, resultOf } from './support.ts'
 

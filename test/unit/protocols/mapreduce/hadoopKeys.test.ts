@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { splitLinesIntoPairs } from '../../../../src/cli/streaming/run/pairLines.ts'
-import { encodeUtf8 } from '../../../../src/protocols/mapreduce/data/byteStrings.ts'
+import { encodeUtf8 } from '../../../../src/engine/input/utf8.ts'
 import { createKeyComparator } from '../../../../src/protocols/mapreduce/hadoop/keyComparator.ts'
 import { findInvalidKeyFieldOptions } from '../../../../src/protocols/mapreduce/hadoop/keyFields.ts'
 import { createPartitioner } from '../../../../src/protocols/mapreduce/hadoop/keyPartitioner.ts'

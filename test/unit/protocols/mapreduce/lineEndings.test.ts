@@ -1,20 +1,20 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import {
-  createChunkSearcher,
-  searchTextForWord,
-} from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordSearch.ts'
-import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
-import {
-  countWordsInChunks,
-  createSameThreadWordCounter,
-} from '../../../../src/protocols/mapreduce/data/parallelWordCount.ts'
+import { inputSplitRanges } from '../../../../src/engine/input/inputSplits.ts'
 import {
   byteRangeOfLinesInSplit,
   findLineStart,
   isLastRecordIncomplete,
   readRecordsOfSplit,
-} from '../../../../src/protocols/mapreduce/data/recordReader.ts'
+} from '../../../../src/engine/input/recordReader.ts'
+import {
+  createChunkSearcher,
+  searchTextForWord,
+} from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordSearch.ts'
+import {
+  countWordsInChunks,
+  createSameThreadWordCounter,
+} from '../../../../src/protocols/mapreduce/data/parallelWordCount.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job, outputPairs, resultOf } from './support.ts'
 

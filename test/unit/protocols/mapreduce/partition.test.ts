@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { encodeUtf8 } from '../../../../src/protocols/mapreduce/data/byteStrings.ts'
+import { encodeUtf8 } from '../../../../src/engine/input/utf8.ts'
+import { javaStringHash } from '../../../../src/engine/text/javaStringHash.ts'
 import {
   formatReducerLetterRange,
   hadoopTextHash,
-  javaStringHash,
   reducerForKey,
 } from '../../../../src/protocols/mapreduce/data/partitioners.ts'
 

@@ -1,17 +1,17 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { decodeUtf8, encodeUtf8 } from '../../../../src/protocols/mapreduce/data/byteStrings.ts'
-import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
+import { inputSplitRanges } from '../../../../src/engine/input/inputSplits.ts'
+import {
+  byteRangeOfLinesInSplit,
+  isLastRecordIncomplete,
+  readRecordsOfSplit,
+} from '../../../../src/engine/input/recordReader.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../../src/engine/input/utf8.ts'
 import {
   parseKeysWithValues,
   parsePairs,
   serializeKeysWithValues,
 } from '../../../../src/protocols/mapreduce/data/pairs.ts'
-import {
-  byteRangeOfLinesInSplit,
-  isLastRecordIncomplete,
-  readRecordsOfSplit,
-} from '../../../../src/protocols/mapreduce/data/recordReader.ts'
 import {
   executeMapTask,
   executeReduceTask,

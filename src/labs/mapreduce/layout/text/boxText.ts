@@ -1,4 +1,4 @@
-import { decodeUtf8, encodeUtf8 } from '../../../../protocols/mapreduce/data/byteStrings.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../../engine/input/utf8.ts'
 import { wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
 import type { KeyValuePair, MapInputMode } from '../../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit, estimateTextWidth } from '../../../../scene/graphics/fitText.ts'

@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { decodeUtf8, encodeUtf8 } from '../../../../engine/input/utf8.ts'
 import {
   invalidInput,
   type ParsedInput,
@@ -6,7 +7,6 @@ import {
   urlFieldFromParser,
 } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
-import { decodeUtf8, encodeUtf8 } from '../../../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../../../protocols/mapreduce/data/pairs.ts'
 import { executeMapTask, executeReduceTask, wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'

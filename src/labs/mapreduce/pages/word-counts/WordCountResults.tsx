@@ -1,6 +1,6 @@
 import { Download, Search } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
-import { encodeUtf8 } from '../../../../protocols/mapreduce/data/byteStrings.ts'
+import { encodeUtf8 } from '../../../../engine/input/utf8.ts'
 import { reducerForKey } from '../../../../protocols/mapreduce/data/partitioners.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'

@@ -1,4 +1,4 @@
-import { findLineEnding, indexAfterLineEnding } from '../../../../../protocols/mapreduce/data/lineEndings.ts'
+import { findLineEnding, indexAfterLineEnding } from '../../../../../engine/input/lineEndings.ts'
 import { splitIntoNormalizedWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
 import {
   type ChunkProcessor,

@@ -1,9 +1,11 @@
-import type { ByteString, InputSplit, MapInputMode } from '../state.ts'
 import type { InputSplitByteRange } from './inputSplits.ts'
 import { isLineEnding } from './lineEndings.ts'
+import type { ByteString } from './utf8.ts'
 
 /** The fields of a split that the record reader needs. */
-type SplitBounds = Pick<InputSplit, 'offset' | 'length' | 'fileBytes'>
+type SplitBounds = InputSplitByteRange & { readonly fileBytes: number }
+/** The mode of a MapReduce job. Only 'pairs' changes where a line ends. */
+type InputMode = 'words' | 'plainWords' | 'pairs'
 
 /**
  * Returns the records (lines) of an input split. A line belongs to the split in which it begins, so a map task reads
@@ -12,7 +14,7 @@ type SplitBounds = Pick<InputSplit, 'offset' | 'length' | 'fileBytes'>
  * There is one exception, as in Hadoop's LineRecordReader: a line that begins exactly at the start of a split belongs
  * to the previous split.
  */
-export function readRecordsOfSplit(split: SplitBounds, data: ByteString, map?: MapInputMode): ByteString[] {
+export function readRecordsOfSplit(split: SplitBounds, data: ByteString, map?: InputMode): ByteString[] {
   const records: ByteString[] = []
   const bom = bomLength(split.offset, data)
   let start = firstRecordOffset(split.offset, data, 0, map)
@@ -25,7 +27,7 @@ export function readRecordsOfSplit(split: SplitBounds, data: ByteString, map?: M
 }
 
 /** Whether the split's last record continues after `data`, which holds the file's bytes starting at `split.offset`. */
-export function isLastRecordIncomplete(split: SplitBounds, data: ByteString, map?: MapInputMode): boolean {
+export function isLastRecordIncomplete(split: SplitBounds, data: ByteString, map?: InputMode): boolean {
   if (split.offset + data.length >= split.fileBytes) return false
   return firstRecordOffset(split.offset, data, 0, map) <= split.length && lineEnd(data, split.length, map) < 0
 }
@@ -54,14 +56,14 @@ function bomLength(offset: number, data: ByteString): number {
 }
 
 /** Returns the offset of the first line that belongs to the split, or Infinity if no line starts in the data. */
-export function firstRecordOffset(offset: number, data: ByteString, from: number, map?: MapInputMode): number {
+export function firstRecordOffset(offset: number, data: ByteString, from: number, map?: InputMode): number {
   if (offset === 0) return 0
   const end = lineEnd(data, from, map)
   return end < 0 ? Number.POSITIVE_INFINITY : nextLine(data, end)
 }
 
 /** The index of the first CR or LF at or after `from`; -1 if there is none. In a file of pairs, a CR is part of a key. */
-function lineEnd(data: ByteString, from: number, map?: MapInputMode): number {
+function lineEnd(data: ByteString, from: number, map?: InputMode): number {
   if (map === 'pairs') return data.indexOf('\n', from)
   for (let at = from; at < data.length; at++) if (isLineEnding(data.charCodeAt(at))) return at
   return -1

@@ -1,17 +1,17 @@
 /** Lines and columns start at 1. */
-export interface ProtocolCodePosition {
+export interface UserCodePosition {
   readonly line: number | null
   readonly column: number | null
 }
 
-/** The user's protocol is invalid, threw an exception or exceeded a limit. This is bad input, not a bug of ours. */
-export class ProtocolCodeError extends Error implements ProtocolCodePosition {
+/** The user's code is invalid, threw an exception or exceeded a limit. This is bad input, not a bug of ours. */
+export class UserCodeError extends Error implements UserCodePosition {
   /** The message without the line number, for an editor that marks the line itself. */
   readonly reason: string
   readonly line: number | null
   readonly column: number | null
 
-  constructor(reason: string, { line = null, column = null }: Partial<ProtocolCodePosition> = {}) {
+  constructor(reason: string, { line = null, column = null }: Partial<UserCodePosition> = {}) {
     super(line === null ? reason : `${reason} (line ${line})`)
     this.reason = reason
     this.line = line
