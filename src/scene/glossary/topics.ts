@@ -12,6 +12,7 @@ import { mesosGlossaryTerms } from './mesos.ts'
 import { otherDhtGlossaryTerms } from './otherDhts.ts'
 import { quorumGlossaryTerms } from './quorums.ts'
 import { raftGlossaryTerms } from './raft.ts'
+import { sparkGlossaryTerms } from './spark.ts'
 import type { Glossary } from './terms.ts'
 
 /** The whole glossary. Each term is defined in exactly one topic; docs/glossary.md is generated from this list. */
@@ -27,6 +28,7 @@ export const GLOSSARY_TOPICS: readonly { readonly title: string; readonly terms:
   { title: 'Mesos', terms: mesosGlossaryTerms },
   { title: 'MapReduce', terms: mapReduceGlossaryTerms },
   { title: 'HDFS', terms: hdfsGlossaryTerms },
+  { title: 'Spark', terms: sparkGlossaryTerms },
   { title: 'Concurrency', terms: concurrencyGlossaryTerms },
   { title: 'Cloud tiers', terms: cloudGlossaryTerms },
   { title: 'Example protocols', terms: exampleProtocolGlossaryTerms },
