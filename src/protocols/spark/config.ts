@@ -1,0 +1,14 @@
+/** The `config` of a Spark scenario. format.ts has its schema. */
+export interface SparkConfig {
+  readonly executors: number | readonly string[]
+  readonly input?:
+    | { readonly text: string }
+    | { readonly file: string }
+    | { readonly files: readonly { readonly name: string; readonly text: string }[] }
+  readonly program: string
+}
+
+/** Returns the names of the executors. A plain number gives `E1`, `E2`, … */
+export function sparkExecutorNames({ executors }: Pick<SparkConfig, 'executors'>): readonly string[] {
+  return typeof executors === 'number' ? Array.from({ length: executors }, (_, i) => `E${i + 1}`) : executors
+}

@@ -1,0 +1,193 @@
+import type { World } from '../../engine/kernel/world.ts'
+import type { Rdd, RddAction, SparkProgram, SparkRecords } from './program/types.ts'
+
+export const SPARK_DRIVER = 'driver'
+
+/** Names one partition of an RDD, as Spark's block manager does. */
+export const rddBlockId = (rdd: number, partition: number): string => `rdd_${rdd}_${partition}`
+/** Names the shuffle file that one map task writes. The file has one block for each partition of the next RDD. */
+export const shuffleFileId = (shuffle: number, partition: number): string => `shuffle_${shuffle}_${partition}`
+
+/** An executor process. `incarnation` increases with every restart, and a restart loses the cache and all files. */
+export interface ExecutorLocation {
+  readonly executor: string
+  readonly incarnation: number
+}
+
+export interface SparkStage {
+  /** Stages are numbered from 0 across all jobs, parents first. */
+  readonly id: number
+  readonly job: number
+  /** The last RDD of the stage. */
+  readonly rdd: number
+  /** The shuffle that the stage writes. Null for the result stage of a job. */
+  readonly shuffle: number | null
+  readonly partitions: readonly number[]
+  /** `waiting`: a parent stage must finish first. `skipped`: the job does not need the stage, unless data is lost. */
+  status: 'skipped' | 'waiting' | 'running' | 'done' | 'failed'
+  /** How often the driver submitted the stage's missing tasks: 0 if it never ran, 2 or more if it ran again. */
+  attempts: number
+  /** The number of launched tasks, and the number of failed tasks, by partition. */
+  launches: Record<number, number>
+  failures: Record<number, number>
+}
+
+export interface SparkJob {
+  readonly id: number
+  readonly action: RddAction
+  /** The job's stages have the ids from `firstStage` to `finalStage`. */
+  readonly firstStage: number
+  readonly finalStage: number
+}
+
+/** An RDD partition that a task computes. */
+export interface PlannedPartition {
+  readonly rdd: number
+  readonly partition: number
+  readonly isCached: boolean
+  /** Why an earlier task's work is repeated. Null if the partition is computed for the first time. */
+  readonly recomputed: 'lost' | 'notCached' | null
+}
+
+/** Data that a task reads from an executor, which may be its own: a cached partition, or a block of a shuffle file. */
+export interface TaskInput extends ExecutorLocation {
+  /** An `rddBlockId` or a `shuffleFileId`. */
+  readonly id: string
+  /** The RDD partition that is cached, or from which the shuffle file was written. */
+  readonly rdd: number
+  readonly partition: number
+  /** The block of the shuffle file, which is the partition that reads it. Null for a cached partition. */
+  readonly block: number | null
+}
+
+/** One attempt to compute one partition of a stage. */
+export interface SparkTask extends ExecutorLocation {
+  /** Stage, partition and attempt, such as `1.2.0`. */
+  readonly id: string
+  readonly application: number
+  /** Numbers the tasks of one executor, so that the executor recognizes a duplicated or late message. */
+  readonly sequence: number
+  readonly stage: number
+  readonly partition: number
+  /** Starts at 0. */
+  readonly attempt: number
+  /** The same as in the stage. */
+  readonly rdd: number
+  readonly shuffle: number | null
+  /** Parents come before their children. Empty if the stage's last RDD is cached. */
+  readonly computes: readonly PlannedPartition[]
+  readonly inputs: readonly TaskInput[]
+  /** The results of the program's earlier actions, which the task's functions may use. */
+  readonly results: SparkRecords
+}
+
+/** The size and the first records of a partition or block. */
+export interface RecordSample {
+  readonly count: number
+  readonly bytes: number
+  readonly sample: SparkRecords
+}
+
+export interface TaskReport {
+  readonly task: SparkTask
+  /** One entry for each entry of `task.computes`. */
+  readonly computed: readonly RecordSample[]
+  /** One entry for each block of the shuffle file that the task wrote. Empty in a result stage. */
+  readonly written: readonly RecordSample[]
+  /** Bytes from the input file, and bytes from local or remote shuffle files. */
+  readonly bytesRead: number
+  readonly bytesShuffled: number
+  /** The value for the driver. Null in a shuffle map stage. */
+  readonly result: SparkRecords | null
+}
+
+export interface LaunchedTask {
+  readonly task: SparkTask
+  /** `lost`: the driver lost the task's executor. `killed`: the program failed while the task ran. */
+  readonly status: 'running' | 'done' | 'fetchFailed' | 'lost' | 'killed'
+}
+
+/** The driver's knowledge of an executor. An executor runs one task at a time. */
+export interface TrackedExecutor {
+  incarnation: number
+  isAlive: boolean
+  task: SparkTask | null
+  launches: number
+  /** The number of consecutive timeouts without a reply. */
+  timeouts: number
+}
+
+export interface SparkDriverState {
+  readonly role: 'driver'
+  readonly program: SparkProgram
+  /** Counts the submissions. Each one is a new application, which starts with no stages, cache or shuffle files. */
+  application: number
+  status: 'idle' | 'running' | 'done' | 'failed'
+  failure: string | null
+  /** The lineage up to the next action. So far, the program has created only the first `definedRdds` of these RDDs. */
+  rdds: readonly Rdd[]
+  definedRdds: number
+  /** The values of the finished actions. */
+  results: SparkRecords
+  jobs: SparkJob[]
+  /** The job that is running. */
+  activeJob: SparkJob | null
+  /** The task results of the current action, by partition. */
+  taskResults: Record<number, SparkRecords>
+  /** Indexed by id. */
+  stages: SparkStage[]
+  /** Every task of this application, by id, in launch order. The scheduler never reads it. */
+  tasks: Record<string, LaunchedTask>
+  executors: Record<string, TrackedExecutor>
+  /** The map output tracker: the executor of each shuffle file, by `shuffleFileId`. */
+  mapOutputs: Record<string, string>
+  /** The executor of each cached partition, by `rddBlockId`. */
+  cacheLocations: Record<string, string>
+  /** Every partition and shuffle file that a task has reported. `lost`: its executor was lost, and it is still missing. */
+  blockHistory: Record<string, 'computed' | 'lost'>
+  isProbingLostExecutors: boolean
+}
+
+export interface RunningSparkTask {
+  readonly task: SparkTask
+  phase: 'fetching' | 'computing'
+  /** The records of each entry of `task.inputs`. Null until they arrive. */
+  fetched: (SparkRecords | null)[]
+  timeouts: number
+}
+
+export interface SparkExecutorState {
+  readonly role: 'executor'
+  incarnation: number
+  /** The application to which the cache, the files and the history belong. */
+  application: number
+  /** The `sequence` of the latest task. */
+  sequence: number
+  running: RunningSparkTask | null
+  /** By `rddBlockId`. */
+  cache: Record<string, SparkRecords>
+  /** By `shuffleFileId`. */
+  shuffleFiles: Record<string, readonly SparkRecords[]>
+  /** The outcome of the latest task, which is sent again if the driver did not receive it. */
+  outcome: TaskOutcome | null
+  /** The finished tasks, by id. Only the views and the result read this field, so it outlasts a crash. */
+  history: Record<string, TaskReport>
+}
+
+export type TaskOutcome =
+  | { readonly kind: 'taskFinished'; readonly report: TaskReport }
+  | { readonly kind: 'fetchFailed'; readonly task: SparkTask; readonly source: ExecutorLocation }
+
+export type SparkState = SparkDriverState | SparkExecutorState
+
+export const sparkDriverOf = (world: World<SparkState>): SparkDriverState =>
+  world.state(SPARK_DRIVER) as SparkDriverState
+
+export const sparkExecutorOf = (world: World<SparkState>, name: string): SparkExecutorState =>
+  world.state(name) as SparkExecutorState
+
+/** Returns the report of a task that its executor has finished, even if the driver does not know that yet. */
+export function findTaskReport(world: World<SparkState>, task: SparkTask): TaskReport | undefined {
+  const { application, history } = sparkExecutorOf(world, task.executor)
+  return application === task.application ? history[task.id] : undefined
+}
