@@ -1,12 +1,9 @@
-import { Recorder } from '../../../engine/record/recorder.ts'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
-import { getLoadedProtocol, scenarioFormats } from '../../../protocols/registry.ts'
-import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
-import { recordingStepLimit } from '../../../store/session/session.ts'
+import { scenarioFormats } from '../../../protocols/registry.ts'
 
 /**
  * Returns the scenario with other code, and without the parts that no longer fit, such as an action for a removed node.
@@ -40,19 +37,4 @@ export function withProtocolSource(scenario: Scenario, source: string): Scenario
   )
   if (!second.ok) throw new UserCodeError(formatErrorLines(second.faults).join(' '))
   return second.scenario
-}
-
-/**
- * Runs a scenario without showing it, in short time slices so that the user can keep typing. Rejects with the error of
- * the protocol's code. Never settles after an abort.
- */
-export function tryProtocolRun(scenario: Scenario, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const protocol = getLoadedProtocol(scenario.lab)
-    const stop = recordRunIncrementally(new Recorder(protocol, scenario), recordingStepLimit(protocol), {
-      onProgress: (inProgress) => inProgress || resolve(),
-      onError: reject,
-    })
-    signal.addEventListener('abort', stop)
-  })
 }

@@ -5,10 +5,11 @@ import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { stopPlayback } from '../../../store/player/player.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
+import { recordTrialRun } from '../../../store/session/trialRun.ts'
 import { CODE_EDIT_NAME } from '../../../store/session/undoHistory.ts'
 import { formatLink } from '../../../store/url/link.ts'
 import { useView } from '../../../store/view.ts'
-import { tryProtocolRun, withProtocolSource } from './editedScenario.ts'
+import { withProtocolSource } from './editedScenario.ts'
 import { exampleNameOf, exampleSourceOf, protocolSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
 import {
   createProtocolDraft,
@@ -112,7 +113,7 @@ function scheduleRerun(): void {
   // The run on screen can stop at an error too, if it came from a link or if the user ran a command.
   const run = getOpenProtocolRun()
   if (run !== undefined && hasRunStoppedEarly(run))
-    tryProtocolRun(scenarioOfCurrentBranch(run), signal).catch((thrown: unknown) => showError(thrown, signal))
+    recordTrialRun(scenarioOfCurrentBranch(run), signal).catch((thrown: unknown) => showError(thrown, signal))
 }
 
 export const hasRunStoppedEarly = ({ recording, isRecording }: LoadedRun): boolean =>
@@ -141,7 +142,7 @@ async function rerun(signal: AbortSignal, undoName: string): Promise<void> {
   try {
     const before = scenarioToEdit(run)
     const edited = withProtocolSource(before, text)
-    await tryProtocolRun(edited, signal)
+    await recordTrialRun(edited, signal)
     if (signal.aborted) return
     // The user has changed the run in the meantime, for example by crashing a node.
     if (getOpenProtocolRun()?.tree !== run.tree) return syncEditorWithRun()

@@ -1,5 +1,5 @@
+import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { type DraftExample, findExampleOfDraft } from './draftExamples.ts'
-import styles from './JobEditor.module.css'
 import type { JobEditorDraft } from './jobDraft.ts'
 import type { EarlierJobDraft } from './jobDraftStorage.ts'
 

@@ -2,10 +2,10 @@ import { useEffect, useMemo, useRef } from 'react'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
+import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { userManualUrl } from '../../../ui/manualUrl.ts'
 import type { DraftFunctionError } from './checkDraft.ts'
-import styles from './JobEditor.module.css'
 
 interface FunctionFieldProps {
   readonly name: JobFunctionName

@@ -1,6 +1,7 @@
 import { ArrowRight, Plus } from 'lucide-react'
 import { Fragment, useId, useRef } from 'react'
 import { JOB_LIMITS, type UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
+import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import type { DraftFunctionError } from './checkDraft.ts'
@@ -14,7 +15,6 @@ import {
   type OptionalFunctionName,
   STARTING_CODE,
 } from './functionTemplates.ts'
-import styles from './JobEditor.module.css'
 import type { JobEditorDraft } from './jobDraft.ts'
 import type { EditJobDraft } from './useJobDraft.ts'
 

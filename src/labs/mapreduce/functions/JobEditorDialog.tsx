@@ -1,22 +1,19 @@
-import { type DragEvent, useEffect, useMemo, useRef, useState } from 'react'
-import { createPortal } from 'react-dom'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
+import styles from '../../../ui/code-editor/EditorDialog.module.css'
+import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
+import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
+import { readChosenInputFiles, withInputFile } from '../../../ui/code-editor/inputFileDrafts.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
 import { checkDraft, type DraftError } from './checkDraft.ts'
 import { downloadHadoopBundle } from './downloadHadoopBundle.ts'
 import { findExampleOfDraft, listDraftExamples } from './draftExamples.ts'
 import { ExamplePicker } from './ExamplePicker.tsx'
-import { InputFilesEditor } from './InputFilesEditor.tsx'
-import { withInputFile } from './inputFileDrafts.ts'
 import { JobChainEditor } from './JobChainEditor.tsx'
-import styles from './JobEditor.module.css'
 import {
   applyDraftToScenario,
   draftOfConfig,
@@ -30,14 +27,7 @@ import { type EditJobDraft, useJobDraft } from './useJobDraft.ts'
 /** The editor for a job's functions and input files. The run changes only when the edited job works. */
 export function JobEditorDialog({ onClose }: { onClose(): void }) {
   const scenario = useSession((session) => session.opened?.scenario)
-  // The portal keeps the styles and the pointer handling of the figure away from the dialog.
-  return scenario && createPortal(<JobEditor scenario={scenario} onClose={onClose} />, document.body)
-}
-
-/** Hides a drag from the page, which would replace the scenario with the dropped file. */
-function keepDragInDialog(event: DragEvent): void {
-  event.stopPropagation()
-  if (event.dataTransfer.types.includes('Files')) event.preventDefault()
+  return scenario && <JobEditor scenario={scenario} onClose={onClose} />
 }
 
 function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void }) {
@@ -73,15 +63,9 @@ function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void 
     edit(() => next, removed)
   }
   const openFiles = async (chosen: readonly File[]) => {
-    const messages: string[] = []
-    for (const file of chosen) {
-      try {
-        const opened = { name: file.name, text: await readTextFile(file, MAPREDUCE_LIMITS.bytes) }
-        edit((old) => ({ ...old, files: withInputFile(old.files ?? runningFiles ?? [], opened) }))
-      } catch (thrown) {
-        messages.push(thrownErrorMessage(thrown))
-      }
-    }
+    const messages = await readChosenInputFiles(chosen, MAPREDUCE_LIMITS.bytes, (opened) =>
+      edit((old) => ({ ...old, files: withInputFile(old.files ?? runningFiles ?? [], opened) })),
+    )
     if (messages.length > 0) setError({ kind: 'general', messages })
   }
 
@@ -115,80 +99,69 @@ function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void 
   }
 
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: "Open files…" does the same as a drop
-    <div
-      onDragEnter={keepDragInDialog}
-      onDragOver={keepDragInDialog}
-      onDragLeave={keepDragInDialog}
-      onDrop={(event) => {
-        // A code editor has already inserted a file that was dropped on it.
-        if (!event.defaultPrevented) void openFiles([...event.dataTransfer.files])
-        keepDragInDialog(event)
-      }}
-    >
-      <ModalDialog title="Edit the job" className={styles.dialog} onClose={onClose}>
-        <div className={styles.body}>
-          <div className={styles.examples}>
-            <ExamplePicker examples={examples} draft={draft} earlierDrafts={earlierDrafts} onChoose={replace} />
-            {isEdited && (
-              <Button
-                weight="quiet"
-                title="Return to the functions and files of the current run"
-                onClick={() => replace(draftOfConfig(config), 'Discarded your changes.')}
-              >
-                Discard changes
-              </Button>
-            )}
-            {config.job !== 'wordcount' && (
-              <Button weight="quiet" onClick={restoreBuiltInJob}>
-                Use the built-in job
-              </Button>
-            )}
-          </div>
-          <JobChainEditor
-            draft={draft}
-            selected={Math.min(wantedJob, draft.jobs.length - 1)}
-            firstInput={files === undefined ? 'pairs' : 'files'}
-            defaultReducers={config.reducers}
-            error={error?.kind === 'function' ? error : undefined}
-            edit={edit}
-            onSelect={selectJob}
-          />
-          <InputFilesEditor
-            files={files}
-            onChange={(edited, removed) => edit((old) => ({ ...old, files: edited }), removed)}
-            onOpenFiles={(chosen) => void openFiles(chosen)}
-          />
-        </div>
-        <footer className={styles.footer}>
-          {error?.kind === 'general' && (
-            <div className={styles.error} role="alert">
-              {error.messages.map((message) => (
-                <p key={message}>{message}</p>
-              ))}
-            </div>
+    <EditorDialog title="Edit the job" onDropFiles={(dropped) => void openFiles(dropped)} onClose={onClose}>
+      <div className={styles.body}>
+        <div className={styles.examples}>
+          <ExamplePicker examples={examples} draft={draft} earlierDrafts={earlierDrafts} onChoose={replace} />
+          {isEdited && (
+            <Button
+              weight="quiet"
+              title="Return to the functions and files of the current run"
+              onClick={() => replace(draftOfConfig(config), 'Discarded your changes.')}
+            >
+              Discard changes
+            </Button>
           )}
-          <Button weight="solid" onClick={() => void ifDraftWorks(run)}>
-            Run these functions
-          </Button>
-          <Button onClick={download} title="Download this job as scripts for Hadoop Streaming or for a local shell">
-            Download for Hadoop
-          </Button>
-          <p className={styles.status} role="status">
-            {isChecking ? (
-              <>
-                Running your functions… <Button onClick={cancelCheck}>Cancel</Button>
-              </>
-            ) : removal ? (
-              <>
-                {removal.message} <Button onClick={removal.undo}>Undo</Button>
-              </>
-            ) : (
-              !isStored && 'The browser cannot store all of this draft. Run it before you reload the page.'
-            )}
-          </p>
-        </footer>
-      </ModalDialog>
-    </div>
+          {config.job !== 'wordcount' && (
+            <Button weight="quiet" onClick={restoreBuiltInJob}>
+              Use the built-in job
+            </Button>
+          )}
+        </div>
+        <JobChainEditor
+          draft={draft}
+          selected={Math.min(wantedJob, draft.jobs.length - 1)}
+          firstInput={files === undefined ? 'pairs' : 'files'}
+          defaultReducers={config.reducers}
+          error={error?.kind === 'function' ? error : undefined}
+          edit={edit}
+          onSelect={selectJob}
+        />
+        <InputFilesEditor
+          files={files}
+          maxFiles={MAPREDUCE_LIMITS.files}
+          onChange={(edited, removed) => edit((old) => ({ ...old, files: edited }), removed)}
+          onOpenFiles={(chosen) => void openFiles(chosen)}
+        />
+      </div>
+      <footer className={styles.footer}>
+        {error?.kind === 'general' && (
+          <div className={styles.error} role="alert">
+            {error.messages.map((message) => (
+              <p key={message}>{message}</p>
+            ))}
+          </div>
+        )}
+        <Button weight="solid" onClick={() => void ifDraftWorks(run)}>
+          Run these functions
+        </Button>
+        <Button onClick={download} title="Download this job as scripts for Hadoop Streaming or for a local shell">
+          Download for Hadoop
+        </Button>
+        <p className={styles.status} role="status">
+          {isChecking ? (
+            <>
+              Running your functions… <Button onClick={cancelCheck}>Cancel</Button>
+            </>
+          ) : removal ? (
+            <>
+              {removal.message} <Button onClick={removal.undo}>Undo</Button>
+            </>
+          ) : (
+            !isStored && 'The browser cannot store all of this draft. Run it before you reload the page.'
+          )}
+        </p>
+      </footer>
+    </EditorDialog>
   )
 }

@@ -5,13 +5,9 @@ import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import type { UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
+import type { InputFileDraft } from '../../../ui/code-editor/inputFileDrafts.ts'
 import { createScenarioFromInput } from '../textScenario.ts'
 import { OPTIONAL_FUNCTIONS, wordCountFunctions } from './functionTemplates.ts'
-
-export interface InputFileDraft {
-  readonly name: string
-  readonly text: string
-}
 
 /** The contents of the job editor. They may be invalid. An omitted field keeps the value of the open scenario. */
 export interface JobEditorDraft {

@@ -3,9 +3,9 @@ import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { checkDraft } from '../../../../src/labs/mapreduce/functions/checkDraft.ts'
 import { listDraftExamples } from '../../../../src/labs/mapreduce/functions/draftExamples.ts'
 import { NEXT_JOB_TEMPLATE, STARTING_CODE } from '../../../../src/labs/mapreduce/functions/functionTemplates.ts'
-import { withInputFile } from '../../../../src/labs/mapreduce/functions/inputFileDrafts.ts'
 import { applyDraftToScenario, draftOfConfig } from '../../../../src/labs/mapreduce/functions/jobDraft.ts'
 import { loadJobDraft, saveJobDraft } from '../../../../src/labs/mapreduce/functions/jobDraftStorage.ts'
+import { withInputFile } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
 import { scenarioOf } from '../../app/testLab.ts'
 
 const wordCount = scenarioOf('mapreduce-word-count')

@@ -1,4 +1,10 @@
-import type { InputFileDraft } from './jobDraft.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import { readTextFile } from '../../store/loading/readTextFile.ts'
+
+export interface InputFileDraft {
+  readonly name: string
+  readonly text: string
+}
 
 /** The limit of the scenario format. */
 export const MAX_INPUT_NAME_LENGTH = 24
@@ -18,4 +24,21 @@ function unusedFileName(wanted: string, files: readonly InputFileDraft[]): strin
 /** Appends a file, and renames it if its name is invalid or taken. */
 export function withInputFile(files: readonly InputFileDraft[], { name, text }: InputFileDraft): InputFileDraft[] {
   return [...files, { name: unusedFileName(name, files), text }]
+}
+
+/** Reads the files that the user chose, one after another. Returns a message for each file that cannot be read. */
+export async function readChosenInputFiles(
+  chosen: readonly File[],
+  maxBytes: number,
+  onRead: (file: InputFileDraft) => void,
+): Promise<string[]> {
+  const messages: string[] = []
+  for (const file of chosen) {
+    try {
+      onRead({ name: file.name, text: await readTextFile(file, maxBytes) })
+    } catch (thrown) {
+      messages.push(thrownErrorMessage(thrown))
+    }
+  }
+  return messages
 }

@@ -1,11 +1,9 @@
 import { Plus, Upload, X } from 'lucide-react'
 import { useId, useRef } from 'react'
-import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
-import { Button } from '../../../ui/controls/Button.tsx'
-import { MAX_INPUT_NAME_LENGTH, withInputFile } from './inputFileDrafts.ts'
-import styles from './JobEditor.module.css'
-import type { InputFileDraft } from './jobDraft.ts'
+import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import { Button } from '../controls/Button.tsx'
+import styles from './EditorDialog.module.css'
+import { type InputFileDraft, MAX_INPUT_NAME_LENGTH, withInputFile } from './inputFileDrafts.ts'
 
 /** A longer text would make its field slow, so only its beginning is shown. */
 const MAX_EDITABLE_LENGTH = 50_000
@@ -14,18 +12,19 @@ const PREVIEW_LENGTH = 1000
 interface InputFilesEditorProps {
   /** Undefined if the input is a list of pairs. */
   readonly files: readonly InputFileDraft[] | undefined
+  readonly maxFiles: number
   /** `removed` is a sentence that says what the change removed. */
   onChange(files: readonly InputFileDraft[], removed?: string): void
   onOpenFiles(files: readonly File[]): void
 }
 
 /** The job's input files. The user can type them, or open them from disk. */
-export function InputFilesEditor({ files, onChange, onOpenFiles }: InputFilesEditorProps) {
+export function InputFilesEditor({ files, maxFiles, onChange, onOpenFiles }: InputFilesEditorProps) {
   const headingId = useId()
   const picker = useRef<HTMLInputElement>(null)
   const addButton = useRef<HTMLButtonElement>(null)
   const list = files ?? []
-  const isFull = list.length >= MAPREDUCE_LIMITS.files
+  const isFull = list.length >= maxFiles
   const remove = (remaining: readonly InputFileDraft[], message: string) => {
     onChange(remaining, message)
     addButton.current?.focus()

@@ -1,0 +1,22 @@
+import { Recorder } from '../../engine/record/recorder.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { recordRunIncrementally } from './recordInSlices.ts'
+import { recordingStepLimit } from './session.ts'
+
+/**
+ * Records a scenario without showing it, in short time slices so that the user can keep typing. Rejects if the user's
+ * code throws an error. Never settles after an abort.
+ */
+export function recordTrialRun(scenario: Scenario, signal: AbortSignal): Promise<Recording<unknown>> {
+  return new Promise((resolve, reject) => {
+    const protocol = getLoadedProtocol(scenario.lab)
+    const recorder = new Recorder(protocol, scenario)
+    const stop = recordRunIncrementally(recorder, recordingStepLimit(protocol), {
+      onProgress: (inProgress) => inProgress || resolve(recorder.recording),
+      onError: reject,
+    })
+    signal.addEventListener('abort', stop)
+  })
+}

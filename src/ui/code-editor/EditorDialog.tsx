@@ -1,0 +1,40 @@
+import type { DragEvent, ReactNode } from 'react'
+import { createPortal } from 'react-dom'
+import { ModalDialog } from '../dialog/ModalDialog.tsx'
+import styles from './EditorDialog.module.css'
+
+interface EditorDialogProps {
+  readonly title: string
+  onDropFiles(files: readonly File[]): void
+  onClose(): void
+  readonly children: ReactNode
+}
+
+/** Hides a drag from the page, which would replace the scenario with the dropped file. */
+function keepDragInDialog(event: DragEvent): void {
+  event.stopPropagation()
+  if (event.dataTransfer.types.includes('Files')) event.preventDefault()
+}
+
+/** A large dialog in which the user edits code and its input files. */
+export function EditorDialog({ title, onDropFiles, onClose, children }: EditorDialogProps) {
+  // The portal keeps the styles and the pointer handling of the figure away from the dialog.
+  return createPortal(
+    // biome-ignore lint/a11y/noStaticElementInteractions: "Open files…" does the same as a drop
+    <div
+      onDragEnter={keepDragInDialog}
+      onDragOver={keepDragInDialog}
+      onDragLeave={keepDragInDialog}
+      onDrop={(event) => {
+        // A code editor has already inserted a file that was dropped on it.
+        if (!event.defaultPrevented) onDropFiles([...event.dataTransfer.files])
+        keepDragInDialog(event)
+      }}
+    >
+      <ModalDialog title={title} className={styles.dialog} onClose={onClose}>
+        {children}
+      </ModalDialog>
+    </div>,
+    document.body,
+  )
+}
