@@ -192,6 +192,14 @@ test('axe finds no violation in a form, in its errors and in the marks', async (
   }
 })
 
+for (const [path, typeId] of [['#/custom/custom-logical-clocks', 'clocks-timestamps']]) {
+  test(`Practice in the header of ${path} opens the topic's problem type`, async ({ page }) => {
+    await openAsUser(page, path)
+    await practice.headerButton(page).click()
+    await expect(page.locator(`[data-problem^="${typeId}/"]`)).toBeVisible()
+  })
+}
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 

@@ -108,7 +108,7 @@ export function listCommands(
     defineCommand('topics', 'practice', {
       title: 'Practice',
       keywords: 'problems exercises quiz worksheet',
-      run: openPracticePage,
+      run: () => openPracticePage(),
     }),
     ...lectureCommands,
     ...listEditorCommands().map(({ id, label, run }) =>

@@ -2,7 +2,6 @@ import { Download, MessageCircleQuestion, Monitor, Settings2 } from 'lucide-reac
 import { lazy, Suspense } from 'react'
 import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
-import { TOPICS } from '../../labs/topics.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -17,10 +16,16 @@ import styles from './AppHeader.module.css'
 import { MainMenu, ShareMenu } from './CommandMenus.tsx'
 import { NavigationMenus } from './NavigationMenus.tsx'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
+import { useCurrentTopic } from './useCurrentTopic.ts'
 
 const EditorToolbar = lazy(async () => ({
   default: (await import('../lecture/editor/components/EditorToolbar.tsx')).EditorToolbar,
 }))
+
+/** Every core topic has practice problems. These other topics have one problem type each, which Practice opens. */
+const PROBLEM_TYPE_OF_TOPIC: Readonly<Record<string, string>> = {
+  'logical-clocks': 'clocks-timestamps',
+}
 
 interface Props {
   /** Undefined on the home page. */
@@ -36,8 +41,9 @@ export function AppHeader({ lab, page, views }: Props) {
   const isLabPage = page?.kind === 'lab'
   const isPractice = page?.kind === 'practice'
   const isShareable = isRun || isLabPage || isPractice
-  // Only the core topics have practice problems.
-  const offersPractice = lab ? TOPICS.some(({ id, isCore }) => isCore && id === lab.id) : page?.kind !== 'editor'
+  const topic = useCurrentTopic(lab?.id, page)
+  const problemType = topic && PROBLEM_TYPE_OF_TOPIC[topic.id]
+  const offersPractice = lab ? topic?.isCore || problemType !== undefined : page?.kind !== 'editor'
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   return (
     <header className={styles.bar} data-part="header">
@@ -56,7 +62,7 @@ export function AppHeader({ lab, page, views }: Props) {
             weight="quiet"
             className={styles.practice}
             aria-current={isPractice ? 'page' : undefined}
-            onClick={isPractice ? undefined : openPracticePage}
+            onClick={isPractice ? undefined : () => openPracticePage(problemType)}
           >
             Practice
           </Button>

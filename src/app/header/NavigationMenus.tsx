@@ -1,8 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { findTopic, findTopicOfScenario, TOPICS } from '../../labs/topics.ts'
-import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { TOPICS } from '../../labs/topics.ts'
 import type { PageRoute } from '../../store/view.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { listEditorCommands } from '../lecture/editor/editorCommands.ts'
@@ -10,18 +8,15 @@ import { useLecture } from '../lecture/lectureStore.ts'
 import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
 import styles from './AppHeader.module.css'
 import { HeaderMenu } from './HeaderMenu.tsx'
+import { useCurrentTopic } from './useCurrentTopic.ts'
 
 const CHEVRON = <ChevronDown size={15} aria-hidden="true" />
 
 /** The Lectures and Topics menus. A narrow screen lists the lectures in the Topics menu. */
-export function NavigationMenus({ lab = '', page }: { lab: string | undefined; page: PageRoute | undefined }) {
+export function NavigationMenus({ lab, page }: { lab: string | undefined; page: PageRoute | undefined }) {
   const followedLecture = useLecture(({ id, isActive }) => (isActive ? id : undefined))
-  const topicOfRun = useSession(
-    ({ opened }) => opened && findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened)),
-  )
   const currentLecture = page?.kind === 'lecture' ? page.id : followedLecture
-  const currentTopic =
-    page?.kind === 'lab' ? findTopic(lab, page.id) : topicOfRun?.lab === lab ? topicOfRun : findTopic(lab)
+  const currentTopic = useCurrentTopic(lab, page)
   const lectureLinks = (className?: string) =>
     [LECTURE_1, LECTURE_2].map(({ id, title, about }) => (
       <MenuLink

@@ -34,7 +34,9 @@ export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): voi
 
 export const openBuiltInScenario = (lab: string, name: string): void => navigateToPath(`/${lab}/${name}`)
 
-export const openPracticePage = (): void => navigateToPath('/practice')
+/** Without a problem type, the Practice page continues with the type that was open last. */
+export const openPracticePage = (problemType?: string): void =>
+  navigateToPath(problemType === undefined ? '/practice' : `/practice/${problemType}`)
 
 /** Opens a page of a lab. `rest` is the state that the page keeps in the URL. */
 export const openLabPage = (lab: string, id: string, rest = ''): void =>
