@@ -2,14 +2,15 @@ import { createPropertySuite, type PropertySuite, VERDICT_HOLDS } from '../../en
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import type { SandboxWorkBudget } from '../../sandbox/failures.ts'
 import { checkProtocolInvariants, createProtocolWorkBudget } from './runtime/protocolSandbox.ts'
-import type { ProtocolModule, ProtocolWorkBudget } from './runtime/types.ts'
+import type { ProtocolModule } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
 
 const milestones = defineMilestones({ violated: (invariant: string) => `${invariant} is violated` })
 
 const suites = new WeakMap<ProtocolModule, PropertySuite<CustomNodeState>>()
-const runBudgets = new WeakMap<object, ProtocolWorkBudget>()
+const runBudgets = new WeakMap<object, SandboxWorkBudget>()
 
 /** Returns the invariants of a user's module. The same module gives the same object, so views can memoize on it. */
 export function customPropertySuite(module: ProtocolModule): PropertySuite<CustomNodeState> {
@@ -43,7 +44,7 @@ function createSuite(module: ProtocolModule): PropertySuite<CustomNodeState> {
 }
 
 /** Only a real run has a total limit. The model checker has bounds of its own. */
-function budgetOf(world: World<CustomNodeState>): ProtocolWorkBudget | undefined {
+function budgetOf(world: World<CustomNodeState>): SandboxWorkBudget | undefined {
   if (!(world instanceof Kernel)) return undefined
   const budget = runBudgets.get(world) ?? createProtocolWorkBudget()
   runBudgets.set(world, budget)

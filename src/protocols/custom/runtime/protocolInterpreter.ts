@@ -1,11 +1,12 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { parseSandboxReply, runWithinSandboxLimits, type SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
 import { assertDurableFieldsExist, parseProtocolDescription, type SandboxValueOutline } from './description.ts'
-import { PROTOCOL_LIMIT_FAILURES, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
+import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
 import { PROTOCOL_FILE_NAME, PROTOCOL_MODULE_SUFFIX, PROTOCOL_SETUP_SCRIPT } from './setupScript.ts'
-import type { ProtocolModule, ProtocolNodeState, ProtocolWorkBudget } from './types.ts'
+import type { ProtocolModule, ProtocolNodeState } from './types.ts'
 
 /** The same rate as for the interpreter's own copying: see sandbox/metering.ts. */
 const BYTES_PER_WORK_UNIT = 16
@@ -23,7 +24,7 @@ interface SandboxCall {
   readonly operation: 'init' | 'handle' | 'check'
   readonly json: string
   /** The work that the call may do. The work that it did is subtracted. */
-  readonly budget: ProtocolWorkBudget
+  readonly budget: SandboxWorkBudget
   toError(failure: ProtocolCallFailure): UserCodeError
 }
 
@@ -52,7 +53,9 @@ export class ProtocolInterpreter {
   evaluate(source: string): EvaluatedProtocol {
     const budget = { remaining: WORK_PER_LOAD }
     this.#interpreter.resetAndErase(PROTOCOL_LIMITS.memoryBytes, this.#withoutModule)
-    const description = this.#withLimits(budget, toProtocolCodeError, () => this.#describe(source))
+    const description = runWithinSandboxLimits(this.#interpreter, budget, toProtocolCodeError, () =>
+      this.#describe(source),
+    )
     const snapshot = this.#interpreter.takeSnapshot()
     const initialStates = description.nodes.map((node) => {
       const toError = (failure: ProtocolCallFailure) =>
@@ -70,8 +73,8 @@ export class ProtocolInterpreter {
     this.#interpreter.reset(PROTOCOL_LIMITS.memoryBytes, snapshot)
     // A module with large constants makes every reset slow, so it pays for them.
     budget.remaining -= Math.ceil((snapshot.heap.length - this.#withoutModule.heap.length) / BYTES_PER_WORK_UNIT)
-    return this.#withLimits(budget, toError, () => {
-      const reply = parseReply(this.#enter(operation, json), toError)
+    return runWithinSandboxLimits(this.#interpreter, budget, toError, () => {
+      const reply = parseSandboxReply(this.#enter(operation, json), toError)
       if (operation !== 'check' && this.#interpreter.context.runtime.hasPendingJob())
         throw toError({ problem: 'A protocol cannot use await', advice: 'Use ctx.setTimer instead.', stack: '' })
       return reply
@@ -85,12 +88,15 @@ export class ProtocolInterpreter {
     if (result.error !== undefined) {
       // Without the suffix, an unclosed bracket is reported at the end of the user's own text.
       const error = run(source).error ?? result.error
-      parseReply(this.#enter('rethrow', 'null', error), toProtocolCodeError)
+      parseSandboxReply(this.#enter('rethrow', 'null', error), toProtocolCodeError)
     }
     const words = [...new Set(source.match(/[A-Za-z_$][\w$]*/g))]
     const json = this.#enter('describe', JSON.stringify(words), context.unwrapResult(result))
     if (json.length > MAX_OUTLINE_CHARACTERS) throw new UserCodeError('The exported object is too large.')
-    const description = parseProtocolDescription(source, parseReply(json, toProtocolCodeError) as SandboxValueOutline)
+    const description = parseProtocolDescription(
+      source,
+      parseSandboxReply(json, toProtocolCodeError) as SandboxValueOutline,
+    )
     this.#enter('setNodes', JSON.stringify(description.nodes))
     return description
   }
@@ -100,25 +106,4 @@ export class ProtocolInterpreter {
     const values = [context.newString(operation), context.newString(json), value ?? context.undefined]
     return context.getString(context.unwrapResult(context.callFunction(this.#entryPoint, context.undefined, values)))
   }
-
-  #withLimits<T>(budget: ProtocolWorkBudget, toError: SandboxCall['toError'], work: () => T): T {
-    const interpreter = this.#interpreter
-    interpreter.addFuel(budget.remaining)
-    try {
-      const result = work()
-      budget.remaining = interpreter.fuel()
-      return result
-    } catch (error) {
-      const limit = interpreter.exceededLimit(error)
-      if (limit === undefined) throw error
-      const stack = interpreter.inspectAfterFailure('new Error().stack')
-      throw toError({ ...PROTOCOL_LIMIT_FAILURES[limit], stack })
-    }
-  }
-}
-
-function parseReply(json: string, toError: SandboxCall['toError']): unknown {
-  const reply = JSON.parse(json) as { failure?: ProtocolCallFailure }
-  if (reply.failure !== undefined) throw toError(reply.failure)
-  return reply
 }

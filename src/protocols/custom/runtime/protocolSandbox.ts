@@ -1,5 +1,6 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { PROTOCOL_LIMIT_FAILURES, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
+import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
+import { PROTOCOL_RUN_WORK_FAILURE, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
 import type { EvaluatedProtocol, ProtocolInterpreter } from './protocolInterpreter.ts'
 import type {
@@ -9,7 +10,6 @@ import type {
   ProtocolJson,
   ProtocolModule,
   ProtocolNodeState,
-  ProtocolWorkBudget,
   SourceLineRange,
 } from './types.ts'
 
@@ -67,7 +67,7 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
 export function checkProtocolInvariants(
   module: ProtocolModule,
   states: readonly ProtocolNodeState[],
-  runBudget?: ProtocolWorkBudget,
+  runBudget?: SandboxWorkBudget,
 ): readonly boolean[] {
   if (module.invariants.length === 0) return []
   const toError = (failure: ProtocolCallFailure) => {
@@ -83,7 +83,7 @@ export function checkProtocolInvariants(
   return verdicts as boolean[]
 }
 
-export const createProtocolWorkBudget = (): ProtocolWorkBudget => ({ remaining: PROTOCOL_LIMITS.workPerRun })
+export const createProtocolWorkBudget = (): SandboxWorkBudget => ({ remaining: PROTOCOL_LIMITS.workPerRun })
 
 function findHandlerLines(module: ProtocolModule, input: ProtocolHandlerInput): SourceLineRange | undefined {
   if (input.handler !== 'command') return module.handlers[input.handler]
@@ -93,11 +93,11 @@ function findHandlerLines(module: ProtocolModule, input: ProtocolHandlerInput): 
 }
 
 /** Subtracts the work of one call from the budget of its run, and returns that work. */
-function chargeRun(run: ProtocolWorkBudget | undefined, call: ProtocolWorkBudget): number {
+function chargeRun(run: SandboxWorkBudget | undefined, call: SandboxWorkBudget): number {
   const work = PROTOCOL_LIMITS.workPerCall - call.remaining
   if (run === undefined) return work
   run.remaining -= work
-  if (run.remaining < 0) throw toProtocolCodeError({ ...PROTOCOL_LIMIT_FAILURES.runWork, stack: '' })
+  if (run.remaining < 0) throw toProtocolCodeError(PROTOCOL_RUN_WORK_FAILURE)
   return work
 }
 

@@ -1,7 +1,7 @@
-import { MAX_EXCEPTION_MESSAGE_LENGTH } from '../../../sandbox/limits.ts'
+import { SANDBOX_FAILURE_SCRIPT } from '../../../sandbox/guardScripts.ts'
+import { SANDBOX_JSON_SCRIPT } from '../../../sandbox/jsonScript.ts'
 import { PROTOCOL_CONTEXT_SCRIPT } from './contextScript.ts'
 import { PROTOCOL_ISOLATION_SCRIPT } from './isolationScript.ts'
-import { PROTOCOL_JSON_SCRIPT } from './jsonScript.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
 
 /** The name of the user's module in stack traces. */
@@ -18,28 +18,10 @@ export const PROTOCOL_SETUP_SCRIPT = `'use strict'
 ;(() => {
 const LIMITS = ${JSON.stringify(PROTOCOL_LIMITS)}
 const FILE = '${PROTOCOL_FILE_NAME}'
-const [{ parse, stringify }, { freeze, getPrototypeOf, values }, { isArray }] = [JSON, Object, Array]
-
-// The reply of a call that was stopped. It stays set if the user's code catches the exception.
-let earlyReply
-const stop = (reply) => {
-  earlyReply ??= reply
-  throw new Error('The call was stopped')
-}
 // The index of the invariant that is running.
 let invariant
-const formatFailure = (problem, advice, stack) =>
-  stringify({ failure: { problem: problem.slice(0, ${MAX_EXCEPTION_MESSAGE_LENGTH}), advice, stack: stack.slice(0, 4000), invariant } })
-const refuse = (problem, advice) => stop(formatFailure(problem, advice, new Error().stack))
-const formatThrown = (error) => {
-  try {
-    const text = error instanceof Error ? String(error) : 'The code threw ' + stringify(error)
-    return formatFailure(text, undefined, String(error?.stack))
-  } catch {
-    return formatFailure('The code threw a value that cannot be shown', undefined, '')
-  }
-}
-${PROTOCOL_ISOLATION_SCRIPT}${PROTOCOL_JSON_SCRIPT}${PROTOCOL_CONTEXT_SCRIPT}
+const failureDetails = () => ({ invariant })
+${SANDBOX_FAILURE_SCRIPT}${PROTOCOL_ISOLATION_SCRIPT}${SANDBOX_JSON_SCRIPT}${PROTOCOL_CONTEXT_SCRIPT}
 let protocol, nodes, invariants, variableNames, readVariables, initialValues
 
 const refuseChangedVariables = () => {
@@ -96,7 +78,7 @@ const operations = {
     readVariables = exports.__evaluate('() => [' + variableNames + ']')
     initialValues = readVariables()
     protocol = exports.default
-    freezeDeeply([protocol, ...initialValues])
+    freezeDeeply([protocol, ...initialValues], lockCollection)
     invariants = Object.values(protocol?.invariants ?? {}).filter((item) => item !== undefined)
     return stringify(outline(protocol, 4))
   },

@@ -1,3 +1,5 @@
+import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
+
 export type ProtocolJson = null | boolean | number | string | readonly ProtocolJson[] | ProtocolNodeState
 
 /**
@@ -52,18 +54,13 @@ export type ProtocolEffect = { readonly line: number | null } & (
   | { readonly kind: 'say'; readonly text: string }
 )
 
-/** The units of work (see sandbox/metering.ts) that all calls of one run may still use. Each call subtracts its work. */
-export interface ProtocolWorkBudget {
-  remaining: number
-}
-
 export interface ProtocolHandlerCall {
   readonly node: string
   readonly state: ProtocolNodeState
   readonly input: ProtocolHandlerInput
   /** Answers one `ctx.choose` with an index into `options`, which is never empty. */
   choose(options: readonly ProtocolJson[]): number
-  readonly budget?: ProtocolWorkBudget
+  readonly budget?: SandboxWorkBudget
 }
 
 export interface ProtocolHandlerResult {

@@ -2,7 +2,7 @@
  * JavaScript source that defines `copyJson` and `serialize`, which refuse every value that JSON would change silently.
  * There are two exceptions: a field that is undefined is omitted, and -0 becomes 0. It needs `refuse` and `LIMITS`.
  */
-export const PROTOCOL_JSON_SCRIPT = `
+export const SANDBOX_JSON_SCRIPT = `
 const typeOf = (value) => {
   if (value === undefined || value === null || typeof value === 'number') return String(value)
   if (typeof value === 'bigint') return 'BigInt'

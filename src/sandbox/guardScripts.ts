@@ -1,0 +1,54 @@
+import { MAX_EXCEPTION_MESSAGE_LENGTH } from './limits.ts'
+
+/**
+ * JavaScript source that defines `refuse`, which stops a call with a `SandboxFailure`, and `formatThrown`, which turns
+ * an exception into such a failure. It needs `failureDetails`, a function that returns further fields of the failure.
+ */
+export const SANDBOX_FAILURE_SCRIPT = `
+const [{ parse, stringify }, { freeze, getPrototypeOf, values }, { isArray }] = [JSON, Object, Array]
+
+// The reply of a call that was stopped. It stays set if the user's code catches the exception.
+let earlyReply
+const stop = (reply) => {
+  earlyReply ??= reply
+  throw new Error('The call was stopped')
+}
+const formatFailure = (problem, advice, stack) =>
+  stringify({ failure: { problem: problem.slice(0, ${MAX_EXCEPTION_MESSAGE_LENGTH}), advice, stack: stack.slice(0, 4000), ...failureDetails() } })
+const refuse = (problem, advice) => stop(formatFailure(problem, advice, new Error().stack))
+const formatThrown = (error) => {
+  try {
+    const text = error instanceof Error ? String(error) : 'The code threw ' + stringify(error)
+    return formatFailure(text, undefined, String(error?.stack))
+  } catch {
+    return formatFailure('The code threw a value that cannot be shown', undefined, '')
+  }
+}
+`
+
+/**
+ * JavaScript source that defines `deny`, which replaces globals with an explanation, and `freezeDeeply`. Freezing does
+ * not protect the items of a Map or Set, so `freezeDeeply` passes those to `lockCollection`. It needs `refuse`.
+ */
+export const SANDBOX_FREEZE_SCRIPT = `
+const deny = (holder, names, advice, prefix = '') => {
+  for (const name of names)
+    Object.defineProperty(holder, name, { configurable: true, get: () => refuse(prefix + name + ' is not available', advice) })
+}
+const freezeDeeply = (roots, lockCollection) => {
+  // A Set also iterates over the items that are added during the loop.
+  const found = new Set(roots)
+  for (const value of found) {
+    // Matching writes to a regular expression, and a typed array cannot be frozen.
+    if (Object(value) !== value || value instanceof RegExp || ArrayBuffer.isView(value)) continue
+    for (const key of Reflect.ownKeys(value)) found.add(Object.getOwnPropertyDescriptor(value, key).value)
+    if ((value instanceof Map || value instanceof Set) && Object.isExtensible(value)) {
+      for (const item of value.values()) found.add(item)
+      lockCollection(value)
+    }
+    // A subclass of Error could not assign this.name if the inherited property were read-only.
+    if (value === Error.prototype || value instanceof Error) Object.seal(value)
+    else Object.freeze(value)
+  }
+}
+`
