@@ -1,9 +1,3 @@
-// The entry points are in programSandbox.ts:
-//   await loadSparkSandbox()
-//   runSparkProgram(program: SparkProgram, results: readonly SparkRecord[], budget?): SparkProgramState
-// Bad user code makes that function and the methods below throw a `UserCodeError` (engine/scenario), which has a
-// `reason`, a `line` and a `column`.
-
 /** Any JSON value. A pair is an array with two elements. */
 export type SparkRecord =
   | null
@@ -75,7 +69,10 @@ export interface RddAction {
   readonly count?: number
 }
 
-/** The program, paused at an action or finished. It holds functions, so keep only `rdds` and `action` in a state. */
+/**
+ * The program, paused at an action or finished. Only `rdds` and `action` are plain data. The methods throw a
+ * `UserCodeError` if the user's code fails or exceeds a limit.
+ */
 export interface SparkProgramState {
   /** Every RDD that the program has created so far. */
   readonly rdds: readonly Rdd[]

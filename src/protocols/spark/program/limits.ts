@@ -1,0 +1,18 @@
+export const SPARK_PROGRAM_LIMITS = {
+  sourceCharacters: 20_000,
+  rdds: 500,
+  actions: 50,
+  partitionsPerRdd: 64,
+  recordsPerPartition: 200_000,
+  /** Measured as JSON. It also limits the results of all actions together, and the data of all `parallelize` calls. */
+  charactersPerPartition: 4_000_000,
+  nestingDepth: 32,
+  memoryBytes: 32 * 2 ** 20,
+  /**
+   * In units of work (see sandbox/metering.ts). One call runs the program up to an action, or applies a function to one
+   * partition. Its limit grows with its input, so that an infinite loop over little data is stopped early.
+   */
+  workPerCall: { base: 40_000_000, perCharacter: 500, max: 200_000_000 },
+  /** For all tasks of a run together. */
+  workPerRun: 2_000_000_000,
+} as const

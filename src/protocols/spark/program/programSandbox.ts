@@ -1,0 +1,139 @@
+import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { findPositionInStack, type SandboxWorkBudget } from '../../../sandbox/failures.ts'
+import { applyActionToPartition, choosePartitionsOfJob, mergeActionResults } from './actions.ts'
+import { SPARK_PROGRAM_LIMITS } from './limits.ts'
+import { buildLineage } from './lineage.ts'
+import type { PausedSparkProgram, SparkInterpreter } from './programInterpreter.ts'
+import { SPARK_PROGRAM_FILE_NAME } from './setupScript.ts'
+import { checkRecordLimits, divideIntoBuckets, type SparkFunctionRunner, transformRecords } from './transformations.ts'
+import type { Rdd, RddAction, SparkProgram, SparkProgramState, SparkRecords } from './types.ts'
+
+/** Each entry holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
+const MAX_CACHED_PAUSES = 8
+/** The work that is charged for handling a partition outside the sandbox. */
+const HOST_WORK = { perPartition: 10_000, perCharacter: 10 } as const
+
+type Pause = Omit<PausedSparkProgram, 'action'> & Pick<SparkProgramState, 'rdds' | 'action'>
+
+let interpreter: SparkInterpreter | undefined
+let loading: Promise<SparkInterpreter> | undefined
+/** Errors are cached too, because finding an infinite loop takes time. */
+const cache: { program: SparkProgram; resultsJson: string; outcome: Pause | UserCodeError }[] = []
+
+/** Loads the interpreter. `runSparkProgram` is synchronous, so this must finish first. */
+export async function loadSparkSandbox(): Promise<void> {
+  loading ??= import('./programInterpreter.ts').then(({ SparkInterpreter }) => SparkInterpreter.load())
+  try {
+    interpreter = await loading
+  } catch (error) {
+    loading = undefined
+    throw error
+  }
+}
+
+export const createSparkWorkBudget = (): SandboxWorkBudget => ({ remaining: SPARK_PROGRAM_LIMITS.workPerRun })
+
+/**
+ * Runs the program up to its first action that has no result in `results`. The outcome is cached, so every task can
+ * call this function. The methods of the returned state subtract their work from `budget`.
+ */
+export function runSparkProgram(
+  program: SparkProgram,
+  results: SparkRecords,
+  budget = createSparkWorkBudget(),
+): SparkProgramState {
+  const { rdds, action, calls, snapshot } = getPause(program, JSON.stringify(results))
+  const charge = ({ line }: Rdd | RddAction, work: number) => {
+    budget.remaining -= work
+    if (budget.remaining < 0)
+      throw new UserCodeError('The tasks do too much computation in total. Use less data or fewer iterations.', {
+        line,
+      })
+  }
+  const runnerOf =
+    (owner: Rdd | RddAction): SparkFunctionRunner =>
+    (mode, items) => {
+      if (items.length === 0) return []
+      const { output, work } = getInterpreter().apply(snapshot, owner, mode, items)
+      charge(owner, work)
+      return output
+    }
+  const checkSize = <T>(owner: Rdd | RddAction, value: T): T => {
+    const characters = JSON.stringify(value).length
+    checkRecordLimits(owner, Array.isArray(value) ? value.length : 1, characters)
+    charge(owner, HOST_WORK.perPartition + HOST_WORK.perCharacter * characters)
+    return value
+  }
+  const pending = action as RddAction
+  return {
+    rdds,
+    action,
+    computePartition(id, partition, inputs) {
+      const rdd = rdds[id] as Rdd
+      if (rdd.dependencies.length > 0) return checkSize(rdd, transformRecords(rdd, inputs, runnerOf(rdd)))
+      return checkSize(rdd, readSource(rdd, partition, program, calls[id]?.records ?? []))
+    },
+    writeShuffle(shuffle, records) {
+      const child = rdds.find(({ dependencies }) =>
+        dependencies.some((dependency) => dependency.kind === 'shuffle' && dependency.shuffle === shuffle),
+      ) as Rdd
+      return checkSize(child, divideIntoBuckets(child, records, runnerOf(child)))
+    },
+    nextJobPartitions: (taskResults) =>
+      choosePartitionsOfJob(pending, (rdds[pending.rdd] as Rdd).partitions, taskResults),
+    computeTaskResult: (records) => applyActionToPartition(pending, records, runnerOf(pending)),
+    mergeTaskResults: (taskResults) => checkSize(pending, mergeActionResults(pending, taskResults, runnerOf(pending))),
+  }
+}
+
+/** Reads a partition of `textFile`, or of the collection that was passed to `parallelize`. */
+function readSource(rdd: Rdd, partition: number, { files }: SparkProgram, collection: SparkRecords): SparkRecords {
+  const split = rdd.splits?.[partition]
+  const startOf = (index: number) => Math.floor((index * collection.length) / rdd.partitions)
+  if (split === undefined) return collection.slice(startOf(partition), startOf(partition + 1))
+  const data = files[split.file]?.data ?? ''
+  return readRecordsOfSplit({ ...split, fileBytes: data.length }, data.slice(split.offset)).map(decodeUtf8)
+}
+
+function getInterpreter(): SparkInterpreter {
+  if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
+  return interpreter
+}
+
+/** The lineage depends on the sizes of the files, but not on their contents. */
+const hasSameLineage = (a: SparkProgram, b: SparkProgram) =>
+  a.source === b.source &&
+  a.defaultParallelism === b.defaultParallelism &&
+  a.files.length === b.files.length &&
+  a.files.every(({ name, data }, i) => name === b.files[i]?.name && data.length === b.files[i].data.length)
+
+function getPause(program: SparkProgram, resultsJson: string): Pause {
+  let entry = cache.find((other) => other.resultsJson === resultsJson && hasSameLineage(other.program, program))
+  if (entry === undefined) {
+    entry = { program, resultsJson, outcome: runToPause(program, resultsJson) }
+    if (cache.push(entry) > MAX_CACHED_PAUSES) cache.shift()
+  }
+  if (entry.outcome instanceof UserCodeError) throw entry.outcome
+  return entry.outcome
+}
+
+function runToPause(program: SparkProgram, resultsJson: string): Pause | UserCodeError {
+  const { sourceCharacters, charactersPerPartition } = SPARK_PROGRAM_LIMITS
+  if (program.source.length > sourceCharacters)
+    return new UserCodeError(`The program is longer than ${sourceCharacters} characters.`)
+  if (resultsJson.length > charactersPerPartition)
+    return new UserCodeError(`The results of the actions are larger than ${charactersPerPartition} characters of JSON.`)
+  try {
+    const paused = getInterpreter().runToNextAction(program.source, resultsJson)
+    const rdds = buildLineage(paused.calls, program)
+    if (paused.action === undefined) return { ...paused, rdds, action: null }
+    const { stack, ...action } = paused.action
+    const { line = 1 } = findPositionInStack(stack, SPARK_PROGRAM_FILE_NAME)
+    return { ...paused, rdds, action: { ...action, line } }
+  } catch (error) {
+    if (error instanceof UserCodeError) return error
+    throw error
+  }
+}
