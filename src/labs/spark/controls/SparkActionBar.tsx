@@ -1,0 +1,53 @@
+import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
+import { SPARK_DRIVER, type SparkState, sparkDriverOf } from '../../../protocols/spark/state.ts'
+import { performAction } from '../../../store/session/performAction.ts'
+import { useView } from '../../../store/view.ts'
+import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
+import { choiceField } from '../../../ui/controls/actionFields.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
+import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
+import styles from '../panes/panes.module.css'
+import { planCacheSwitch } from './cacheSwitch.ts'
+
+/** The buttons under the figure. They inject a fault at the current step, or change the program. */
+export function SparkActionBar({ layers = [] }: { layers?: readonly ToggleableFigureLayer[] }) {
+  const run = useTypedLabRun<SparkState, SparkConfig>('spark')
+  const selected = useView((view) => view.selected)
+  if (run === undefined) return null
+  const { frame, config, scenario } = run
+  const executors = sparkExecutorNames(config)
+  const renderExecutorForm = (label: string, action: string, status: 'up' | 'crashed') => {
+    const names = executors.filter((name) => frame.status(name) === status)
+    if (names.length === 0) return <Button disabled>{label}</Button>
+    const fields = [choiceField('node', 'Executor', names, selected)]
+    return <ActionForm label={label} fields={fields} onSubmit={{ do: action }} />
+  }
+  const isEditable = scenario.goal === undefined
+  const cacheSwitch = isEditable ? planCacheSwitch(run) : undefined
+  const { status } = sparkDriverOf(frame)
+  return (
+    <ActionBar className={styles.actions} layers={layers}>
+      {renderExecutorForm('Crash an executor', 'crash', 'up')}
+      {isEditable && <ProgramEditorButton label="Edit the program" />}
+      {cacheSwitch && <Button onClick={() => cacheSwitch.run()}>{cacheSwitch.label}</Button>}
+      <MoreActionsMenu>
+        {renderExecutorForm('Recover an executor', 'recover', 'crashed')}
+        <NetworkPartitionForm
+          world={frame}
+          prompt="Nodes on one side of the network partition"
+          initialSide={executors.slice(0, 1)}
+        />
+        <Button
+          disabled={status === 'running' || frame.status(SPARK_DRIVER) !== 'up'}
+          onClick={() => performAction({ do: 'submit' })}
+        >
+          {status === 'idle' ? 'Run the program' : 'Run the program again'}
+        </Button>
+      </MoreActionsMenu>
+    </ActionBar>
+  )
+}

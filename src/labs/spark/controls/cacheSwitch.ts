@@ -1,0 +1,29 @@
+import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
+import { withSparkConfig } from '../editor/editedSparkScenario.ts'
+
+/** Each of these lessons has a counterpart with its own key steps, which is better than an edited run. */
+const COUNTERPARTS: Readonly<Record<string, string>> = {
+  'spark-pagerank': 'spark-pagerank-no-cache',
+  'spark-pagerank-no-cache': 'spark-pagerank',
+}
+
+/** Also removes the line of a call that is on a line of its own. */
+export const withoutCacheCalls = (program: string): string => program.replace(/\s*\.cache\(\s*\)/g, '')
+
+/** Returns the button that removes `cache()` from the program or puts it back, if the program allows either. */
+export function planCacheSwitch(opened: LoadedRun): { readonly label: string; run(): void } | undefined {
+  const { lab, config } = opened.scenario
+  const { program } = config as SparkConfig
+  const uncached = withoutCacheCalls(program)
+  const label = uncached === program ? 'Run with cache()' : 'Run without cache()'
+  const counterpart = COUNTERPARTS[opened.source.builtIn ?? '']
+  if (counterpart !== undefined) return { label, run: () => location.assign(`#/${lab}/${counterpart}`) }
+  const lesson = getCachedBuiltInScenario(builtInScenarioNameOf(opened))
+  const original = lesson?.lab === lab ? (lesson.config as SparkConfig).program : program
+  const next = uncached === program && withoutCacheCalls(original) === program ? original : uncached
+  if (next === program) return undefined
+  return { label, run: () => editScenario('the program', (old) => withSparkConfig(old, { program: next }), 0) }
+}

@@ -1,0 +1,157 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
+import {
+  rddBlockId,
+  SPARK_DRIVER,
+  type SparkDriverState,
+  type SparkExecutorState,
+  type SparkState,
+  sparkDriverOf,
+} from '../../../protocols/spark/state.ts'
+import { useView } from '../../../store/view.ts'
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
+import { SparkActionBar } from '../controls/SparkActionBar.tsx'
+import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
+import styles from './panes.module.css'
+
+const MAX_LISTED_ITEMS = 6
+const MAX_RECORD_CHARACTERS = 40
+const MAX_RESULT_CHARACTERS = 400
+
+function formatValue(value: SparkRecord, maxLength: number): string {
+  const text = JSON.stringify(value)
+  return text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
+}
+
+/** The selected or acting node, followed by the values that the program's actions have returned. */
+export function SparkStatePane() {
+  const frame = useTypedLabRun<SparkState>('spark')?.frame
+  const selected = useSelectedNode() ?? SPARK_DRIVER
+  const isChosen = useView((view) => view.selected === selected)
+  if (frame === undefined) return null
+  // When the driver receives a message, the executor that sent it has more to show.
+  const node = selected === SPARK_DRIVER && !isChosen ? (frame.last?.from ?? selected) : selected
+  const state = frame.state(node)
+  const driver = sparkDriverOf(frame)
+  const task = state?.role === 'executor' ? state.running?.task : undefined
+  const activity = task ? `runs stage ${task.stage}, task ${task.partition}` : node === SPARK_DRIVER ? '' : 'idle'
+  return (
+    <>
+      <NodeInspector
+        address={node}
+        title={node === SPARK_DRIVER ? 'Driver' : 'Executor'}
+        statusText={frame.status(node) === 'up' ? activity : 'crashed'}
+        actions={isChosen ? buildSparkNodeMenu(frame, node) : []}
+        smallScreenActions={<SparkActionBar />}
+      >
+        {state?.role === 'executor' ? (
+          <ExecutorFields frame={frame} node={node} executor={state} />
+        ) : (
+          <DriverFields driver={driver} />
+        )}
+      </NodeInspector>
+      <ActionResults driver={driver} />
+    </>
+  )
+}
+
+interface ItemListProps {
+  readonly items: readonly { readonly text: string; readonly isNew?: boolean }[]
+  readonly total?: number
+}
+
+function ItemList({ items, total = items.length }: ItemListProps) {
+  const shown = items.slice(-MAX_LISTED_ITEMS)
+  return (
+    <>
+      {shown.map(({ text, isNew }, i) => (
+        <span key={i} className={`${styles.data} ${isNew ? styles.added : ''}`}>
+          {isNew ? `+ ${text}` : text}
+        </span>
+      ))}
+      {total === 0 && <span className={styles.muted}>none</span>}
+      {total > shown.length && (
+        <span className={styles.muted}>and {(total - shown.length).toLocaleString('en')} more</span>
+      )}
+    </>
+  )
+}
+
+function DriverFields({ driver }: { driver: SparkDriverState }) {
+  const listStages = (wanted: string) =>
+    driver.stages.filter(({ status }) => status === wanted).map(({ id }) => ({ text: `stage ${id}` }))
+  return (
+    <>
+      <InspectorField title="Running" name="stages" wraps>
+        <ItemList items={listStages('running')} />
+      </InspectorField>
+      <InspectorField title="Waiting" name="stages">
+        {formatCountWithSeparators(listStages('waiting').length, 'stage')}
+      </InspectorField>
+    </>
+  )
+}
+
+function ExecutorFields({
+  frame,
+  node,
+  executor,
+}: {
+  frame: Frame<SparkState>
+  node: Address
+  executor: SparkExecutorState
+}) {
+  const before = frame.last?.node === node ? frame.last.before : undefined
+  // The executor drops its inputs when a task ends, but they explain the output of that step.
+  const running =
+    executor.running ?? (before?.role === 'executor' && frame.status(node) === 'up' ? before.running : null)
+  const fetched = running?.fetched.flatMap((records) => records ?? []) ?? []
+  const cached = sparkDriverOf(frame)
+    .rdds.filter(({ isCached }) => isCached)
+    .flatMap(({ id, name, operation, partitions }) =>
+      Array.from({ length: partitions }, (_, i) => ({ id: rddBlockId(id, i), text: `${name ?? operation}[${i}]` })),
+    )
+    .filter(({ id }) => id in executor.cache)
+    .map(({ id, text }) => ({ text, isNew: before?.role === 'executor' && !(id in before.cache) }))
+  const records = fetched
+    .slice(0, MAX_LISTED_ITEMS)
+    .map((record) => ({ text: formatValue(record, MAX_RECORD_CHARACTERS) }))
+  return (
+    <>
+      <InspectorField title="Fetched records" name="running" wraps>
+        <ItemList items={records} total={fetched.length} />
+      </InspectorField>
+      <InspectorField title="Cached partitions" name="cache" wraps>
+        <ItemList items={cached} />
+      </InspectorField>
+    </>
+  )
+}
+
+function ActionResults({ driver: { results, tasks, stages, jobs } }: { driver: SparkDriverState }) {
+  if (results.length === 0) return null
+  // A task carries the results of all earlier actions, so their number is the index of its own action.
+  const actions = new Map(
+    Object.values(tasks).map(({ task }) => [task.results.length, jobs[stages[task.stage]?.job ?? -1]?.action]),
+  )
+  return (
+    <section className={styles.section} data-action-results>
+      <h2>Results of actions</h2>
+      {results.map((value, i) => {
+        const action = actions.get(i)
+        return (
+          <p key={i}>
+            <span className={styles.muted}>
+              {action ? `${action.operation}() in line ${action.line}` : `Action ${i + 1}`}:{' '}
+            </span>
+            <code className={styles.data}>{formatValue(value, MAX_RESULT_CHARACTERS)}</code>
+          </p>
+        )
+      })}
+    </section>
+  )
+}

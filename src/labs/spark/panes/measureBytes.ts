@@ -1,0 +1,91 @@
+import { simulate } from '../../../engine/run/simulation.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { getLoadedProtocol } from '../../../protocols/registry.ts'
+import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
+import type { ByteComparisonKind } from './comparedRuns.ts'
+
+export interface MeasuredRun {
+  readonly label: string
+  /** Undefined for MapReduce. */
+  readonly program?: string
+  readonly inputBytes: number
+  readonly shuffleBytes: number
+}
+
+export interface ByteComparison {
+  readonly title: string
+  readonly runs: readonly MeasuredRun[]
+  readonly conclusion: string
+}
+
+interface ChainedJobResult {
+  readonly hdfs_read_bytes: number
+  readonly counters: { readonly SHUFFLED_BYTES: number }
+}
+
+async function loadLesson(name: string): Promise<Scenario> {
+  const loaded = await loadBuiltInScenario(name)
+  if (!loaded.ok) throw new Error(loaded.lines.join(' '))
+  return loaded.scenario
+}
+
+const runScenario = (scenario: Scenario) => simulate(getLoadedProtocol(scenario.lab), scenario, { violations: false })
+
+async function measureSparkLesson(label: string, name: string): Promise<MeasuredRun> {
+  const lesson = await loadLesson(name)
+  const { bytes_read, bytes_shuffled } = runScenario(lesson)
+  const { program } = lesson.config as SparkConfig
+  return { label, program, inputBytes: bytes_read as number, shuffleBytes: bytes_shuffled as number }
+}
+
+/** Returns the MapReduce lab's PageRank chain, changed to the links and the number of iterations of a Spark lesson. */
+export function toMapReducePageRank(chain: Scenario, { input, program }: SparkConfig): Scenario {
+  const lines = input && 'files' in input ? input.files.flatMap(({ text }) => text.trim().split('\n')) : []
+  const linksByPage = Map.groupBy(
+    lines.map((line) => line.split(' ').map(Number)),
+    ([page]) => page,
+  )
+  const text = [...linksByPage]
+    .map(([page, links]) => `${page}\t${JSON.stringify([1, links.map(([, to]) => to)])}\n`)
+    .join('')
+  const config = chain.config as { readonly job: object }
+  const repeat = Number(/i < (\d+)/.exec(program)?.[1])
+  return { ...chain, config: { ...config, input: { text }, job: { ...config.job, repeat } } }
+}
+
+async function comparePageRank(): Promise<ByteComparison> {
+  const [chain, lesson, uncached, cached] = await Promise.all([
+    loadLesson('mapreduce-pagerank'),
+    loadLesson('spark-pagerank'),
+    measureSparkLesson('Spark without cache()', 'spark-pagerank-no-cache'),
+    measureSparkLesson('Spark with cache()', 'spark-pagerank'),
+  ])
+  const jobs = runScenario(toMapReducePageRank(chain, lesson.config as SparkConfig)).jobs as ChainedJobResult[]
+  const mapReduce = {
+    label: 'MapReduce',
+    inputBytes: jobs.reduce((sum, job) => sum + job.hdfs_read_bytes, 0),
+    shuffleBytes: jobs.reduce((sum, job) => sum + job.counters.SHUFFLED_BYTES, 0),
+  }
+  return {
+    title: `Bytes read in ${jobs.length} iterations`,
+    runs: [mapReduce, uncached, cached],
+    conclusion: `MapReduce reads an input file in every iteration, and Spark only once. With cache(), Spark reads ${uncached.shuffleBytes - cached.shuffleBytes} fewer bytes from shuffle files.`,
+  }
+}
+
+async function compareWordCounts(): Promise<ByteComparison> {
+  const [grouped, reduced] = await Promise.all([
+    measureSparkLesson('groupByKey', 'spark-group-by-key'),
+    measureSparkLesson('reduceByKey', 'spark-reduce-by-key'),
+  ])
+  return {
+    title: 'Bytes read to count the words',
+    runs: [grouped, reduced],
+    conclusion: `reduceByKey adds up each partition’s pairs first, so it shuffles ${grouped.shuffleBytes - reduced.shuffleBytes} fewer bytes.`,
+  }
+}
+
+/** Simulates the compared runs, without faults. */
+export const measureByteComparison = (kind: ByteComparisonKind): Promise<ByteComparison> =>
+  kind === 'pageRank' ? comparePageRank() : compareWordCounts()

@@ -1,0 +1,47 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { Step } from '../../engine/record/step.ts'
+import { SPARK_DRIVER, type SparkState, type SparkTask } from '../../protocols/spark/state.ts'
+import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
+import type { GanttTaskBar, TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
+
+function createTaskBar(task: SparkTask, from: number): GanttTaskBar {
+  const { executor, stage, partition, attempt, computes } = task
+  const isRerun = attempt > 0 || computes.some(({ recomputed }) => recomputed === 'lost')
+  return {
+    id: `${executor} ${from}`,
+    address: executor,
+    from,
+    to: Number.POSITIVE_INFINITY,
+    label: `Stage ${stage}, task ${partition}${attempt > 0 ? ', rerun' : ''}`,
+    shortLabels: [`Stage ${stage}, task ${partition}`, `Stage ${stage}`],
+    tone: isRerun ? 'again' : 'plain',
+  }
+}
+
+/** A bar lasts while the executor works on a task. It counts as failed if the task ends without a report. */
+function listTaskBars(recording: Recording<unknown>, length: number): GanttTaskBar[] {
+  const bars: GanttTaskBar[] = []
+  const running = new Map<Address, { readonly task: SparkTask; readonly bar: number }>()
+  for (const { after, index, node, statusAfter } of recording.steps.slice(0, length) as Step<SparkState>[]) {
+    if (node === null || after?.role !== 'executor') continue
+    const task = statusAfter === 'up' ? after.running?.task : undefined
+    const open = running.get(node)
+    if (task?.sequence === open?.task.sequence) continue
+    if (open !== undefined) {
+      const bar = bars[open.bar] as GanttTaskBar
+      bars[open.bar] = { ...bar, to: index, tone: after.history[open.task.id] ? bar.tone : 'failed' }
+    }
+    if (task === undefined) running.delete(node)
+    else running.set(node, { task, bar: bars.push(createTaskBar(task, index)) - 1 })
+  }
+  return bars
+}
+
+/** One lane for each executor, with one bar for each task. */
+export const sparkTimelineLanes: TimelineLaneProvider = {
+  ...defaultTimelineLaneProvider,
+  lanes: (recording) => recording.addressesAt(0).filter((address) => address !== SPARK_DRIVER),
+  formatLane: (address) => `executor ${address}`,
+  bars: listTaskBars,
+}
