@@ -11,17 +11,15 @@ const STANDARDS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best
 /** The rules whose result depends on the theme. */
 const COLOR_RULES = ['color-contrast', 'link-in-text-block']
 
-/**
- * Expects axe to find no violation on the current page, in both the light and the dark system theme. The page needs
- * reduced motion, so that colors are not measured during a fade.
- */
+/** Expects axe to find no violation on the current page, in both the light and the dark system theme. */
 export async function expectNoViolations(page: Page, where: string) {
   await expectNone(page, `${where}, light`, 'light', { type: 'tag', values: STANDARDS })
   await expectNone(page, `${where}, dark`, 'dark', { type: 'rule', values: COLOR_RULES })
 }
 
 async function expectNone(page: Page, where: string, colorScheme: 'light' | 'dark', runOnly: axe.RunOnly) {
-  await page.emulateMedia({ colorScheme })
+  // With reduced motion, colors are not measured during a fade.
+  await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
   // The app switches its theme with a script. The manual uses CSS only, and has no such attribute.
   await expect(page.locator(`html:is([data-theme="${colorScheme}"], :not([data-theme]))`)).toBeAttached()
   // Inject axe only once per page load, because parsing it takes as long as checking a page.
