@@ -9,6 +9,7 @@ import {
 } from '../../engine/scenario/schemaHelpers.ts'
 import { MAX_BYTES_WITH_CONTENTS } from '../hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../hdfs/largeFileLimits.ts'
+import { createTextInputSchemas } from '../textInput.ts'
 import { JOB_LIMITS, jobSchema } from './jobSchema.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
@@ -59,14 +60,6 @@ const fileName = v.pipe(
     'a name that does not start with part-r-, which is reserved for output files',
   ),
 )
-const text = v.pipe(
-  v.string('text'),
-  v.maxLength(MAPREDUCE_LIMITS.bytes, `at most ${MAPREDUCE_LIMITS.bytes / 1e6} million characters`),
-)
-const publicFile = v.pipe(
-  v.string('a path'),
-  v.regex(/^texts\/[a-z0-9-]{1,60}\.txt$/, 'the path of a built-in text, in the form texts/NAME.txt'),
-)
 
 const pair = v.strictTuple(
   [
@@ -83,30 +76,7 @@ const pair = v.strictTuple(
 
 const input = shapeBasedUnionSchema(
   [
-    withDescription(
-      'A single input file, given as text.',
-      strictObjectSchema({ text: withDescription('The contents of the file.', text) }),
-    ),
-    withDescription(
-      'A built-in text file.',
-      strictObjectSchema({ file: withDescription('The path of the file, such as texts/sonnets.txt.', publicFile) }),
-    ),
-    withDescription(
-      'Several input files.',
-      strictObjectSchema({
-        files: v.pipe(
-          v.array(
-            strictObjectSchema({
-              name: withDescription('The file name in HDFS.', fileName),
-              text: withDescription('The contents of the file.', text),
-            }),
-          ),
-          v.minLength(1, 'at least one file'),
-          v.maxLength(MAPREDUCE_LIMITS.files, `at most ${MAPREDUCE_LIMITS.files} files`),
-          v.description('The input files, in order.'),
-        ),
-      }),
-    ),
+    ...createTextInputSchemas(withDescription('The file name in HDFS.', fileName), MAPREDUCE_LIMITS),
     withDescription(
       'The input as key-value pairs instead of text.',
       strictObjectSchema({
