@@ -12,6 +12,7 @@ const loaders: Readonly<Record<string, () => Promise<unknown>>> = {
   raft: async () => (await import('./raft/protocol.ts')).raftProtocol,
   mesos: async () => (await import('./mesos/protocol.ts')).mesosProtocol,
   mapreduce: async () => (await import('./mapreduce/protocol.ts')).mapReduceProtocol,
+  spark: async () => (await import('./spark/protocol.ts')).loadSparkProtocol(),
   tiers: async () => (await import('./tiers/protocol.ts')).tiersProtocol,
   threads: async () => (await import('./threads/protocol.ts')).threadsProtocol,
   stack: async () => (await import('./stack/protocol.ts')).wholeStackProtocol,

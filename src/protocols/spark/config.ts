@@ -1,10 +1,9 @@
+import type { TextInput } from '../textInput.ts'
+
 /** The `config` of a Spark scenario. format.ts has its schema. */
 export interface SparkConfig {
   readonly executors: number | readonly string[]
-  readonly input?:
-    | { readonly text: string }
-    | { readonly file: string }
-    | { readonly files: readonly { readonly name: string; readonly text: string }[] }
+  readonly input?: TextInput | undefined
   readonly program: string
 }
 

@@ -1,0 +1,178 @@
+// The names of the functions follow DAGScheduler.scala in Spark.
+import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import type { SparkHandlerContext } from '../messages.ts'
+import { type SparkSettings, sparkTaskDuration } from '../settings.ts'
+import {
+  type ExecutorLocation,
+  type LaunchedTask,
+  rddBlockId,
+  type SparkDriverState,
+  type SparkJob,
+  type SparkStage,
+  type SparkTask,
+  shuffleFileId,
+  type TaskOutcome,
+  type TrackedExecutor,
+} from '../state.ts'
+import { explainExecutorLoss, explainLaunches, explainSparkFailure, explainTaskSuccess } from './narration.ts'
+import { findMissingPartitions, getMissingParentStages, stagesOfSparkJob } from './stages.ts'
+import { blocksCachedByTask, planSparkTask, type SparkTaskPlan } from './taskPlan.ts'
+
+/** Spark's default for both `spark.task.maxFailures` and `spark.stage.maxConsecutiveAttempts`. */
+const MAX_TASK_FAILURES = 4
+
+export const runningSparkTasks = ({ executors }: SparkDriverState): SparkTask[] =>
+  Object.values(executors).flatMap(({ task }) => task ?? [])
+
+/** Launches every task that can start now. The driver calls it whenever a task ends or an executor comes or goes. */
+export function submitFinalStage(
+  state: SparkDriverState,
+  job: SparkJob,
+  settings: SparkSettings,
+  ctx: SparkHandlerContext,
+): void {
+  const visited = new Set<number>()
+  const launched: SparkTask[] = []
+
+  function submitStage(stage: SparkStage): void {
+    if (visited.has(stage.id)) return
+    visited.add(stage.id)
+    const running = runningSparkTasks(state).filter((task) => task.stage === stage.id)
+    const partitions = findMissingPartitions(state, stage).filter((p) => !running.some((task) => task.partition === p))
+    if (partitions.length === 0) return
+    const missing = getMissingParentStages(state, stage)
+    if (missing.length > 0 || stage.status !== 'running') stage.status = 'waiting'
+    if (missing.length === 0) submitMissingTasks(stage, partitions)
+    else for (const parent of missing) submitStage(parent)
+  }
+
+  /** A task that reads a cached partition waits for that partition's executor. Any other task can run anywhere. */
+  function submitMissingTasks(stage: SparkStage, partitions: readonly number[]): void {
+    const names = Object.keys(state.executors)
+    const isFree = (name: string) => state.executors[name]?.isAlive === true && state.executors[name].task === null
+    // Task p tries executor p first, so that each row of the figure usually belongs to one executor.
+    const isInOwnRow = (partition: number) => isFree(names[partition % names.length] as string)
+    for (const partition of partitions.toSorted((a, b) => Number(isInOwnRow(b)) - Number(isInOwnRow(a)))) {
+      if (!names.some(isFree)) return
+      const plan = planSparkTask(state, stage, partition)
+      const beingCached = runningSparkTasks(state).flatMap(blocksCachedByTask)
+      if (blocksCachedByTask(plan).some((id) => beingCached.includes(id))) continue
+      const cacheLocation = plan.inputs.find(({ block }) => block === null)?.executor
+      const candidates =
+        cacheLocation === undefined ? [names[partition % names.length] as string, ...names] : [cacheLocation]
+      const executor = candidates.find(isFree)
+      if (executor !== undefined) launchTask(stage, partition, plan, executor)
+    }
+  }
+
+  function launchTask(stage: SparkStage, partition: number, plan: SparkTaskPlan, executor: string): void {
+    if (stage.status !== 'running') stage.attempts++
+    stage.status = 'running'
+    const tracked = state.executors[executor] as TrackedExecutor
+    const attempt = stage.launches[partition] ?? 0
+    stage.launches[partition] = attempt + 1
+    const task: SparkTask = Object.freeze({
+      id: `${stage.id}.${partition}.${attempt}`,
+      application: state.application,
+      executor,
+      incarnation: tracked.incarnation,
+      sequence: ++tracked.launches,
+      stage: stage.id,
+      partition,
+      attempt,
+      rdd: stage.rdd,
+      shuffle: stage.shuffle,
+      ...plan,
+      results: state.results,
+    })
+    tracked.task = task
+    state.tasks[task.id] = Object.freeze({ task, status: 'running' })
+    launched.push(task)
+    ctx.send(executor, { kind: 'launchTask', task })
+    ctx.replaceTimer({ kind: 'taskTimeout', executor }, sparkTaskDuration(task) + settings.timeout_us)
+  }
+
+  submitStage(state.stages[job.finalStage] as SparkStage)
+  if (ctx.explain) explainLaunches(state, launched, ctx)
+}
+
+export function handleTaskCompletion(state: SparkDriverState, outcome: TaskOutcome, ctx: SparkHandlerContext): void {
+  if (outcome.kind === 'fetchFailed') {
+    const { task, source } = outcome
+    ctx.explain?.({
+      says: say`Executor ${nodeInSentence(task.executor)} reports that it could not fetch its input from executor ${nodeInSentence(source.executor)}`,
+    })
+    handleExecutorLost(state, source, ctx)
+    if (state.status === 'running') handleTaskFailure(state, task, 'fetchFailed', ctx)
+    return
+  }
+  const { task, result } = outcome.report
+  endTask(state, task, 'done', ctx)
+  for (const { rdd, partition } of task.computes) state.blockHistory[rddBlockId(rdd, partition)] = 'computed'
+  for (const id of blocksCachedByTask(task)) state.cacheLocations[id] = task.executor
+  if (result !== null) state.taskResults[task.partition] = result
+  if (task.shuffle !== null) {
+    const file = shuffleFileId(task.shuffle, task.partition)
+    state.mapOutputs[file] = task.executor
+    state.blockHistory[file] = 'computed'
+  }
+  const stage = state.stages[task.stage] as SparkStage
+  const missing = findMissingPartitions(state, stage).length
+  if (missing === 0) stage.status = 'done'
+  explainTaskSuccess(task, stage, missing, ctx)
+}
+
+/** Forgets the executor's cached partitions and shuffle files. `submitStage` then finds that they are missing. */
+export function handleExecutorLost(
+  state: SparkDriverState,
+  { executor, incarnation }: ExecutorLocation,
+  ctx: SparkHandlerContext,
+): void {
+  const tracked = state.executors[executor] as TrackedExecutor
+  if (!tracked.isAlive || tracked.incarnation !== incarnation) return
+  tracked.isAlive = false
+  const unregister = (locations: Record<string, string>): number => {
+    const lost = Object.keys(locations).filter((id) => locations[id] === executor)
+    for (const id of lost) {
+      delete locations[id]
+      state.blockHistory[id] = 'lost'
+    }
+    return lost.length
+  }
+  explainExecutorLoss(executor, unregister(state.cacheLocations), unregister(state.mapOutputs), ctx)
+  if (tracked.task !== null) handleTaskFailure(state, tracked.task, 'lost', ctx)
+}
+
+function handleTaskFailure(
+  state: SparkDriverState,
+  task: SparkTask,
+  status: LaunchedTask['status'],
+  ctx: SparkHandlerContext,
+): void {
+  endTask(state, task, status, ctx)
+  const { failures } = state.stages[task.stage] as SparkStage
+  failures[task.partition] = (failures[task.partition] ?? 0) + 1
+  if (failures[task.partition] !== MAX_TASK_FAILURES) return
+  const reason = `task ${task.partition} of stage ${task.stage} failed ${MAX_TASK_FAILURES} times`
+  failSparkProgram(state, reason, ctx)
+  explainSparkFailure(reason, ctx)
+}
+
+/** A crashed driver has no timers to cancel, so it passes no `ctx`. */
+export function failSparkProgram(state: SparkDriverState, reason: string, ctx?: SparkHandlerContext): void {
+  for (const task of runningSparkTasks(state)) endTask(state, task, 'killed', ctx)
+  for (const stage of state.activeJob === null ? [] : stagesOfSparkJob(state, state.activeJob))
+    if (stage.status === 'running' || stage.status === 'waiting') stage.status = 'failed'
+  Object.assign(state, { status: 'failed', failure: reason, activeJob: null })
+}
+
+function endTask(
+  state: SparkDriverState,
+  task: SparkTask,
+  status: LaunchedTask['status'],
+  ctx?: SparkHandlerContext,
+): void {
+  Object.assign(state.executors[task.executor] as TrackedExecutor, { task: null, timeouts: 0 })
+  state.tasks[task.id] = Object.freeze({ task, status })
+  ctx?.replaceTimer({ kind: 'taskTimeout', executor: task.executor }, undefined)
+}

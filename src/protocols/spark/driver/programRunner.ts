@@ -1,0 +1,73 @@
+import { fromMilliseconds } from '../../../engine/kernel/time.ts'
+import type { SparkHandlerContext } from '../messages.ts'
+import { runSparkProgram } from '../program/programSandbox.ts'
+import type { Rdd, RddAction } from '../program/types.ts'
+import type { SparkSettings } from '../settings.ts'
+import type { SparkDriverState, SparkStage } from '../state.ts'
+import { runningSparkTasks, submitFinalStage } from './dagScheduler.ts'
+import { explainActionResult, explainJobEnd, explainJobStart, explainNewRdds, explainProgramEnd } from './narration.ts'
+import { createJobStages, stagesOfSparkJob } from './stages.ts'
+
+/** The time between two steps of the program. It only keeps the steps apart on the timeline. */
+const PROGRAM_STEP_us = fromMilliseconds(100)
+
+const pausedProgramOf = ({ program, results }: SparkDriverState) => runSparkProgram(program, results)
+
+/** Finds the lineage up to the next action. The following steps reveal its RDDs line by line. */
+export function resumeSparkProgram(state: SparkDriverState, ctx: SparkHandlerContext): void {
+  const { rdds, action } = pausedProgramOf(state)
+  state.rdds = Object.freeze(rdds)
+  if (action !== null || state.definedRdds < rdds.length)
+    return ctx.replaceTimer({ kind: 'runProgram' }, PROGRAM_STEP_us)
+  state.status = 'done'
+  explainProgramEnd(state, ctx)
+}
+
+/** Runs the next line of transformations, or else starts the next job. */
+export function stepSparkProgram(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
+  const pending = state.rdds.slice(state.definedRdds)
+  const [first] = pending
+  if (first !== undefined) {
+    // All later iterations of a loop take one step together.
+    const end = pending.findIndex((rdd) =>
+      first.iteration > 0 ? rdd.iteration === 0 : rdd.line !== first.line || rdd.iteration > 0,
+    )
+    const defined: readonly Rdd[] = end < 0 ? pending : pending.slice(0, end)
+    state.definedRdds += defined.length
+    explainNewRdds(defined, ctx)
+    return resumeSparkProgram(state, ctx)
+  }
+  const paused = pausedProgramOf(state)
+  const partitions = paused.nextJobPartitions(Object.values(state.taskResults))
+  if (partitions.length === 0) return finishAction(state, ctx)
+  const job = createJobStages(state, paused.action as RddAction, partitions)
+  state.jobs.push(job)
+  state.activeJob = job
+  explainJobStart(state, job, ctx)
+  submitFinalStage(state, job, settings, ctx)
+}
+
+/** Launches more tasks of the active job, or ends the job. */
+export function continueSparkJob(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
+  const job = state.activeJob
+  if (job === null) return
+  if ((state.stages[job.finalStage] as SparkStage).status !== 'done') return submitFinalStage(state, job, settings, ctx)
+  if (runningSparkTasks(state).length > 0) return
+  // A stage may have become unnecessary while it waited, because another stage cached an RDD.
+  for (const stage of stagesOfSparkJob(state, job)) stage.status = stage.attempts > 0 ? 'done' : 'skipped'
+  state.activeJob = null
+  const needsAnotherJob = pausedProgramOf(state).nextJobPartitions(Object.values(state.taskResults)).length > 0
+  explainJobEnd(job, needsAnotherJob, ctx)
+  if (needsAnotherJob) resumeSparkProgram(state, ctx)
+  else finishAction(state, ctx)
+}
+
+function finishAction(state: SparkDriverState, ctx: SparkHandlerContext): void {
+  const paused = pausedProgramOf(state)
+  // Integer keys are listed in ascending order, so the order in which the tasks finished does not matter.
+  const result = paused.mergeTaskResults(Object.values(state.taskResults))
+  state.results = Object.freeze([...state.results, result])
+  state.taskResults = {}
+  explainActionResult(paused.action as RddAction, result, ctx)
+  resumeSparkProgram(state, ctx)
+}

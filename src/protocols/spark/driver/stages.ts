@@ -1,0 +1,68 @@
+import { integersBetween } from '../../../engine/text/collections.ts'
+import type { Rdd, RddAction, RddDependency } from '../program/types.ts'
+import { rddBlockId, type SparkDriverState, type SparkJob, type SparkStage, shuffleFileId } from '../state.ts'
+
+type ShuffleDependency = Extract<RddDependency, { kind: 'shuffle' }>
+
+const partitionsOf = (rdd: Rdd): readonly number[] => integersBetween(0, rdd.partitions - 1)
+
+/** Follows narrow dependencies from an RDD to the nearest shuffles. The search skips RDDs for which `stopsAt` is true. */
+function getShuffleDependencies(rdds: readonly Rdd[], last: number, stopsAt?: (rdd: Rdd) => boolean) {
+  const shuffles: ShuffleDependency[] = []
+  const visited = new Set<number>()
+  const visit = (rdd: Rdd): void => {
+    if (visited.has(rdd.id) || stopsAt?.(rdd)) return
+    visited.add(rdd.id)
+    for (const dependency of rdd.dependencies) {
+      if (dependency.kind === 'shuffle') shuffles.push(dependency)
+      else visit(rdds[dependency.parent] as Rdd)
+    }
+  }
+  visit(rdds[last] as Rdd)
+  return shuffles
+}
+
+/** Creates one stage for each shuffle in the action's lineage, parents first, and then the result stage. */
+export function createJobStages(state: SparkDriverState, action: RddAction, partitions: readonly number[]): SparkJob {
+  const { rdds, stages } = state
+  const [job, firstStage] = [state.jobs.length, stages.length]
+  const shufflesWithStage = new Set<number>()
+  const createStage = (rdd: number, shuffle: number | null, stagePartitions: readonly number[]): void => {
+    for (const dependency of getShuffleDependencies(rdds, rdd)) {
+      if (shufflesWithStage.has(dependency.shuffle)) continue
+      shufflesWithStage.add(dependency.shuffle)
+      createStage(dependency.parent, dependency.shuffle, partitionsOf(rdds[dependency.parent] as Rdd))
+    }
+    // A stage stays skipped unless submitStage reaches it.
+    const progress = { status: 'skipped' as const, attempts: 0, launches: {}, failures: {} }
+    stages.push({ id: stages.length, job, rdd, shuffle, partitions: Object.freeze([...stagePartitions]), ...progress })
+  }
+  createStage(action.rdd, null, partitions)
+  return Object.freeze({ id: job, action, firstStage, finalStage: stages.length - 1 })
+}
+
+export const stagesOfSparkJob = ({ stages }: SparkDriverState, job: SparkJob): SparkStage[] =>
+  stages.slice(job.firstStage, job.finalStage + 1)
+
+export function findMissingPartitions(state: SparkDriverState, { partitions, shuffle }: SparkStage): number[] {
+  return partitions.filter((partition) =>
+    shuffle === null ? !(partition in state.taskResults) : !(shuffleFileId(shuffle, partition) in state.mapOutputs),
+  )
+}
+
+/** Returns the parent stages that lack shuffle files. A fully cached RDD does not need the stages before it. */
+export function getMissingParentStages(state: SparkDriverState, stage: SparkStage): SparkStage[] {
+  const isFullyCached = (rdd: Rdd) =>
+    rdd.isCached && partitionsOf(rdd).every((partition) => rddBlockId(rdd.id, partition) in state.cacheLocations)
+  return getShuffleDependencies(state.rdds, stage.rdd, isFullyCached)
+    .map(({ shuffle }) => findParentStage(state, stage, shuffle))
+    .filter((parent) => findMissingPartitions(state, parent).length > 0)
+    .sort((a, b) => a.id - b.id)
+}
+
+/** A parent is usually just before its child, so the search goes backward. */
+function findParentStage({ stages }: SparkDriverState, child: SparkStage, shuffle: number): SparkStage {
+  let id = child.id - 1
+  while ((stages[id] as SparkStage).shuffle !== shuffle) id--
+  return stages[id] as SparkStage
+}

@@ -1,0 +1,56 @@
+import type { Rdd } from '../program/types.ts'
+import {
+  type PlannedPartition,
+  rddBlockId,
+  type SparkDriverState,
+  type SparkStage,
+  type SparkTask,
+  shuffleFileId,
+  type TaskInput,
+  type TrackedExecutor,
+} from '../state.ts'
+
+export type SparkTaskPlan = Pick<SparkTask, 'computes' | 'inputs'>
+
+/** Follows the lineage of one partition back to the input file, to cached partitions or to shuffle files. */
+export function planSparkTask(state: SparkDriverState, stage: SparkStage, taskPartition: number): SparkTaskPlan {
+  const computes: PlannedPartition[] = []
+  const inputs: TaskInput[] = []
+  const visited = new Set<string>()
+  const read = (executor: string, input: Omit<TaskInput, 'executor' | 'incarnation'>): void => {
+    inputs.push({ ...input, executor, incarnation: (state.executors[executor] as TrackedExecutor).incarnation })
+  }
+
+  const visit = (rdd: number, partition: number, isForLostData: boolean): void => {
+    const id = rddBlockId(rdd, partition)
+    if (visited.has(id)) return
+    visited.add(id)
+    const cacheLocation = state.cacheLocations[id]
+    if (cacheLocation !== undefined) return read(cacheLocation, { id, rdd, partition, block: null })
+    const { dependencies, isCached } = state.rdds[rdd] as Rdd
+    const isLost = isForLostData || state.blockHistory[id] === 'lost'
+    for (const dependency of dependencies) {
+      const parent = state.rdds[dependency.parent] as Rdd
+      if (dependency.kind === 'narrow') {
+        const parentPartition = partition - dependency.offset
+        if (parentPartition >= 0 && parentPartition < parent.partitions) visit(parent.id, parentPartition, isLost)
+        continue
+      }
+      for (let mapPartition = 0; mapPartition < parent.partitions; mapPartition++) {
+        const file = shuffleFileId(dependency.shuffle, mapPartition)
+        read(state.mapOutputs[file] as string, { id: file, rdd: parent.id, partition: mapPartition, block: partition })
+      }
+    }
+    const reason = isLost ? 'lost' : 'notCached'
+    computes.push({ rdd, partition, isCached, recomputed: id in state.blockHistory ? reason : null })
+  }
+
+  const isOutputLost =
+    stage.shuffle !== null && state.blockHistory[shuffleFileId(stage.shuffle, taskPartition)] === 'lost'
+  visit(stage.rdd, taskPartition, isOutputLost)
+  return { computes, inputs }
+}
+
+/** Returns the ids of the partitions that a task adds to the cache of its executor. */
+export const blocksCachedByTask = ({ computes }: SparkTaskPlan): string[] =>
+  computes.filter(({ isCached }) => isCached).map(({ rdd, partition }) => rddBlockId(rdd, partition))

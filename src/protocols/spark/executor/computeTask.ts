@@ -1,0 +1,66 @@
+import { runSparkProgram } from '../program/programSandbox.ts'
+import type { Rdd, SparkProgram, SparkRecords } from '../program/types.ts'
+import {
+  type RecordSample,
+  type RunningSparkTask,
+  rddBlockId,
+  type SparkExecutorState,
+  shuffleFileId,
+  type TaskReport,
+} from '../state.ts'
+import { SHUFFLE_BLOCK_OVERHEAD_BYTES, sizeOfSparkRecords } from './recordBytes.ts'
+
+const MAX_SAMPLE_RECORDS = 20
+
+const sampleOf = (records: SparkRecords): RecordSample => ({
+  count: records.length,
+  bytes: sizeOfSparkRecords(records),
+  sample: records.slice(0, MAX_SAMPLE_RECORDS),
+})
+
+/** Runs a task whose inputs have all arrived. Stored records are frozen, so a recording shares them between steps. */
+export function computeSparkTask(
+  state: SparkExecutorState,
+  { task, fetched }: RunningSparkTask,
+  program: SparkProgram,
+): TaskReport {
+  const paused = runSparkProgram(program, task.results, state.workBudget)
+  const partitions = new Map<string, SparkRecords>()
+  const shuffleBlocks = new Map<string, SparkRecords>()
+  let [bytesRead, bytesShuffled] = [0, 0]
+  task.inputs.forEach(({ id, block }, i) => {
+    const records = fetched[i] as SparkRecords
+    if (block === null) partitions.set(id, records)
+    else {
+      shuffleBlocks.set(`${id}_${block}`, records)
+      bytesShuffled += SHUFFLE_BLOCK_OVERHEAD_BYTES + sizeOfSparkRecords(records)
+    }
+  })
+
+  const computed = task.computes.map(({ rdd, partition, isCached }) => {
+    const { dependencies, splits } = paused.rdds[rdd] as Rdd
+    const inputs = dependencies.map((dependency): SparkRecords => {
+      if (dependency.kind === 'narrow')
+        return partitions.get(rddBlockId(dependency.parent, partition - dependency.offset)) ?? []
+      // The blocks are in map task order, not in arrival order, so a floating-point sum does not depend on timing.
+      const length = (paused.rdds[dependency.parent] as Rdd).partitions
+      return Array.from(
+        { length },
+        (_, map) => shuffleBlocks.get(`${shuffleFileId(dependency.shuffle, map)}_${partition}`) as SparkRecords,
+      ).flat()
+    })
+    const records = Object.freeze(paused.computePartition(rdd, partition, inputs))
+    partitions.set(rddBlockId(rdd, partition), records)
+    if (isCached) state.cache[rddBlockId(rdd, partition)] = records
+    bytesRead += splits?.[partition]?.length ?? 0
+    return sampleOf(records)
+  })
+
+  const output = partitions.get(rddBlockId(task.rdd, task.partition)) as SparkRecords
+  const report = { task, computed, bytesRead, bytesShuffled }
+  if (task.shuffle === null)
+    return Object.freeze({ ...report, written: [], result: Object.freeze(paused.computeTaskResult(output)) })
+  const file = Object.freeze(paused.writeShuffle(task.shuffle, output).map((block) => Object.freeze(block)))
+  state.shuffleFiles[shuffleFileId(task.shuffle, task.partition)] = file
+  return Object.freeze({ ...report, written: file.map(sampleOf), result: null })
+}

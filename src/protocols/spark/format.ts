@@ -1,0 +1,119 @@
+import * as v from 'valibot'
+import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import {
+  commonActionSchemas,
+  defineActionSchema,
+  integerSchema,
+  scenarioSchema,
+  textSchema,
+} from '../../engine/scenario/schema.ts'
+import {
+  isObject,
+  optionalField,
+  shapeBasedUnionSchema,
+  strictObjectSchema,
+  withDescription,
+} from '../../engine/scenario/schemaHelpers.ts'
+import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { actionsAcceptedBySchema, validateUnique } from '../formatChecks.ts'
+import { createTextInputSchemas } from '../textInput.ts'
+import { validatePartitionGroups } from '../validatePartitionGroups.ts'
+import { type SparkConfig, sparkExecutorNames } from './config.ts'
+import { SPARK_PROGRAM_LIMITS } from './program/limits.ts'
+import { runSparkProgram } from './program/programSandbox.ts'
+import { sparkProperties } from './properties.ts'
+import { sparkProgramOf } from './settings.ts'
+import { SPARK_DRIVER } from './state.ts'
+
+const MAX_EXECUTORS = 8
+const INPUT_LIMITS = { bytes: 2_000_000, files: SPARK_PROGRAM_LIMITS.partitionsPerRdd } as const
+
+const nameSchema = v.pipe(
+  v.string('a name'),
+  v.regex(
+    /^[A-Za-z][\w.-]{0,23}$/,
+    'a name that starts with a letter and has at most 24 letters, digits, periods, underscores or hyphens',
+  ),
+)
+
+const executorsSchema = shapeBasedUnionSchema(
+  [
+    withDescription('The number of executors. They are named E1, E2, …', integerSchema(1, MAX_EXECUTORS)),
+    withDescription(
+      'The names of the executors.',
+      v.pipe(
+        v.array(
+          v.pipe(
+            nameSchema,
+            v.check((name) => name !== SPARK_DRIVER && !(name in {}), 'a different name (this name is reserved)'),
+          ),
+        ),
+        v.minLength(1, 'at least one executor'),
+        v.maxLength(MAX_EXECUTORS, `at most ${MAX_EXECUTORS} executors`),
+      ),
+    ),
+  ],
+  'a number of executors or a list of names',
+  (value) => (typeof value === 'number' ? 0 : Array.isArray(value) ? 1 : undefined),
+)
+
+const inputSchema = shapeBasedUnionSchema(
+  createTextInputSchemas(withDescription('The name by which sc.textFile reads the file.', nameSchema), INPUT_LIMITS),
+  '{"text"}, {"file"} or {"files"}',
+  (value) => {
+    const index = ['text', 'file', 'files'].findIndex((field) => isObject(value) && Object.hasOwn(value, field))
+    return index < 0 ? undefined : index
+  },
+)
+
+const configSchema = strictObjectSchema({
+  executors: optionalField('The executors. Each runs one task at a time.', executorsSchema, 3),
+  input: optionalField('The text that sc.textFile reads.', inputSchema),
+  program: withDescription(
+    'The driver’s program: JavaScript with the Spark context sc in scope.',
+    textSchema(SPARK_PROGRAM_LIMITS.sourceCharacters),
+  ),
+})
+
+const actionSchema = v.variant('do', [
+  defineActionSchema('submit', 'The driver runs the program as a new application, with an empty cache.', {}),
+  ...commonActionSchemas(nameSchema),
+])
+
+export const sparkScenarioFormat: ScenarioFormat = {
+  schema: scenarioSchema('spark', configSchema, actionSchema),
+  properties: sparkProperties.properties.map(({ name }) => name),
+  files({ config }) {
+    const { input } = config as unknown as SparkConfig
+    return input !== undefined && 'file' in input ? [input.file] : []
+  },
+  check(document, isValidAt) {
+    const parsed = v.safeParse(configSchema, document.config)
+    if (!parsed.success) return []
+    const nodes = [SPARK_DRIVER, ...sparkExecutorNames(parsed.output)]
+    const expected = (node: unknown) => (nodes.includes(node as string) ? undefined : `one of ${nodes.join(', ')}`)
+    const actions = actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution'])
+    return [
+      ...validateUnique(nodes.slice(1), (i) => ['config', 'executors', i], 'a name that is not already used'),
+      ...validateProgram(parsed.output),
+      ...actions.flatMap(({ action: { groups, node }, path }) => {
+        if (groups !== undefined)
+          return validatePartitionGroups(groups as string[][], [...path, 'groups'], expected, nodes)
+        const expectation = node === undefined ? undefined : expected(node)
+        return expectation === undefined ? [] : validationError([...path, 'node'], expectation, node, nodes)
+      }),
+    ]
+  },
+}
+
+/** Finds the errors before the first action. Later errors depend on the data, so only a run finds them. */
+function validateProgram(config: SparkConfig): ValidationError[] {
+  try {
+    runSparkProgram(sparkProgramOf(config), [])
+    return []
+  } catch (error) {
+    if (error instanceof UserCodeError) return [{ path: 'config.program', text: error.message }]
+    throw error
+  }
+}

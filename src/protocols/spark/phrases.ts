@@ -1,0 +1,32 @@
+import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import type { Rdd } from './program/types.ts'
+import { SPARK_DRIVER, type SparkTask } from './state.ts'
+
+/** Returns the id in the listing of a line of the program. The first line is line 1. */
+export const sparkProgramLineId = (line: number): string => `program.${line}`
+
+export const THE_DRIVER: Sentence = say`The ${nodeInSentence(SPARK_DRIVER)}`
+
+export const executorInSentence = (name: Address): Sentence => say`Executor ${nodeInSentence(name)}`
+
+export const formatSparkTask = ({ stage, partition }: SparkTask): string => `task ${partition} of stage ${stage}`
+
+export const formatRddName = ({ name, operation }: Rdd): string =>
+  name === null ? `the RDD from ${operation}()` : `the RDD ${name}`
+
+export const formatRddPartition = (rdd: Rdd, partition: number): string =>
+  `partition ${partition} of ${formatRddName(rdd)}`
+
+/** Joins items as "a, b and c". */
+export const joinSentences = (items: readonly Sentence[]): Sentence =>
+  items.flatMap((item, i) => (i === 0 ? item : [i === items.length - 1 ? ' and ' : ', ', ...item]))
+
+/** Returns "1 cached partition and 2 shuffle files", or an empty string if there is no data. */
+export function formatStoredData(cached: number, files: number): string {
+  const counts = [
+    cached > 0 && formatCount(cached, 'cached partition'),
+    files > 0 && formatCount(files, 'shuffle file'),
+  ]
+  return counts.filter(Boolean).join(' and ')
+}

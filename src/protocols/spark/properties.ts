@@ -1,0 +1,119 @@
+import {
+  createPropertySuite,
+  nothingToCheckVerdict,
+  type PropertyVerdict,
+  verdictFromOffenders,
+} from '../../engine/checker/property.ts'
+import { isEqualData } from '../../engine/checker/storage/plainData.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import { blocksCachedByTask } from './driver/taskPlan.ts'
+import { runSparkProgram } from './program/programSandbox.ts'
+import type { Rdd, RddAction, SparkProgram, SparkRecord, SparkRecords } from './program/types.ts'
+import { rddBlockId, SPARK_DRIVER, type SparkState, shuffleFileId, sparkDriverOf, sparkExecutorOf } from './state.ts'
+
+/** The results of a run on one machine, with the partitions and shuffle files that it has computed so far. */
+interface DirectRun {
+  results: SparkRecords
+  readonly partitions: Map<string, SparkRecords>
+  readonly shuffleFiles: Map<string, readonly SparkRecords[]>
+}
+
+const directRuns = new WeakMap<SparkProgram, DirectRun>()
+
+/** Evaluates the next action without stages, tasks or messages. */
+function evaluateNextAction(program: SparkProgram, { results, partitions, shuffleFiles }: DirectRun): SparkRecord {
+  const paused = runSparkProgram(program, results)
+  const recordsOf = (rdd: number, partition: number): SparkRecords =>
+    getOrCompute(partitions, rddBlockId(rdd, partition), () => {
+      const inputs = (paused.rdds[rdd] as Rdd).dependencies.map((dependency) => {
+        const { id, partitions: length } = paused.rdds[dependency.parent] as Rdd
+        if (dependency.kind === 'narrow') {
+          const parentPartition = partition - dependency.offset
+          return parentPartition >= 0 && parentPartition < length ? recordsOf(id, parentPartition) : []
+        }
+        const fileOf = (map: number) =>
+          getOrCompute(shuffleFiles, shuffleFileId(dependency.shuffle, map), () =>
+            paused.writeShuffle(dependency.shuffle, recordsOf(id, map)),
+          )
+        return Array.from({ length }, (_, map) => fileOf(map)[partition] as SparkRecords).flat()
+      })
+      return paused.computePartition(rdd, partition, inputs)
+    })
+  const taskResults: SparkRecords[] = []
+  for (let next = paused.nextJobPartitions([]); next.length > 0; next = paused.nextJobPartitions(taskResults))
+    for (const partition of next)
+      taskResults.push(paused.computeTaskResult(recordsOf((paused.action as RddAction).rdd, partition)))
+  return paused.mergeTaskResults(taskResults)
+}
+
+function getOrCompute<K, V>(
+  cache: { get(key: K): V | undefined; set(key: K, value: V): unknown },
+  key: K,
+  compute: () => V,
+): V {
+  const value = cache.get(key) ?? compute()
+  cache.set(key, value)
+  return value
+}
+
+/** The results change only when an action returns, so most steps reuse a verdict. */
+const verdictsByResults = new WeakMap<SparkRecords, PropertyVerdict>()
+
+function checkResults(world: World<SparkState>): PropertyVerdict {
+  const { program, results } = sparkDriverOf(world)
+  if (results.length === 0) return nothingToCheckVerdict('no action has returned yet')
+  return getOrCompute(verdictsByResults, results, () => {
+    const direct = getOrCompute(
+      directRuns,
+      program,
+      (): DirectRun => ({ results: [], partitions: new Map(), shuffleFiles: new Map() }),
+    )
+    while (direct.results.length < results.length)
+      direct.results = [...direct.results, evaluateNextAction(program, direct)]
+    return verdictFromOffenders(
+      results.every((result, i) => isEqualData(result, direct.results[i])) ? [] : [SPARK_DRIVER],
+    )
+  })
+}
+
+function checkRecomputation(world: World<SparkState>): PropertyVerdict {
+  const driver = sparkDriverOf(world)
+  const available = Object.entries(driver.executors).flatMap(([name, { isAlive, incarnation }]) => {
+    const executor = sparkExecutorOf(world, name)
+    return isAlive && executor.incarnation === incarnation && executor.application === driver.application
+      ? executor
+      : []
+  })
+  const exists = (id: string) => available.some(({ cache, shuffleFiles }) => id in cache || id in shuffleFiles)
+  const offenders = available.flatMap(({ running }) => {
+    if (running === null) return []
+    const { task } = running
+    const outputs = [
+      ...blocksCachedByTask(task),
+      ...(task.shuffle === null ? [] : [shuffleFileId(task.shuffle, task.partition)]),
+    ]
+    return outputs.some(exists) ? task.executor : []
+  })
+  return verdictFromOffenders(offenders)
+}
+
+export const sparkProperties = createPropertySuite(
+  (world: World<SparkState>) => world,
+  [
+    {
+      name: 'ResultsAreCorrect',
+      label: 'Failures do not change results',
+      meaning: 'Every action returns the same value as a run of the program on one machine without failures.',
+      kind: 'always',
+      check: checkResults,
+    },
+    {
+      name: 'OnlyLostDataIsRecomputed',
+      label: 'Stored data is not recomputed',
+      meaning:
+        'No task computes a cached partition or a shuffle file that still exists on an executor, unless the driver has marked that executor lost.',
+      kind: 'always',
+      check: checkRecomputation,
+    },
+  ],
+)

@@ -1,0 +1,95 @@
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import type { Role } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { LabProtocol } from '../../engine/run/protocol.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { createSourceListing } from '../sourceListing.ts'
+import { type SparkConfig, sparkExecutorNames } from './config.ts'
+import { createSparkDriverRole, createSparkDriverState } from './driver/role.ts'
+import { createSparkExecutorRole, createSparkExecutorState } from './executor/role.ts'
+import { sparkScenarioFormat } from './format.ts'
+import { formatSparkMessageLabel, type SparkCommand, type SparkMessage, type SparkTimer } from './messages.ts'
+import { SPARK_MODEL_CHECK_SPEC } from './modelCheckSpec.ts'
+import { loadSparkSandbox } from './program/programSandbox.ts'
+import { sparkProgress } from './progress.ts'
+import { sparkProperties } from './properties.ts'
+import { sparkResultOf } from './result.ts'
+import { sparkProgramOf, sparkSettingsOf } from './settings.ts'
+import { SPARK_DRIVER, type SparkState, sparkDriverOf } from './state.ts'
+
+type SparkProtocol = LabProtocol<SparkState, SparkMessage, SparkTimer, SparkCommand>
+type SparkRole = Role<SparkState, SparkMessage, SparkTimer, SparkCommand>
+
+const configOf = ({ config }: Scenario) => config as unknown as SparkConfig
+
+function checkPreconditions(action: ScenarioAction, world: World<SparkState>): ValidationError[] {
+  if (action.do !== 'submit') return []
+  if (world.status(SPARK_DRIVER) !== 'up')
+    return [{ path: '', text: 'The program cannot start, because the driver has crashed.' }]
+  return sparkDriverOf(world).status === 'running' ? [{ path: '', text: 'The program is already running.' }] : []
+}
+
+/** Runs the program in `config.program`. An error in that code throws a `UserCodeError`. */
+const sparkProtocol: SparkProtocol = {
+  lab: 'spark',
+  format: sparkScenarioFormat,
+  suite: sparkProperties,
+  behavior(scenario) {
+    const settings = sparkSettingsOf(scenario)
+    const driver: SparkRole = createSparkDriverRole(settings)
+    const executor: SparkRole = createSparkExecutorRole(sparkProgramOf(configOf(scenario), scenario.files), settings)
+    return {
+      role: (address) => (address === SPARK_DRIVER ? driver : executor),
+      spawn: () => undefined,
+      isBackground: ({ kind }) => kind === 'restartExecutor',
+    }
+  },
+  initialNodes(scenario) {
+    const executors = sparkExecutorNames(configOf(scenario))
+    const driver = createSparkDriverState(sparkProgramOf(configOf(scenario), scenario.files), executors)
+    return [[SPARK_DRIVER, driver], ...executors.map((name) => [name, createSparkExecutorState()] as const)]
+  },
+  // The engine handles the common actions, such as crash, so the action is always a submit.
+  instructions: (action, world) =>
+    checkPreconditions(action, world).length > 0 ? [] : [createCommandInstruction(SPARK_DRIVER, { do: 'submit' })],
+  listing: (scenario) => createSourceListing('program', configOf(scenario).program),
+  label: formatSparkMessageLabel,
+  result: sparkResultOf,
+  script: { checkPreconditions },
+  progress: sparkProgress,
+  checking: { modelCheckSpec: () => SPARK_MODEL_CHECK_SPEC },
+  narration: { isLossRoutine: ({ kind }) => kind === 'restartExecutor' },
+  display: {
+    editableCode: (scenario) => configOf(scenario).program,
+    parameters: (scenario) => ({ executors: formatCount(sparkExecutorNames(configOf(scenario)).length, 'executor') }),
+    fieldLabels: {
+      rdds: 'lineage',
+      definedRdds: 'RDDs in the lineage',
+      activeJob: 'active job',
+      taskResults: 'task results',
+      mapOutputs: 'shuffle file locations',
+      cacheLocations: 'cache locations',
+      shuffleFiles: 'shuffle files',
+      isAlive: 'alive',
+    },
+    bookkeeping: [
+      'program',
+      'tasks',
+      'blockHistory',
+      'isProbingLostExecutors',
+      'sequence',
+      'outcome',
+      'history',
+      'workBudget',
+    ],
+  },
+  tableFields: ['tasks', 'history', 'blockHistory', 'mapOutputs', 'shuffleFiles'],
+}
+
+/** Even the validation of a scenario runs the program, so the protocol is usable only with the sandbox. */
+export async function loadSparkProtocol(): Promise<SparkProtocol> {
+  await loadSparkSandbox()
+  return sparkProtocol
+}

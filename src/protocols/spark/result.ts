@@ -1,0 +1,54 @@
+import type { World } from '../../engine/kernel/world.ts'
+import { findTaskReport, type SparkState, sparkDriverOf, type TaskReport } from './state.ts'
+
+const sumOf = <T>(items: readonly T[], count: (item: T, i: number) => number): number =>
+  items.reduce((sum, item, i) => sum + count(item, i), 0)
+
+function bytesOfReports(reports: readonly TaskReport[]) {
+  return {
+    bytes_read: sumOf(reports, ({ bytesRead }) => bytesRead),
+    bytes_shuffled: sumOf(reports, ({ bytesShuffled }) => bytesShuffled),
+    bytes_recomputed: sumOf(reports, ({ task, computed }) =>
+      sumOf(computed, ({ bytes }, i) => (task.computes[i]?.recomputed ? bytes : 0)),
+    ),
+  }
+}
+
+/** Describes the latest submission of the program. A task's bytes count once its executor has finished it. */
+export function sparkResultOf(world: World<SparkState>) {
+  const driver = sparkDriverOf(world)
+  const tasks = Object.values(driver.tasks).map((launched) => ({
+    ...launched,
+    report: findTaskReport(world, launched.task),
+  }))
+  return {
+    status: driver.status,
+    failure: driver.failure,
+    results: driver.results,
+    stages: driver.stages.map(({ id, job, rdd, shuffle, partitions, status, attempts, launches }) => ({
+      id,
+      job,
+      rdd,
+      shuffle,
+      partitions: partitions.length,
+      status,
+      attempts,
+      tasks: sumOf(Object.values(launches), (count) => count),
+    })),
+    tasks: tasks.map(({ task, status, report }) => ({
+      stage: task.stage,
+      partition: task.partition,
+      attempt: task.attempt,
+      executor: task.executor,
+      status,
+      computed: (report === undefined ? [] : task.computes).map(({ rdd, partition, isCached, recomputed }) => ({
+        rdd,
+        partition,
+        cached: isCached,
+        recomputed,
+      })),
+      ...bytesOfReports(report === undefined ? [] : [report]),
+    })),
+    ...bytesOfReports(tasks.flatMap(({ report }) => report ?? [])),
+  }
+}

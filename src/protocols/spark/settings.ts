@@ -1,0 +1,34 @@
+import { RandomStream } from '../../engine/kernel/random.ts'
+import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
+import { createLatencySampler } from '../../engine/network/latency.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { textInputFiles } from '../textInput.ts'
+import { type SparkConfig, sparkExecutorNames } from './config.ts'
+import type { SparkProgram } from './program/types.ts'
+import type { SparkTask } from './state.ts'
+
+export interface SparkSettings {
+  /** How long a node waits for a reply before it sends its request again. */
+  readonly timeout_us: Microseconds
+  /** A node gives up after this many requests without a reply. */
+  readonly maxRequests: number
+}
+
+const DELAY_SAMPLES = 100
+
+/** An operator would tune these values to the network, so that a slow or lossy network does not look like a crash. */
+export function sparkSettingsOf({ network }: Scenario): SparkSettings {
+  const [sample, random] = [createLatencySampler(network.latency_ms), new RandomStream(1, 'workload')]
+  const longestDelay_us = Math.max(...Array.from({ length: DELAY_SAMPLES }, () => sample(random)))
+  return { timeout_us: Math.max(fromSeconds(1), 3 * longestDelay_us), maxRequests: network.loss > 0 ? 8 : 2 }
+}
+
+/** `texts` holds the contents of the scenario's external files, by path. */
+export function sparkProgramOf(config: SparkConfig, texts?: Scenario['files']): SparkProgram {
+  const files = config.input === undefined ? [] : textInputFiles(config.input, texts)
+  return Object.freeze({ source: config.program, files, defaultParallelism: sparkExecutorNames(config).length })
+}
+
+/** A fixed time to start the task, plus a fixed time for each partition that it computes. */
+export const sparkTaskDuration = ({ computes }: SparkTask): Microseconds =>
+  fromMilliseconds(400 + 100 * computes.length)
