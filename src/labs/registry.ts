@@ -56,6 +56,13 @@ export const LABS: readonly Lab[] = [
     load: async () => (await import('./mapreduce/views.ts')).mapReduceViews,
   },
   {
+    id: 'spark',
+    title: 'Spark',
+    firstScenario: 'spark-lazy',
+    loadContents: async () => (await import('./spark/contents.ts')).sparkContents,
+    load: async () => (await import('./spark/views.ts')).sparkViews,
+  },
+  {
     id: 'tiers',
     title: 'Cloud tiers',
     firstScenario: 'tiers-fan-out',

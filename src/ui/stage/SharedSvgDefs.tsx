@@ -14,6 +14,7 @@ export function SharedSvgDefs() {
         <ArrowHead id="head-predecessor" color="var(--ink-2)" isOpen />
         <ArrowHead id="head-old" color="var(--ink-3)" isOpen />
         <ArrowHead id="head-wrong" color="var(--fail)" />
+        <ArrowHead id="head-recomputed" color="var(--join)" size={10} />
         <ArrowHead id="head-changed" color="var(--chg-line)" size={14} />
         <ArrowHead id="head-new" color="var(--chg-line)" isOpen />
         {[1, 2, 3, 4, 5].map((color) => (

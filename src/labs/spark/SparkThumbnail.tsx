@@ -1,0 +1,28 @@
+import type { SparkState } from '../../protocols/spark/state.ts'
+import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
+import type { LabThumbnail } from '../lab.ts'
+import { LineageGraph } from './components/LineageGraph.tsx'
+import { layOutLineage } from './layout/lineageLayout.ts'
+import { buildLineageModel, buildLineageOutline } from './model/lineageModel.ts'
+
+const FIGURE_SIZE = { width: 630, height: 400 }
+const MARGIN = 8
+
+export default {
+  lab: 'spark',
+  Drawing({ frame, width, height }) {
+    const [outline, model] = [buildLineageOutline(frame), buildLineageModel(frame)]
+    const layout = layOutLineage(outline, model, FIGURE_SIZE)
+    // Only the partitions are in view. The headers and the footer hold nothing but text.
+    const columns = layout.slots.filter(({ isFold }) => !isFold)
+    const [left, right] = [columns[0]?.x ?? 0, Math.max(1, ...columns.map((slot) => slot.x + slot.width))]
+    const viewBox = `${left - MARGIN} ${layout.top} ${right - left + 2 * MARGIN} ${layout.bottom - layout.top + MARGIN}`
+    return (
+      <svg x={MARGIN} width={width - 2 * MARGIN} height={height} viewBox={viewBox} aria-hidden="true">
+        <SvgGroupWithHiddenText>
+          <LineageGraph outline={outline} model={model} layout={{ ...layout, headers: [] }} />
+        </SvgGroupWithHiddenText>
+      </svg>
+    )
+  },
+} satisfies LabThumbnail<SparkState>

@@ -1,0 +1,49 @@
+import { rddBlockId, shuffleFileId } from '../../../protocols/spark/state.ts'
+import { type DependencyArrow, layOutDependencyArrows } from '../layout/dependencyArrows.ts'
+import type { LineageLayout } from '../layout/lineageLayout.ts'
+import { isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
+import styles from './lineage.module.css'
+import { formatFileShapePath } from './PartitionBox.tsx'
+
+/** In drawing order, so that the important arrows are on top. */
+const TONES = ['pale', 'used', 'computing', 'recomputed'] as const
+const ARROWHEADS = { pale: 'head-pale', used: 'head-route', computing: 'head-finger', recomputed: 'head-recomputed' }
+
+function toneOf({ dependency, source, target }: DependencyArrow, model: LineageModel): (typeof TONES)[number] {
+  const partition = model.partitions.get(rddBlockId(target.rdd, target.partition))
+  if (partition === undefined) return 'pale'
+  if (isPartitionRecomputed(partition)) return 'recomputed'
+  if (dependency.kind === 'narrow') return partition.status === 'computing' ? 'computing' : 'used'
+  if (partition.status !== 'computing') return 'pale'
+  return model.shuffleFiles.get(shuffleFileId(dependency.shuffle, source))?.status === 'lost' ? 'pale' : 'computing'
+}
+
+/** Draws the arrows between partitions, and the shuffle files at which the arrows of a wide dependency start. */
+export function DependencyArrows({ model, layout }: { model: LineageModel; layout: LineageLayout }) {
+  const { arrows, files } = layOutDependencyArrows(layout)
+  const isDefined = (rdd: number) => rdd < model.driver.definedRdds
+  const byTone = Object.groupBy(
+    arrows.filter(({ target }) => isDefined(target.rdd)),
+    (arrow) => toneOf(arrow, model),
+  )
+  return (
+    <>
+      {TONES.map((tone) => (
+        <g key={tone} className={styles.arrows} data-tone={tone}>
+          {byTone[tone]?.map(({ path, dependency }, index) => (
+            <path key={index} d={path} markerEnd={`url(#${ARROWHEADS[tone]})`} data-dependency={dependency.kind} />
+          ))}
+        </g>
+      ))}
+      {files.map(({ shuffle, rdd, partition, blocks }) => {
+        const id = shuffleFileId(shuffle, partition)
+        const file = model.shuffleFiles.get(id)
+        const tone = file?.status === 'stored' && file.lostOn !== null ? 'recomputed' : (file?.status ?? 'pending')
+        const path = blocks.map(formatFileShapePath).join('')
+        return (
+          isDefined(rdd) && <path key={id} className={styles.file} d={path} data-shuffle-file={id} data-tone={tone} />
+        )
+      })}
+    </>
+  )
+}

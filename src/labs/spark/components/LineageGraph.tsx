@@ -1,0 +1,108 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import type { LineageLayout } from '../layout/lineageLayout.ts'
+import { startsWithShuffle } from '../layout/visibleColumns.ts'
+import type { LineageModel, LineageOutline } from '../model/lineageModel.ts'
+import { describeLoopIteration, describeStageProgress } from '../model/stageHeaders.ts'
+import { DependencyArrows } from './DependencyArrows.tsx'
+import styles from './lineage.module.css'
+import { RddColumn } from './RddColumn.tsx'
+
+interface LineageGraphProps {
+  outline: LineageOutline
+  model: LineageModel
+  layout: LineageLayout
+  chosen?: Address | undefined
+}
+
+/** The lineage graph: RDDs as columns, partitions as rows, and a header above each stage. */
+export function LineageGraph({ outline, model, layout, chosen }: LineageGraphProps) {
+  const { slots, rows, gutter, top, bottom } = layout
+  const hasRowTitles = gutter > 40
+  const shuffles = slots.filter(
+    ({ columns: [first], gap }) =>
+      gap > 0 && first && startsWithShuffle(first) && first.rdd.id < model.driver.definedRdds,
+  )
+  const boundaries = shuffles.map(({ x, gap }) => x - gap / 2 + 4)
+  return (
+    <>
+      {hasRowTitles && (
+        <>
+          <text y={top - 21}>RDD</text>
+          <text y={top - 5}>Operation</text>
+        </>
+      )}
+      {rows.map(({ partition, y, height }) => (
+        <text key={partition} y={y + height / 2 + 4.5}>
+          {hasRowTitles ? `Partition ${partition}` : partition}
+        </text>
+      ))}
+      <StageHeaders outline={outline} model={model} layout={layout} />
+      <path className={styles.boundary} d={boundaries.map((x) => `M${x} 2V${bottom}`).join('')} />
+      <DependencyArrows model={model} layout={layout} />
+      {slots.map(
+        ({ isFold, columns }, index) =>
+          !isFold && <RddColumn key={columns[0]?.rdd.id} model={model} layout={layout} index={index} chosen={chosen} />,
+      )}
+      <Footer model={model} layout={layout} boundaries={boundaries} />
+    </>
+  )
+}
+
+function StageHeaders({ outline, model, layout }: LineageGraphProps) {
+  return layout.headers.map(({ stage, x, width, columns }) => {
+    const title = `Stage ${stage.id}`
+    const progress = describeStageProgress(stage, model.driver)
+    const iteration = columns.map(({ rdd }) => describeLoopIteration(rdd, outline.rdds)).findLast(Boolean)
+    const details = iteration ? [`${iteration} · ${progress}`, iteration, progress] : [progress, stage.status]
+    const detail = details.find((text) => estimateTextWidth(`${title} ${text}`, 13) + 12 <= width)
+    return (
+      <g key={x} data-spark-stage={stage.id} data-tone={stage.status}>
+        <text x={x} y={14}>
+          <tspan className={styles.stageName}>{title}</tspan>
+          {detail && <tspan dx={4}>{` ${detail}`}</tspan>}
+        </text>
+        <path className={styles.rule} d={`M${x} 20h${width - 4}`} />
+      </g>
+    )
+  })
+}
+
+/** Shows the latest results. Until an action returns, it names the wide dependencies instead. */
+function Footer({ model, layout, boundaries }: Omit<LineageGraphProps, 'outline'> & { boundaries: readonly number[] }) {
+  const { rows, rowCount, width } = layout
+  const y = layout.bottom + 13
+  const range =
+    rows.length < rowCount ? `Partitions ${rows[0]?.partition}–${rows.at(-1)?.partition} of ${rowCount}` : ''
+  const left = range ? estimateTextWidth(range, 13) + 16 : 0
+  const results = model.results.map(({ call, value }) => `${call} = ${value}`)
+  const resultWidth = width - left - 50
+  const firstShown = results.findIndex(
+    (_, index) => estimateTextWidth(results.slice(index).join('   '), 13, 'code') <= resultWidth,
+  )
+  const caption = ['Wide dependency: a shuffle ends the stage', 'Wide dependency', 'Shuffle'].find((text) => {
+    const half = estimateTextWidth(text, 13) / 2 + 6
+    return boundaries.every(
+      (x, i) => x - half >= (i === 0 ? left : (boundaries[i - 1] as number) + half) && x + half <= width,
+    )
+  })
+  return (
+    <>
+      {range && <text y={y}>{range}</text>}
+      {results.length > 0 ? (
+        <text x={left} y={y} data-action-results>
+          <tspan className={styles.stageName}>Result</tspan>
+          <tspan className={styles.record} x={left + 50}>
+            {truncateTextToWidth(results.slice(firstShown).join('   '), resultWidth, 13, 'code')}
+          </tspan>
+        </text>
+      ) : (
+        boundaries.map((x) => (
+          <text key={x} x={x} y={y} textAnchor="middle">
+            {caption}
+          </text>
+        ))
+      )}
+    </>
+  )
+}

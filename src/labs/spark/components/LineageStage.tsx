@@ -1,0 +1,85 @@
+import { useMemo, useState } from 'react'
+import type { Recording } from '../../../engine/record/recording.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { SPARK_DRIVER, type SparkState } from '../../../protocols/spark/state.ts'
+import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
+import { type RunWithLabTypes, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { useStage } from '../../../ui/stage/useStage.ts'
+import { SparkActionBar } from '../controls/SparkActionBar.tsx'
+import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
+import { layOutSparkMessages, layOutSparkNodes } from '../layout/clusterRow.ts'
+import { layOutLineage } from '../layout/lineageLayout.ts'
+import { buildLineageModel, buildLineageOutline } from '../model/lineageModel.ts'
+import { FoldButtons } from './FoldButtons.tsx'
+import { LineageGraph } from './LineageGraph.tsx'
+import { LineageTables } from './LineageTables.tsx'
+import styles from './lineage.module.css'
+import { LINEAGE_LAYERS } from './lineageLayers.ts'
+import { SparkNodeRow } from './SparkNodeRow.tsx'
+
+const SIZING: FigureSizingRule = ({ presenting, isPhone }) => ({
+  normal: { maxZoom: 1.4, width: 1000, height: 500 },
+  presenter: { maxZoom: 2.1, width: 900, height: 320 },
+  bottom: presenting || isPhone ? 4 : 68,
+  minHeight: 150,
+})
+
+/** The figure of the Spark lab: the lineage graph above the driver and the executors. */
+export function LineageStage() {
+  const run = useTypedLabRun<SparkState>('spark')
+  return run && <Stage run={run} />
+}
+
+function Stage({ run: { frame, recording, length } }: { run: RunWithLabTypes<SparkState, unknown> }) {
+  const stage = useStage(LINEAGE_LAYERS)
+  const space = useFigureSpace(stage, SIZING)
+  const model = useMemo(() => buildLineageModel(frame), [frame])
+  const lastOutline = useMemo(
+    () => buildLineageOutline((recording as Recording<SparkState>).frame(length)),
+    [recording, length],
+  )
+  // A second submission starts the lineage again, so the run may end with fewer RDDs than this frame has.
+  const outline = lastOutline.rdds.length < model.driver.rdds.length ? buildLineageOutline(frame) : lastOutline
+  // An opened fold stays open until the user moves to another step.
+  const [opened, setOpened] = useState<{ frame: unknown; rdd: number }>()
+  const focusRdd = opened?.frame === frame ? opened.rdd : model.focus.rdd
+  const showsEveryRdd = stage.layers.everyRdd
+  const layout = useMemo(
+    () => layOutLineage(outline, model, { ...space, focusRdd, showsEveryRdd }),
+    [outline, model, space, focusRdd, showsEveryRdd],
+  )
+  const nodes = useMemo(() => layOutSparkNodes(frame.addresses, layout.cluster), [frame, layout])
+  const messages = useMemo(
+    () => scaleMessages(layOutSparkMessages(frame, nodes, layout.cluster), space.zoom, space.origin),
+    [frame, nodes, layout, space],
+  )
+  const isEmpty = outline.rdds.length === 0
+  return (
+    <StageFigure
+      stage={stage}
+      label={`Lineage graph of ${formatCount(model.driver.definedRdds, 'RDD')}, with the driver and the executors`}
+      ids={frame.addresses}
+      menuTitle={(node) => (node === SPARK_DRIVER ? 'Driver' : `Executor ${node}`)}
+      menuOf={(node) => buildSparkNodeMenu(frame, node)}
+      staticLayer={
+        <g className={styles.figure} transform={space.transform} data-key-object>
+          {!isEmpty && <LineageGraph outline={outline} model={model} layout={layout} chosen={stage.chosen} />}
+          <SparkNodeRow frame={frame} nodes={nodes} chosen={stage.chosen} />
+        </g>
+      }
+      messages={messages}
+      zoom={space.zoom}
+      tableView={<LineageTables model={model} />}
+      emptyText={
+        isEmpty && !stage.layers.table ? 'The lineage graph appears when the program creates an RDD.' : undefined
+      }
+      actions={<SparkActionBar layers={LINEAGE_LAYERS} />}
+    >
+      {stage.size && !stage.layers.table && (
+        <FoldButtons layout={layout} space={space} focusRdd={focusRdd} onFocus={(rdd) => setOpened({ frame, rdd })} />
+      )}
+    </StageFigure>
+  )
+}

@@ -1,0 +1,84 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { rddBlockId } from '../../../protocols/spark/state.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import type { LineageLayout, PlacedLineageSlot } from '../layout/lineageLayout.ts'
+import { CACHED_TAG_WIDTH } from '../layout/visibleColumns.ts'
+import type { LineageColumn } from '../model/lineageColumns.ts'
+import { describePartitionLocation, isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
+import styles from './lineage.module.css'
+import { PartitionBox } from './PartitionBox.tsx'
+
+interface RddColumnProps {
+  model: LineageModel
+  layout: LineageLayout
+  /** The index of the column's slot. */
+  index: number
+  /** The executor that the user has selected. */
+  chosen: Address | undefined
+}
+
+/** Draws an RDD's name, operation and partitions. Until the program defines the RDD, only its outline is drawn. */
+export function RddColumn({ model, layout, index, chosen }: RddColumnProps) {
+  const { x, width, boxes, columns } = layout.slots[index] as PlacedLineageSlot
+  const { rdd, chain, operations } = columns[0] as LineageColumn
+  const isDefined = (chain[0] ?? rdd).id < model.driver.definedRdds
+  const isCached = isDefined && model.driver.rdds[rdd.id]?.isCached
+  const name = truncateTextToWidth(rdd.name ?? 'unnamed', width - (isCached ? CACHED_TAG_WIDTH + 6 : 0), 14, 'code')
+  const tagX = x + estimateTextWidth(name, 14, 'code') + 6
+  const [previous, next] = [layout.slots[index - 1], layout.slots[index + 1]]
+  const noteWidth = (next ? next.x - 4 : layout.width) - x
+  const partitionOf = (id: number | undefined, partition: number) =>
+    model.partitions.get(rddBlockId(id ?? -1, partition))
+  return (
+    <g data-rdd={rdd.id} data-undefined={!isDefined || undefined}>
+      <text className={rdd.name === null ? styles.unnamed : styles.rddName} x={x} y={layout.top - 21}>
+        {name}
+      </text>
+      {isCached && (
+        <>
+          <rect className={styles.tag} x={tagX} y={layout.top - 35} width={CACHED_TAG_WIDTH} height={18} rx={4} />
+          <text className={styles.tagText} x={tagX + CACHED_TAG_WIDTH / 2} y={layout.top - 21.5}>
+            cached
+          </text>
+        </>
+      )}
+      <text x={x} y={layout.top - 5}>
+        {truncateTextToWidth(operations, width, 13)}
+      </text>
+      {boxes.map(({ partition: row, ...rect }) => {
+        if (!isDefined) return <rect key={row} className={styles.placeholder} {...rect} rx={7} />
+        const partition = partitionOf(rdd.id, row)
+        const note = partition && describePartitionLocation(partition)
+        // One task computes a whole row of its stage, so only the row's first box names the executor.
+        const left = previous?.isFold ? undefined : partitionOf(previous?.columns[0]?.rdd.id, row)
+        const isRepeated =
+          left !== undefined && left.task.id === partition?.task.id && describePartitionLocation(left) === note
+        const fitsNote = note !== undefined && estimateTextWidth(note, 13) * 1.04 <= noteWidth
+        return (
+          <g
+            key={row}
+            data-partition={row}
+            data-chosen={(partition && partition.task.executor === chosen) || undefined}
+          >
+            <PartitionBox
+              rect={rect}
+              partition={partition}
+              isFile={rdd.operation === 'textFile'}
+              namesExecutor={!layout.hasNotes}
+            />
+            {partition && layout.hasNotes && !isRepeated && (
+              <text
+                className={styles.note}
+                x={x}
+                y={rect.y - 4}
+                data-tone={isPartitionRecomputed(partition) ? 'recomputed' : partition.status}
+              >
+                {fitsNote ? note : truncateTextToWidth(`on ${partition.task.executor}`, noteWidth, 13)}
+              </text>
+            )}
+          </g>
+        )
+      })}
+    </g>
+  )
+}

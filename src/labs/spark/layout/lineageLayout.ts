@@ -1,0 +1,128 @@
+import type { SparkStage } from '../../../protocols/spark/state.ts'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { LineageColumn } from '../model/lineageColumns.ts'
+import type { LineageModel, LineageOutline } from '../model/lineageModel.ts'
+import { chooseLineageSlots, type LineageSlot, measureLineageSlots } from './visibleColumns.ts'
+
+export const RECORD_LINE_HEIGHT = 15
+/** The stage header, the RDD's name and its operation. */
+const HEADER_HEIGHT = 60
+/** The line below the partitions, for captions and results. */
+const FOOTER_HEIGHT = 20
+/** The driver, the executors and their messages. */
+const CLUSTER_HEIGHT = 44
+/** The line above a box that names its executor. */
+const NOTE_HEIGHT = 16
+/** The space below a box for arrows that pass it. */
+const BYPASS_HEIGHT = 7
+const MIN_BOX_HEIGHT = 19
+const MAX_BOX_HEIGHT = 96
+/** Gaps grow by at most this factor to fill the width. */
+const MAX_GAP_STRETCH = 2.6
+
+export interface PlacedLineageSlot extends LineageSlot {
+  readonly x: number
+  /** The boxes of the visible partitions. A fold has one invisible box in each row, where arrows end. */
+  readonly boxes: readonly (PixelRect & { readonly partition: number })[]
+}
+
+export interface LineageLayout {
+  readonly width: number
+  readonly slots: readonly PlacedLineageSlot[]
+  /** The visible rows. Row `p` holds partition `p` of each RDD. */
+  readonly rows: readonly { readonly partition: number; readonly y: number; readonly height: number }[]
+  /** The number of rows, including those that do not fit. */
+  readonly rowCount: number
+  /** The width of the row labels. */
+  readonly gutter: number
+  /** Whether there is space above each box to name its executor. */
+  readonly hasNotes: boolean
+  /** One header for each sequence of columns in the same stage. */
+  readonly headers: readonly { stage: SparkStage; x: number; width: number; columns: readonly LineageColumn[] }[]
+  /** The vertical extent of the rows. */
+  readonly top: number
+  readonly bottom: number
+  readonly cluster: PixelRect
+}
+
+export interface LineageLayoutOptions {
+  readonly width: number
+  readonly height: number
+  readonly showsEveryRdd?: boolean
+  /** Replaces the model's focus, after the user has opened a fold. */
+  readonly focusRdd?: number | undefined
+}
+
+export function layOutLineage(
+  outline: LineageOutline,
+  model: LineageModel,
+  options: LineageLayoutOptions,
+): LineageLayout {
+  const { width, height, showsEveryRdd = false, focusRdd = model.focus.rdd } = options
+  const choose = (gutter: number) =>
+    chooseLineageSlots(outline, model, { width: width - gutter, focusRdd, showsEveryRdd })
+  // The row labels shrink to numbers if that avoids a fold.
+  const hasFold = (gutter: number) => choose(gutter).some(({ isFold }) => isFold)
+  const gutter = width < 640 || (hasFold(74) && !hasFold(20)) ? 20 : 74
+  const chosen = choose(gutter)
+
+  const partitionsOf = ({ columns }: LineageSlot) => Math.max(...columns.map(({ rdd }) => rdd.partitions))
+  const rowCount = Math.max(1, ...chosen.filter(({ isFold }) => !isFold).map(partitionsOf))
+  const available = height - HEADER_HEIGHT - FOOTER_HEIGHT - CLUSTER_HEIGHT
+  const hasNotes = available / rowCount >= NOTE_HEIGHT + MIN_BOX_HEIGHT + BYPASS_HEIGHT
+  const rowsPerPage = clamp(Math.floor(available / (MIN_BOX_HEIGHT + BYPASS_HEIGHT)), 1, rowCount)
+  const focusedRow = focusRdd === model.focus.rdd ? model.focus.partition : 0
+  const firstRow = Math.min(focusedRow - (focusedRow % rowsPerPage), rowCount - rowsPerPage)
+  const noteHeight = hasNotes ? NOTE_HEIGHT : 0
+  const pitch = Math.min(available / rowsPerPage, noteHeight + MAX_BOX_HEIGHT + BYPASS_HEIGHT)
+  const rows = Array.from({ length: rowsPerPage }, (_, index) => ({
+    partition: firstRow + index,
+    y: HEADER_HEIGHT + index * pitch + noteHeight,
+    height: pitch - noteHeight - BYPASS_HEIGHT,
+  }))
+
+  const gaps = chosen.reduce((total, { gap }) => total + gap, 0)
+  const stretch = Math.min(MAX_GAP_STRETCH, 1 + (width - gutter - measureLineageSlots(chosen)) / Math.max(1, gaps))
+  let right = gutter
+  const slots = chosen.map((slot) => {
+    const gap = slot.gap * stretch
+    const x = right + gap
+    right = x + slot.width
+    const boxes = rows.filter(({ partition }) => partition < partitionsOf(slot))
+    return { ...slot, gap, x, boxes: boxes.map((row) => ({ ...row, x, width: slot.width })) }
+  })
+  const cluster = { x: 0, y: height - CLUSTER_HEIGHT, width, height: CLUSTER_HEIGHT }
+  const bottom = HEADER_HEIGHT + rowsPerPage * pitch
+  return {
+    width,
+    slots,
+    rows,
+    rowCount,
+    gutter,
+    hasNotes,
+    headers: placeHeaders(slots, model, width),
+    top: HEADER_HEIGHT,
+    bottom,
+    cluster,
+  }
+}
+
+function placeHeaders(
+  slots: readonly PlacedLineageSlot[],
+  model: LineageModel,
+  width: number,
+): LineageLayout['headers'] {
+  const stages = slots.map(({ isFold, columns }) =>
+    isFold ? undefined : model.stageOfRdd.get(columns[0]?.rdd.id ?? -1),
+  )
+  return slots.flatMap(({ x }, start) => {
+    const stage = stages[start]
+    if (stage === undefined || stage === stages[start - 1]) return []
+    let end = start
+    while (stages[end] === stage) end++
+    // A header extends into the next gap, up to the line that marks the shuffle.
+    const next = slots[end]
+    const right = next ? next.x - next.gap / 2 - 2 : width
+    return { stage, x, width: right - x, columns: slots.slice(start, end).flatMap(({ columns }) => columns) }
+  })
+}

@@ -1,0 +1,95 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
+import { buildLineageColumns, type LineageColumn } from '../model/lineageColumns.ts'
+import { type LineageModel, type LineageOutline, listPartitionStatuses } from '../model/lineageModel.ts'
+
+export const CACHED_TAG_WIDTH = 54
+const FOLD_WIDTH = 40
+const MIN_COLUMN_WIDTH = 72
+const MAX_COLUMN_WIDTH = 190
+const NARROW_GAP = 20
+const SHUFFLE_GAP = 62
+
+/** A vertical strip of the figure: one column, or a fold that replaces consecutive hidden columns. */
+export interface LineageSlot {
+  readonly columns: readonly LineageColumn[]
+  readonly isFold: boolean
+  readonly width: number
+  /** The smallest gap to the previous slot. */
+  readonly gap: number
+}
+
+function measureColumn({ rdd, operations }: LineageColumn, { recordTexts }: LineageOutline): number {
+  const name = estimateTextWidth(rdd.name ?? 'unnamed', 14, 'code') + (rdd.isCached ? CACHED_TAG_WIDTH + 6 : 0)
+  const records = (recordTexts[rdd.id] ?? []).map((text) => estimateTextWidth(text, 13, 'code') + 14)
+  return clamp(Math.max(name, estimateTextWidth(operations, 13) + 2, ...records), MIN_COLUMN_WIDTH, MAX_COLUMN_WIDTH)
+}
+
+export const startsWithShuffle = ({ dependencies }: LineageColumn): boolean =>
+  dependencies.some(({ kind }) => kind === 'shuffle')
+
+export const measureLineageSlots = (slots: readonly LineageSlot[]): number =>
+  slots.reduce((total, { width, gap }) => total + gap + width, 0)
+
+/** Returns the slots that show the columns in `shown` and fold the others. */
+function foldColumns(columns: readonly LineageColumn[], shown: ReadonlyMap<LineageColumn, number>): LineageSlot[] {
+  const slots: (LineageSlot & { columns: LineageColumn[] })[] = []
+  for (const column of columns) {
+    const width = shown.get(column)
+    const previous = slots.at(-1)
+    if (width === undefined && previous?.isFold) previous.columns.push(column)
+    else {
+      const gap = previous === undefined ? 0 : startsWithShuffle(column) ? SHUFFLE_GAP : NARROW_GAP
+      slots.push({ columns: [column], isFold: width === undefined, width: width ?? FOLD_WIDTH, gap })
+    }
+  }
+  return slots
+}
+
+/**
+ * Chooses the columns that fit into `width`. If the lineage is too long, unnamed RDDs are merged first. Then only the
+ * focused RDD, its stage, their parents and their neighbors are shown.
+ */
+export function chooseLineageSlots(
+  outline: LineageOutline,
+  model: LineageModel,
+  { width, focusRdd, showsEveryRdd }: { width: number; focusRdd: number; showsEveryRdd: boolean },
+): LineageSlot[] {
+  const withWidths = (columns: readonly LineageColumn[]) =>
+    new Map(columns.map((column) => [column, measureColumn(column, outline)]))
+  const fits = (slots: readonly LineageSlot[]) => measureLineageSlots(slots) <= width
+  const unmerged = buildLineageColumns(outline.rdds, () => false)
+  const merged = showsEveryRdd ? unmerged : buildLineageColumns(outline.rdds, ({ id }) => !outline.actionRdds.has(id))
+  const whole = [unmerged, merged].map((columns) => foldColumns(columns, withWidths(columns))).find(fits)
+  if (whole) return whole
+
+  const focusIndex = Math.max(
+    0,
+    merged.findIndex(({ chain }) => chain.some(({ id }) => id === focusRdd)),
+  )
+  const distanceOf = (column: LineageColumn) => Math.abs(merged.indexOf(column) - focusIndex + 0.1)
+  const [focus, ...others] = merged.toSorted((a, b) => distanceOf(a) - distanceOf(b)) as [
+    LineageColumn,
+    ...LineageColumn[],
+  ]
+  const widthForFocus = width - 2 * (FOLD_WIDTH + SHUFFLE_GAP)
+  const shown = new Map([[focus, Math.min(measureColumn(focus, outline), Math.max(MIN_COLUMN_WIDTH, widthForFocus))]])
+  const showWhere = (isWanted: (column: LineageColumn) => boolean) => {
+    for (const column of others) {
+      if (shown.has(column) || !isWanted(column)) continue
+      shown.set(column, measureColumn(column, outline))
+      if (!fits(foldColumns(merged, shown))) shown.delete(column)
+    }
+  }
+  const isNeighbor = (column: LineageColumn) =>
+    [-1, 1].some((side) => shown.has(merged[merged.indexOf(column) + side] as LineageColumn))
+  const stage = model.stageOfRdd.get(focus.rdd.id)
+  showWhere((column) => stage !== undefined && model.stageOfRdd.get(column.rdd.id) === stage && isNeighbor(column))
+  const parents = new Set([...shown.keys()].flatMap(({ dependencies }) => dependencies.map(({ parent }) => parent)))
+  showWhere(({ rdd }) => parents.has(rdd.id))
+  showWhere(({ rdd }) =>
+    listPartitionStatuses(model, rdd).some((status) => status?.lostOn || status?.recomputed === 'lost'),
+  )
+  showWhere(isNeighbor)
+  return foldColumns(merged, shown)
+}

@@ -1,0 +1,60 @@
+import type { LegendEntry } from '../lab.ts'
+import styles from './components/lineage.module.css'
+import { formatFileShapePath } from './components/PartitionBox.tsx'
+
+const partitionEntry = (status: string, name: string, meaning: string): LegendEntry => ({
+  drawing: (
+    <g data-status={status} data-recomputed={status === 'recomputed' || undefined}>
+      <rect className={styles.box} x={8} y={4} width={48} height={24} rx={6} />
+    </g>
+  ),
+  name,
+  meaning,
+})
+
+const arrowEntry = (paths: readonly string[], name: string, meaning: string): LegendEntry => ({
+  drawing: paths.map((path) => <path key={path} className={styles.arrows} d={path} markerEnd="url(#head-route)" />),
+  name,
+  meaning,
+})
+
+export const sparkLegend: readonly LegendEntry[] = [
+  partitionEntry('pending', 'Pending partition', 'No task has computed this partition of the RDD yet.'),
+  partitionEntry('computing', 'Running task', 'A task is fetching the inputs of this partition or computing it.'),
+  partitionEntry(
+    'computed',
+    'Computed partition',
+    'These records passed through a task. Spark did not keep them. Numbers are rounded.',
+  ),
+  partitionEntry('cached', 'Cached partition', 'The executor keeps these records in memory for later tasks.'),
+  partitionEntry(
+    'lost',
+    'Lost partition',
+    'The executor that held the cached partition or its shuffle file has crashed.',
+  ),
+  partitionEntry(
+    'recomputed',
+    'Recomputed partition',
+    'A task computed the partition again, because it was lost or not cached.',
+  ),
+  arrowEntry(
+    ['M8 16H56'],
+    'Narrow dependency',
+    'Each partition of the parent RDD is used by one partition of the child RDD.',
+  ),
+  arrowEntry(
+    ['M8 16 56 5', 'M8 16 56 27'],
+    'Wide dependency',
+    'Each partition of the parent RDD sends records to every partition of the child RDD. This shuffle ends the stage.',
+  ),
+  {
+    drawing: (
+      <path
+        className={styles.file}
+        d={[2, 17].map((y) => formatFileShapePath({ x: 27, y, width: 10, height: 13 })).join('')}
+      />
+    ),
+    name: 'Shuffle file',
+    meaning: 'A task’s output on the executor’s disk. It has one block for each partition of the next RDD.',
+  },
+]

@@ -1,0 +1,90 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import {
+  type RddPartitionStatus,
+  type SparkDataStatus,
+  sparkDataStatusOf,
+} from '../../../protocols/spark/partitionStatus.ts'
+import type { Rdd } from '../../../protocols/spark/program/types.ts'
+import {
+  rddBlockId,
+  type SparkDriverState,
+  type SparkStage,
+  type SparkState,
+  sparkDriverOf,
+} from '../../../protocols/spark/state.ts'
+import { formatActionValue, formatRecordForFigure } from './recordText.ts'
+import { assignRddsToStages } from './stageHeaders.ts'
+
+/** The facts about a whole run that decide the order and width of the columns, so that stepping does not move them. */
+export interface LineageOutline {
+  readonly rdds: readonly Rdd[]
+  /** The RDDs on which the program calls an action. */
+  readonly actionRdds: ReadonlySet<number>
+  /** The first records of each RDD as text, by RDD id. */
+  readonly recordTexts: readonly (readonly string[])[]
+}
+
+export interface LineageModel extends SparkDataStatus {
+  readonly driver: SparkDriverState
+  /** By RDD id. */
+  readonly stageOfRdd: ReadonlyMap<number, SparkStage>
+  /** The partition that the figure keeps in view. */
+  readonly focus: { readonly rdd: number; readonly partition: number }
+  /** The finished actions, such as `counts.collect()`, with their values. */
+  readonly results: readonly { readonly call: string; readonly value: string }[]
+}
+
+/** @param world the last recorded state of the run. */
+export function buildLineageOutline(world: World<SparkState>): LineageOutline {
+  const { rdds, jobs } = sparkDriverOf(world)
+  const data = sparkDataStatusOf(world)
+  const recordTexts = rdds.map((rdd) =>
+    listPartitionStatuses(data, rdd).flatMap((status) => status?.records?.sample.map(formatRecordForFigure) ?? []),
+  )
+  return { rdds, actionRdds: new Set(jobs.map(({ action }) => action.rdd)), recordTexts }
+}
+
+export function buildLineageModel(world: World<SparkState>): LineageModel {
+  const driver = sparkDriverOf(world)
+  const stageOfRdd = assignRddsToStages(driver)
+  return { ...sparkDataStatusOf(world), driver, stageOfRdd, focus: findFocus(driver), results: listResults(driver) }
+}
+
+function listResults({ results, tasks, stages, jobs, rdds }: SparkDriverState): LineageModel['results'] {
+  // A task carries the results of all earlier actions, so their number identifies the task's own action.
+  const stageOfAction = new Map(Object.values(tasks).map(({ task }) => [task.results.length, stages[task.stage]]))
+  return results.map((value, index) => {
+    const action = jobs[stageOfAction.get(index)?.job ?? -1]?.action
+    // An action such as `take(0)` needs no task.
+    if (action === undefined) return { call: `action ${index + 1}`, value: formatActionValue(value, true) }
+    const { operation, rdd, count = '' } = action
+    const call = [rdds[rdd]?.name, `${operation}(${count})`].filter(Boolean).join('.')
+    return { call, value: formatActionValue(value, operation === 'collect' || operation === 'take') }
+  })
+}
+
+/** The focus is on the latest task of the latest job, unless the program has defined RDDs since that job. */
+function findFocus({ activeJob, jobs, tasks, definedRdds, status }: SparkDriverState): LineageModel['focus'] {
+  const job = activeJob ?? (status === 'running' ? undefined : jobs.at(-1))
+  const task = Object.values(tasks).at(-1)?.task
+  if (job && task && task.stage >= job.firstStage) return { rdd: task.rdd, partition: task.partition }
+  return { rdd: job?.action.rdd ?? Math.max(0, definedRdds - 1), partition: 0 }
+}
+
+/** Returns the status of each partition of an RDD. It is undefined for a partition that no task has started. */
+export function listPartitionStatuses(data: SparkDataStatus, rdd: Rdd): (RddPartitionStatus | undefined)[] {
+  return Array.from({ length: rdd.partitions }, (_, partition) => data.partitions.get(rddBlockId(rdd.id, partition)))
+}
+
+export function isPartitionRecomputed(partition: RddPartitionStatus | undefined): boolean {
+  return partition !== undefined && partition.status !== 'lost' && partition.recomputed !== null
+}
+
+/** Returns a partition's status and executor, such as "recomputed on E1". */
+export function describePartitionLocation(partition: RddPartitionStatus): string {
+  const { status, task } = partition
+  if (status === 'lost') return `lost on ${task.executor}`
+  if (isPartitionRecomputed(partition))
+    return `${status === 'computing' ? 'recomputing' : 'recomputed'} on ${task.executor}`
+  return `${status === 'cached' ? 'cached ' : ''}on ${task.executor}`
+}

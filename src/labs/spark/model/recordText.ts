@@ -1,0 +1,39 @@
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
+import type { RecordSample } from '../../../protocols/spark/state.ts'
+
+/** No box has space for more items of a list. */
+const MAX_LIST_ITEMS = 40
+
+function formatValue(value: SparkRecord): string {
+  if (typeof value === 'string') return value === '' ? '""' : value.replace(/\s/g, ' ')
+  if (typeof value === 'number')
+    return String(Math.abs(value) < 0.01 ? Number(value.toPrecision(2)) : Number(value.toFixed(2)))
+  return Array.isArray(value) ? formatList(value, formatValue) : JSON.stringify(value)
+}
+
+function formatList(items: readonly SparkRecord[], formatItem: (item: SparkRecord) => string): string {
+  return `[${items.slice(0, MAX_LIST_ITEMS).map(formatItem).join(', ')}${items.length > MAX_LIST_ITEMS ? ', …' : ''}]`
+}
+
+/** Writes a record as a textbook does: a pair in parentheses, strings without quotes, and numbers rounded. */
+export function formatRecordForFigure(record: SparkRecord): string {
+  return Array.isArray(record) && record.length === 2 ? `(${record.map(formatValue).join(', ')})` : formatValue(record)
+}
+
+/** `collect` and `take` return a list of records. The other actions return one value. */
+export function formatActionValue(value: SparkRecord, isList: boolean): string {
+  return isList && Array.isArray(value) ? formatList(value, formatRecordForFigure) : formatRecordForFigure(value)
+}
+
+/** Fits a partition into `maxLines` lines: its first records, and a line that counts the others. */
+export function listRecordLines(
+  { count, sample }: RecordSample,
+  maxLines: number,
+): { records: string[]; rest?: string } {
+  if (count === 0) return { records: [], rest: 'empty' }
+  const isComplete = count <= Math.min(maxLines, sample.length)
+  const records = sample.slice(0, isComplete ? count : Math.max(0, maxLines - 1)).map(formatRecordForFigure)
+  if (isComplete) return { records }
+  return { records, rest: records.length === 0 ? formatCount(count, 'record') : `+ ${count - records.length} more` }
+}

@@ -1,0 +1,44 @@
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { Rdd } from '../../../protocols/spark/program/types.ts'
+import type { SparkDriverState, SparkStage } from '../../../protocols/spark/state.ts'
+
+/**
+ * Chooses the stage whose header appears above each RDD, by RDD id. Several stages can compute the same RDD. A running
+ * stage then comes first, followed by the latest stage that has started or was skipped.
+ */
+export function assignRddsToStages({ rdds, stages }: SparkDriverState): Map<number, SparkStage> {
+  const assigned = new Map<number, SparkStage>()
+  for (const stage of stages) {
+    const visit = (id: number): void => {
+      const rdd = rdds[id] as Rdd
+      const earlier = assigned.get(id)
+      if (earlier === stage) return
+      const isInSameJob = earlier?.job === stage.job
+      if (isInSameJob && (stage.status === 'waiting' || earlier.status === 'running')) return
+      // A stage reads a cached RDD and does not compute it again, so the RDD stays with the job's first stage.
+      const readsCache = rdd.isCached && earlier !== undefined
+      if (readsCache && isInSameJob && id !== stage.rdd) return
+      assigned.set(id, stage)
+      if (!readsCache) for (const { kind, parent } of rdd.dependencies) if (kind === 'narrow') visit(parent)
+    }
+    visit(stage.rdd)
+  }
+  return assigned
+}
+
+/** Returns a stage's progress for its header, such as "2 of 3 tasks done". */
+export function describeStageProgress(stage: SparkStage, driver: SparkDriverState): string {
+  if (stage.status !== 'running' && stage.status !== 'done') return stage.status
+  const tasks = formatCount(stage.partitions.length, 'task')
+  const done = Object.values(driver.tasks).filter(({ task, status }) => task.stage === stage.id && status === 'done')
+  const doneCount = new Set(done.map(({ task }) => task.partition)).size
+  if (stage.status === 'running') return stage.attempts > 1 ? 'running again' : `${doneCount} of ${tasks} done`
+  const repeatedCount = Object.values(stage.launches).filter((launches) => launches > 1).length
+  return repeatedCount > 0 ? `${repeatedCount} of ${tasks} ran again` : 'done'
+}
+
+/** Returns "iteration 2 of 10" for an RDD that a loop creates, or else undefined. */
+export function describeLoopIteration(rdd: Rdd, lineage: readonly Rdd[]): string | undefined {
+  const count = lineage.filter(({ line, column }) => line === rdd.line && column === rdd.column).length
+  return count > 1 ? `iteration ${rdd.iteration + 1} of ${count}` : undefined
+}

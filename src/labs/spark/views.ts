@@ -1,0 +1,22 @@
+import type { LabViews } from '../lab.ts'
+import { LineageStage } from './components/LineageStage.tsx'
+import { LINEAGE_LAYERS } from './components/lineageLayers.ts'
+import { SparkParameters } from './controls/SparkParameters.tsx'
+import { sparkGlossary } from './glossary.ts'
+import { sparkLegend } from './legend.tsx'
+import { sparkLessons } from './lessons.ts'
+import { sparkPanes } from './panes/sparkPanes.tsx'
+import { sparkTimelineLanes } from './timelineLanes.ts'
+
+export const sparkViews: LabViews = {
+  Stage: LineageStage,
+  listLayers: () => LINEAGE_LAYERS,
+  Parameters: SparkParameters,
+  panes: sparkPanes,
+  lessons: sparkLessons,
+  // The figure draws no violation, so a notice names the invariant.
+  describeViolation: () => undefined,
+  glossary: sparkGlossary,
+  legend: sparkLegend,
+  ...sparkTimelineLanes,
+}
