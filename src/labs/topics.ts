@@ -33,6 +33,7 @@ export const TOPICS: readonly Topic[] = [
   topic('mesos', 'Mesos', true),
   topic('mapreduce', 'MapReduce', true),
   topic('hdfs', 'HDFS', true, '/mapreduce/mapreduce-hdfs-write', 'mapreduce'),
+  topic('spark', 'Spark'),
   topic('overlays', 'Other DHTs', false, '/overlays/compare'),
   exampleTopic('logical-clocks', 'Logical clocks'),
   exampleTopic('two-phase-commit', 'Two-phase commit'),

@@ -36,6 +36,7 @@ export const TOPIC_CARDS: Readonly<Record<string, TopicCardText>> = {
 
 /** The subtitles of the other topics, by topic id. */
 export const TOPIC_SUBTITLES: Readonly<Record<string, string>> = {
+  spark: 'Lineage, stages and cache',
   overlays: 'CAN, Pastry, Tapestry, Kademlia',
   'logical-clocks': 'Lamport and vector timestamps',
   'two-phase-commit': 'All commit or all abort',
