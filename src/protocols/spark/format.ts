@@ -26,8 +26,8 @@ import { sparkProperties } from './properties.ts'
 import { sparkProgramOf } from './settings.ts'
 import { SPARK_DRIVER } from './state.ts'
 
-const MAX_EXECUTORS = 8
-const INPUT_LIMITS = { bytes: 2_000_000, files: SPARK_PROGRAM_LIMITS.partitionsPerRdd } as const
+export const MAX_SPARK_EXECUTORS = 8
+export const SPARK_INPUT_LIMITS = { bytes: 2_000_000, files: SPARK_PROGRAM_LIMITS.partitionsPerRdd } as const
 
 const nameSchema = v.pipe(
   v.string('a name'),
@@ -39,7 +39,7 @@ const nameSchema = v.pipe(
 
 const executorsSchema = shapeBasedUnionSchema(
   [
-    withDescription('The number of executors. They are named E1, E2, …', integerSchema(1, MAX_EXECUTORS)),
+    withDescription('The number of executors. They are named E1, E2, …', integerSchema(1, MAX_SPARK_EXECUTORS)),
     withDescription(
       'The names of the executors.',
       v.pipe(
@@ -50,7 +50,7 @@ const executorsSchema = shapeBasedUnionSchema(
           ),
         ),
         v.minLength(1, 'at least one executor'),
-        v.maxLength(MAX_EXECUTORS, `at most ${MAX_EXECUTORS} executors`),
+        v.maxLength(MAX_SPARK_EXECUTORS, `at most ${MAX_SPARK_EXECUTORS} executors`),
       ),
     ),
   ],
@@ -59,7 +59,10 @@ const executorsSchema = shapeBasedUnionSchema(
 )
 
 const inputSchema = shapeBasedUnionSchema(
-  createTextInputSchemas(withDescription('The name by which sc.textFile reads the file.', nameSchema), INPUT_LIMITS),
+  createTextInputSchemas(
+    withDescription('The name by which sc.textFile reads the file.', nameSchema),
+    SPARK_INPUT_LIMITS,
+  ),
   '{"text"}, {"file"} or {"files"}',
   (value) => {
     const index = ['text', 'file', 'files'].findIndex((field) => isObject(value) && Object.hasOwn(value, field))

@@ -1,4 +1,5 @@
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
+import { MAX_SPARK_EXECUTORS } from '../../../protocols/spark/format.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
@@ -26,7 +27,7 @@ export function SparkParameters() {
         title="The number of executors. Each runs one task at a time."
         value={names.length}
         min={Math.max(1, names.findLastIndex((name) => named.has(name)) + 1)}
-        max={12}
+        max={MAX_SPARK_EXECUTORS}
         onChange={setCount}
       />
       <ProgramEditorButton label="Edit the input" />

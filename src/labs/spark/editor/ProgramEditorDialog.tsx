@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
 import { editScenario, getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { formatLink } from '../../../store/url/link.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
@@ -16,8 +17,6 @@ import { findSparkProgramError } from './checkProgram.ts'
 import { withSparkConfig } from './editedSparkScenario.ts'
 import { loadProgramDraft, type ProgramDraft, saveProgramDraft } from './programDrafts.ts'
 
-const SPARK_LIMITS = { files: 20, bytes: 200_000 }
-
 function listInputFiles({ config, files }: Scenario): readonly InputFileDraft[] {
   const { input } = config as SparkConfig
   if (input === undefined) return []
@@ -26,7 +25,11 @@ function listInputFiles({ config, files }: Scenario): readonly InputFileDraft[] 
 }
 
 function applyDraft(scenario: Scenario, { program, files }: ProgramDraft): Scenario {
-  return withSparkConfig(scenario, { program, ...(files && { input: files.length > 0 ? { files } : { text: '' } }) })
+  if (files === undefined) return withSparkConfig(scenario, { program })
+  // With other input, the run is no longer a variant of a lesson.
+  const input = files.length > 0 ? { files } : { text: '' }
+  const { basedOn: _lesson, beats: _keySteps, ...own } = withSparkConfig(scenario, { program, input })
+  return { ...own, title: 'Your program and input', summary: '', expect: [] }
 }
 
 /** Whether the page's URL holds the open run. A scenario with a large input does not fit. */
@@ -66,7 +69,7 @@ export function ProgramEditorDialog({ scenario, onClose }: { scenario: Scenario;
     setDraft(next)
   }
   const openFiles = async (chosen: readonly File[]) => {
-    const messages = await readChosenInputFiles(chosen, SPARK_LIMITS.bytes, (file) => {
+    const messages = await readChosenInputFiles(chosen, SPARK_INPUT_LIMITS.bytes, (file) => {
       // `draft` can be outdated, because the user may have typed while the file was loading.
       const latest = readDraft()
       edit({ ...latest, files: withInputFile(latest.files ?? listInputFiles(scenario), file) })
@@ -117,7 +120,7 @@ export function ProgramEditorDialog({ scenario, onClose }: { scenario: Scenario;
         </section>
         <InputFilesEditor
           files={draft.files ?? listInputFiles(scenario)}
-          maxFiles={SPARK_LIMITS.files}
+          maxFiles={SPARK_INPUT_LIMITS.files}
           onChange={(files, removed) => edit({ ...draft, files: [...files] }, removed)}
           onOpenFiles={(chosen) => void openFiles(chosen)}
         />

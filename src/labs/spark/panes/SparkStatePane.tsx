@@ -1,7 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
 import {
   rddBlockId,
   SPARK_DRIVER,
@@ -16,16 +15,15 @@ import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { SparkActionBar } from '../controls/SparkActionBar.tsx'
 import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
+import { formatRecordForFigure } from '../model/recordText.ts'
 import styles from './panes.module.css'
 
 const MAX_LISTED_ITEMS = 6
 const MAX_RECORD_CHARACTERS = 40
 const MAX_RESULT_CHARACTERS = 400
 
-function formatValue(value: SparkRecord, maxLength: number): string {
-  const text = JSON.stringify(value)
-  return text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
-}
+const shorten = (text: string, maxLength: number): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength)}…` : text
 
 /** The selected or acting node, followed by the values that the program's actions have returned. */
 export function SparkStatePane() {
@@ -119,7 +117,7 @@ function ExecutorFields({
     .map(({ id, text }) => ({ text, isNew: before?.role === 'executor' && !(id in before.cache) }))
   const records = fetched
     .slice(0, MAX_LISTED_ITEMS)
-    .map((record) => ({ text: formatValue(record, MAX_RECORD_CHARACTERS) }))
+    .map((record) => ({ text: shorten(formatRecordForFigure(record), MAX_RECORD_CHARACTERS) }))
   return (
     <>
       <InspectorField title="Fetched records" name="running" wraps>
@@ -148,7 +146,7 @@ function ActionResults({ driver: { results, tasks, stages, jobs } }: { driver: S
             <span className={styles.muted}>
               {action ? `${action.operation}() in line ${action.line}` : `Action ${i + 1}`}:{' '}
             </span>
-            <code className={styles.data}>{formatValue(value, MAX_RESULT_CHARACTERS)}</code>
+            <code className={styles.data}>{shorten(JSON.stringify(value), MAX_RESULT_CHARACTERS)}</code>
           </p>
         )
       })}

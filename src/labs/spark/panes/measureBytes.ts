@@ -21,7 +21,7 @@ export interface ByteComparison {
 
 interface ChainedJobResult {
   readonly hdfs_read_bytes: number
-  readonly counters: { readonly SHUFFLED_BYTES: number }
+  readonly counters: { readonly REDUCE_SHUFFLE_BYTES: number }
 }
 
 async function loadLesson(name: string): Promise<Scenario> {
@@ -65,7 +65,7 @@ async function comparePageRank(): Promise<ByteComparison> {
   const mapReduce = {
     label: 'MapReduce',
     inputBytes: jobs.reduce((sum, job) => sum + job.hdfs_read_bytes, 0),
-    shuffleBytes: jobs.reduce((sum, job) => sum + job.counters.SHUFFLED_BYTES, 0),
+    shuffleBytes: jobs.reduce((sum, job) => sum + job.counters.REDUCE_SHUFFLE_BYTES, 0),
   }
   return {
     title: `Bytes read in ${jobs.length} iterations`,

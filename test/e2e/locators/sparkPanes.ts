@@ -1,0 +1,25 @@
+// The sidebar, the actions and the program editor of the Spark lab.
+import { button, byRole, type Scope } from './common.ts'
+
+export const sparkPanes = {
+  currentLine: (scope: Scope) => scope.locator('[data-listing] [aria-current]'),
+  cachedPartitions: (scope: Scope) => scope.locator('[data-inspected] [data-field="cache"]'),
+  fetchedRecords: (scope: Scope) => scope.locator('[data-inspected] [data-field="running"]'),
+  results: (scope: Scope) => scope.locator('[data-action-results] code'),
+  comparison: (scope: Scope) => scope.locator('[data-byte-comparison]'),
+  comparedTotals: (scope: Scope) => scope.locator('[data-compared-run] b'),
+  crashButton: button('Crash an executor'),
+  removeCache: button('Run without cache()'),
+  restoreCache: button('Run with cache()'),
+  moreExecutors: button('increase Executors'),
+}
+
+export const programEditor = {
+  openButton: button('Edit the program'),
+  inputButton: button('Edit the input'),
+  dialog: byRole('dialog', 'Edit the program'),
+  code: byRole('textbox', 'Program'),
+  run: button('Run this program'),
+  discard: button('Discard changes'),
+  errorLine: (scope: Scope) => scope.locator('dialog [data-error-line]'),
+}

@@ -1,0 +1,129 @@
+import type { Page } from '@playwright/test'
+import { common } from './locators/common.ts'
+import { jobEditor } from './locators/mapreduce.ts'
+import { programEditor, sparkPanes } from './locators/sparkPanes.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { changeSettings, openSettings } from './support/header.ts'
+import { modelOf } from './support/model.ts'
+
+const LAZY = '#/spark/spark-lazy'
+const DOUBLE = 'const numbers = sc.parallelize([1, 2, 3], 2)\nnumbers.map((n) => n * 2).collect()'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+async function runProgram(page: Page, program: string) {
+  await programEditor.openButton(page).click()
+  await programEditor.code(page).fill(program)
+  await programEditor.run(page).click()
+}
+
+async function expectFinalResults(page: Page, results: string[]) {
+  await expect(async () => {
+    await page.keyboard.press('End')
+    await expect(sparkPanes.results(page)).toHaveText(results, { timeout: 1000 })
+  }).toPass()
+}
+
+test('the Step tab shows the line, the records and the cache of the acting executor', async ({ page }) => {
+  const model = await modelOf('spark-pagerank')
+  const step = model.findStep(({ after }) => Object.values(after?.cache ?? {}).some((records) => records.length > 0))
+  const [[block, [[key, [link]]]]] = Object.entries(model.recording.step(step).after.cache)
+  await open(page, `#/spark/spark-pagerank/${step}`)
+  await expect(sparkPanes.cachedPartitions(page)).toHaveText(`+ links[${block.at(-1)}]`)
+  await expect(sparkPanes.fetchedRecords(page)).toContainText(new RegExp(`${key}\\W+${link}`))
+  await expect(sparkPanes.currentLine(page)).toBeInViewport()
+})
+
+test('the comparison follows the cache switch, and disappears with another program', async ({ page }) => {
+  await open(page, '#/spark/spark-pagerank')
+  await expect(sparkPanes.comparedTotals(page)).toHaveCount(3)
+  await expectNoViolations(page, 'the comparison')
+  await sparkPanes.removeCache(page).click()
+  await expect(page).toHaveURL(/spark-pagerank-no-cache/)
+  await expect(sparkPanes.comparedTotals(page)).toHaveCount(3)
+  await runProgram(page, DOUBLE)
+  await expectFinalResults(page, ['[2,4,6]'])
+  await expect(sparkPanes.comparison(page)).toBeHidden()
+})
+
+test('cache() can be removed from a lesson and put back', async ({ page }) => {
+  await open(page, LAZY)
+  await sparkPanes.removeCache(page).click()
+  await expect(page.locator('[data-listing]')).not.toContainText('cache()')
+  await sparkPanes.restoreCache(page).click()
+  await expect(page).toHaveURL(/spark-lazy/)
+})
+
+test('a crash shows a failed task on the timeline, and the results stay the same', async ({ page }) => {
+  const model = await modelOf('spark-lazy')
+  await open(page, `${LAZY}/${model.findStep(({ node, after }) => node === 'E1' && after.running !== null)}`)
+  await sparkPanes.crashButton(page).click()
+  await page.locator('form button[type=submit]').click()
+  await expectFinalResults(page, ['3', '["disk","network","memory"]'])
+  await expect(page.locator('[data-bar][data-tone="failed"]')).toHaveAttribute('data-lane-of', 'E1')
+  await expect(page.locator('[data-bar][data-tone="again"]')).toHaveCount(1)
+})
+
+test('the link carries an edited program, without the headlines of the lesson', async ({ page }) => {
+  const { keySteps } = await modelOf('spark-lazy')
+  await open(page, LAZY)
+  await runProgram(page, DOUBLE)
+  await expect(page).not.toHaveURL(/spark-lazy/)
+  await page.reload()
+  await waitUntilReady(page)
+  await expectFinalResults(page, ['[2,4,6]'])
+  for (const { claim } of keySteps) await expect(page.locator('main')).not.toContainText(claim)
+})
+
+for (const [place, badLine] of [
+  ['the driver', 'numbers.explode()'],
+  ['a task', 'numbers.map((n) => n.first.second).count()'],
+]) {
+  test(`an error in ${place} is marked at its line, and the last run stays`, async ({ page }) => {
+    await open(page, LAZY)
+    await runProgram(page, `${DOUBLE}\n${badLine}\nnumbers.count()`)
+    await expect(programEditor.errorLine(page)).toHaveText(badLine)
+    await expect(jobEditor.error(page)).toBeVisible()
+    await expectNoViolations(page, 'the program editor')
+    await page.keyboard.press('Escape')
+    await expect(programEditor.openButton(page)).toBeFocused()
+    await expectFinalResults(page, ['3', '["disk","network","memory"]'])
+  })
+}
+
+test('a draft survives a reload, and discarding it can be undone', async ({ page }) => {
+  await open(page, LAZY)
+  await programEditor.openButton(page).click()
+  await programEditor.code(page).fill('const unfinished = (')
+  await jobEditor.fileText(page, 1).fill('my line')
+  await page.reload()
+  await waitUntilReady(page)
+  await programEditor.openButton(page).click()
+  await programEditor.discard(page).click()
+  await expect(programEditor.code(page)).toContainText('sc.textFile')
+  await jobEditor.undo(page).click()
+  await expect(programEditor.code(page)).toHaveText('const unfinished = (')
+  await expect(jobEditor.fileText(page, 1)).toHaveValue('my line')
+})
+
+test('Settings changes the executors and the input', async ({ page }) => {
+  await open(page, LAZY)
+  await changeSettings(page, () => sparkPanes.moreExecutors(page).click())
+  await openSettings(page)
+  await programEditor.inputButton(page).click()
+  await jobEditor.fileText(page, 1).fill('ERROR fire\nINFO calm\n')
+  await programEditor.run(page).click()
+  await expect(programEditor.dialog(page)).toBeHidden()
+  await expect(common.settingsMenu(page).getByRole('status')).toHaveText('4')
+  await page.keyboard.press('Escape')
+  await expectFinalResults(page, ['1', '["fire"]'])
+})
+
+test('on a phone, the State tab opens the editor and shows the result', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await open(page, LAZY)
+  await common.phoneTab(page, 'State').click()
+  await runProgram(page, DOUBLE)
+  await expectFinalResults(page, ['[2,4,6]'])
+})

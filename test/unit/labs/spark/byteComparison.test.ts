@@ -1,0 +1,49 @@
+import { beforeAll, expect, test, vi } from 'vitest'
+import { simulate } from '../../../../src/engine/run/simulation.ts'
+import { findByteComparisonKind } from '../../../../src/labs/spark/panes/comparedRuns.ts'
+import { measureByteComparison, toMapReducePageRank } from '../../../../src/labs/spark/panes/measureBytes.ts'
+import { prepareScenario } from '../../../../src/protocols/prepareScenario.ts'
+import { getLoadedProtocol, loadProtocol } from '../../../../src/protocols/registry.ts'
+import { publicScenario } from '../../../support/scenarios.ts'
+
+vi.mock('../../../../src/store/loading/builtInScenarios.ts', () => ({
+  getCachedBuiltInScenario: publicScenario,
+  loadBuiltInScenario: async (name) => ({ ok: true, scenario: await prepareScenario(publicScenario(name)) }),
+}))
+
+const run = async (scenario) => simulate(getLoadedProtocol(scenario.lab), await prepareScenario(scenario))
+
+beforeAll(() => Promise.all([loadProtocol('spark'), loadProtocol('mapreduce')]))
+
+test('the compared MapReduce chain computes the same ranks as Spark', { tags: ['slow'] }, async () => {
+  const lesson = publicScenario('spark-pagerank')
+  const { output } = await run(toMapReducePageRank(publicScenario('mapreduce-pagerank'), lesson.config))
+  const chainRanks = new Map(output.flatMap(({ pairs }) => pairs).map(([page, value]) => [page, JSON.parse(value)[0]]))
+  const [ranks] = (await run(lesson)).results
+  expect(chainRanks.size).toBe(ranks.length)
+  for (const [page, rank] of ranks) expect(chainRanks.get(page)).toBeCloseTo(rank, 10)
+})
+
+test('only MapReduce reads its input in every iteration, and cache() saves shuffle reads', {
+  tags: ['slow'],
+}, async () => {
+  const [mapReduce, uncached, cached] = (await measureByteComparison('pageRank')).runs
+  const inputBytes = publicScenario('spark-pagerank').config.input.files[0].text.length
+  expect([uncached.inputBytes, cached.inputBytes]).toEqual([inputBytes, inputBytes])
+  expect(mapReduce.inputBytes).toBeGreaterThan(10 * inputBytes)
+  expect(cached.shuffleBytes).toBeLessThan(uncached.shuffleBytes)
+})
+
+test('reduceByKey shuffles fewer bytes than groupByKey for the same input', { tags: ['slow'] }, async () => {
+  const [grouped, reduced] = (await measureByteComparison('wordCount')).runs
+  expect(publicScenario('spark-group-by-key').config.input).toEqual(publicScenario('spark-reduce-by-key').config.input)
+  expect(reduced.shuffleBytes).toBeLessThan(grouped.shuffleBytes)
+})
+
+test('a comparison applies only to the program and the input of its lesson', () => {
+  const lesson = publicScenario('spark-pagerank')
+  const kindWith = (changes) => findByteComparisonKind({ ...lesson, config: { ...lesson.config, ...changes } })
+  expect(kindWith({ executors: 5 })).toBe('pageRank')
+  expect(kindWith({ program: lesson.config.program.replace('i < 10', 'i < 3') })).toBeUndefined()
+  expect(kindWith({ input: { text: '1 2\n2 1\n' } })).toBeUndefined()
+})
