@@ -32,6 +32,11 @@ const COUNTER_PROTOCOL = `export default {
   invariants: { NotAhead: ([a, b]) => b.count <= a.count },
 }`
 
+/** Each iteration changes the keys, so it needs a shuffle. */
+const sparkLoop = (iterations: number) => `let pairs = sc.parallelize([[0, 1], [1, 1], [2, 1]])
+for (let i = 0; i < ${iterations}; i++) pairs = pairs.map(([key, n]) => [key + 1, n]).reduceByKey((a, b) => a + b)
+pairs.collect()`
+
 export const LONG_RUN_WORKLOADS: readonly LongRunWorkload[] = [
   {
     name: 'Chord: puts and gets',
@@ -88,6 +93,11 @@ export const LONG_RUN_WORKLOADS: readonly LongRunWorkload[] = [
         },
         [{ do: 'submit' }],
       ),
+  },
+  {
+    name: 'Spark: iterations',
+    operations: 10,
+    scenario: (count) => scenarioOf('spark', { program: sparkLoop(count) }, [{ do: 'submit' }]),
   },
   {
     name: 'HDFS: writes and reads',

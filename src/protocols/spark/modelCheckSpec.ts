@@ -19,5 +19,8 @@ export const SPARK_MODEL_CHECK_SPEC: ModelCheckSpec<SparkState, SparkMessage, Sp
   canonicalState: (state) =>
     state.role === 'driver' ? { ...state, tasks: {} } : { ...state, history: {}, workBudget: createSparkWorkBudget() },
   allows: ({ do: verb, node }) => verb !== 'crash' || node !== SPARK_DRIVER,
-  rules: ['The model checker crashes only executors, because a crash of the driver ends the program.'],
+  rules: [
+    'The model checker crashes only executors, because a crash of the driver ends the program.',
+    'A crashed executor recovers only if the scenario says so.',
+  ],
 }
