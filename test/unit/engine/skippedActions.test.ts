@@ -21,13 +21,22 @@ describe('skipped actions', () => {
     expect(skippedIn(publicScenario(name))).toEqual([])
   })
 
-  test.each(['chord', 'overlays', 'quorum', 'mesos', 'mapreduce', 'raft', 'tiers', 'threads', 'stack', 'custom'])(
-    'in %s, a drop of a message that does not exist is skipped',
-    (lab) => {
-      const scenario = withActions(`${lab}-new`, [{ do: 'drop', message: 9999, at_step: 0 }])
-      expect(positions(skippedIn(scenario))).toEqual([[0, 0]])
-    },
-  )
+  test.each([
+    'chord',
+    'overlays',
+    'quorum',
+    'mesos',
+    'mapreduce',
+    'spark',
+    'raft',
+    'tiers',
+    'threads',
+    'stack',
+    'custom',
+  ])('in %s, a drop of a message that does not exist is skipped', (lab) => {
+    const scenario = withActions(`${lab}-new`, [{ do: 'drop', message: 9999, at_step: 0 }])
+    expect(positions(skippedIn(scenario))).toEqual([[0, 0]])
+  })
 
   test.each([
     [

@@ -68,6 +68,7 @@ test.each([
   ['raft', { servers: ['Oak', 'Elm', 'Ash'] }, 'Elk', 'Elm'],
   ['mesos', undefined, 'mastr', 'master'],
   ['mapreduce', undefined, 'nameNode', 'namenode'],
+  ['spark', { program: '' }, 'drivr', 'driver'],
   ['tiers', undefined, 'indx', 'index'],
   ['threads', undefined, 'a', 'A'],
   ['stack', undefined, 'W1', 'w1'],

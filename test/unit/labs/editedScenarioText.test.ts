@@ -64,6 +64,7 @@ const CHANGES = {
     withSubprotocolConfig(old, 'quorum', { n: 1 }),
     withSubprotocolConfig(old, 'mapreduce', { replication: 2 }),
   ],
+  spark: configs(upTo(8).map((executors) => ({ executors }))),
   tiers: configs([
     { shards: 200 },
     { fanOut: 2 },
@@ -104,6 +105,7 @@ const VALUES = {
   successors: ({ config }) => config.successors,
   agents: ({ config }) => toAgentSpecs(config.agents).length,
   frameworks: ({ config }) => config.frameworks.length,
+  executors: ({ config }) => config.executors,
   reducers: ({ config }) => config.reducers,
   threads: ({ config }) => config.threads,
   workers: ({ config }) => config.workers.length ?? config.workers,
