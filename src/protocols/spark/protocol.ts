@@ -78,6 +78,7 @@ const sparkProtocol: SparkProtocol = {
       'program',
       'tasks',
       'blockHistory',
+      'queuedStages',
       'isProbingLostExecutors',
       'sequence',
       'outcome',

@@ -24,7 +24,9 @@ export interface SparkStage {
   /** The shuffle that the stage writes. Null for the result stage of a job. */
   readonly shuffle: number | null
   readonly partitions: readonly number[]
-  /** `waiting`: a parent stage must finish first. `skipped`: the job does not need the stage, unless data is lost. */
+  /** The stages that read this stage's shuffle files. */
+  children: number[]
+  /** `waiting`: for a parent stage or a free executor. `skipped`: the job does not need the stage, unless data is lost. */
   status: 'skipped' | 'waiting' | 'running' | 'done' | 'failed'
   /** How often the driver submitted the stage's missing tasks: 0 if it never ran, 2 or more if it ran again. */
   attempts: number
@@ -137,6 +139,8 @@ export interface SparkDriverState {
   taskResults: Record<number, SparkRecords>
   /** Indexed by id. */
   stages: SparkStage[]
+  /** The stages that have all their input, and tasks that wait for an executor. */
+  queuedStages: number[]
   /** Every task of this application, by id, in launch order. The scheduler never reads it. */
   tasks: Record<string, LaunchedTask>
   executors: Record<string, TrackedExecutor>

@@ -7,7 +7,6 @@ import {
   type LaunchedTask,
   rddBlockId,
   type SparkDriverState,
-  type SparkJob,
   type SparkStage,
   type SparkTask,
   shuffleFileId,
@@ -24,10 +23,10 @@ const MAX_TASK_FAILURES = 4
 export const runningSparkTasks = ({ executors }: SparkDriverState): SparkTask[] =>
   Object.values(executors).flatMap(({ task }) => task ?? [])
 
-/** Launches every task that can start now. The driver calls it whenever a task ends or an executor comes or goes. */
-export function submitFinalStage(
+/** Launches every task that can start now, in the given stages or in the parents that they wait for. */
+export function submitStages(
   state: SparkDriverState,
-  job: SparkJob,
+  stageIds: readonly number[],
   settings: SparkSettings,
   ctx: SparkHandlerContext,
 ): void {
@@ -42,8 +41,11 @@ export function submitFinalStage(
     if (partitions.length === 0) return
     const missing = getMissingParentStages(state, stage)
     if (missing.length > 0 || stage.status !== 'running') stage.status = 'waiting'
-    if (missing.length === 0) submitMissingTasks(stage, partitions)
-    else for (const parent of missing) submitStage(parent)
+    for (const parent of missing) submitStage(parent)
+    if (missing.length > 0) return
+    const launchedBefore = launched.length
+    submitMissingTasks(stage, partitions)
+    if (launched.length - launchedBefore < partitions.length) state.queuedStages.push(stage.id)
   }
 
   /** A task that reads a cached partition waits for that partition's executor. Any other task can run anywhere. */
@@ -92,8 +94,15 @@ export function submitFinalStage(
     ctx.replaceTimer({ kind: 'taskTimeout', executor }, sparkTaskDuration(task) + settings.timeout_us)
   }
 
-  submitStage(state.stages[job.finalStage] as SparkStage)
+  state.queuedStages = []
+  for (const id of stageIds) submitStage(state.stages[id] as SparkStage)
   if (ctx.explain) explainLaunches(state, launched, ctx)
+}
+
+/** Returns the stages that may launch a task after a task of `stage` has succeeded. */
+export function findRunnableStages({ stages, queuedStages }: SparkDriverState, stage: SparkStage): number[] {
+  const waitingChildren = stage.status === 'done' ? stage.children.filter((id) => stages[id]?.status === 'waiting') : []
+  return [...queuedStages, ...waitingChildren].sort((a, b) => a - b)
 }
 
 export function handleTaskCompletion(state: SparkDriverState, outcome: TaskOutcome, ctx: SparkHandlerContext): void {

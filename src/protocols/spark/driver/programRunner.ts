@@ -3,8 +3,8 @@ import type { SparkHandlerContext } from '../messages.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import type { Rdd, RddAction } from '../program/types.ts'
 import type { SparkSettings } from '../settings.ts'
-import type { SparkDriverState, SparkStage } from '../state.ts'
-import { runningSparkTasks, submitFinalStage } from './dagScheduler.ts'
+import type { SparkDriverState, SparkStage, SparkTask } from '../state.ts'
+import { findRunnableStages, runningSparkTasks, submitStages } from './dagScheduler.ts'
 import { explainActionResult, explainJobEnd, explainJobStart, explainNewRdds, explainProgramEnd } from './narration.ts'
 import { createJobStages, stagesOfSparkJob } from './stages.ts'
 
@@ -44,14 +44,26 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
   state.jobs.push(job)
   state.activeJob = job
   explainJobStart(state, job, ctx)
-  submitFinalStage(state, job, settings, ctx)
+  submitStages(state, [job.finalStage], settings, ctx)
 }
 
-/** Launches more tasks of the active job, or ends the job. */
-export function continueSparkJob(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
+/**
+ * Launches more tasks of the active job, or ends the job. Without a `finished` task, the cause is a failure or a new
+ * executor, so the search for missing data starts again at the final stage.
+ */
+export function continueSparkJob(
+  state: SparkDriverState,
+  finished: SparkTask | undefined,
+  settings: SparkSettings,
+  ctx: SparkHandlerContext,
+): void {
   const job = state.activeJob
   if (job === null) return
-  if ((state.stages[job.finalStage] as SparkStage).status !== 'done') return submitFinalStage(state, job, settings, ctx)
+  if ((state.stages[job.finalStage] as SparkStage).status !== 'done') {
+    const stageIds =
+      finished === undefined ? [job.finalStage] : findRunnableStages(state, state.stages[finished.stage] as SparkStage)
+    return submitStages(state, stageIds, settings, ctx)
+  }
   if (runningSparkTasks(state).length > 0) return
   // A stage may have become unnecessary while it waited, because another stage cached an RDD.
   for (const stage of stagesOfSparkJob(state, job)) stage.status = stage.attempts > 0 ? 'done' : 'skipped'

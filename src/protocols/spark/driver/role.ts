@@ -19,6 +19,7 @@ const createApplicationState = () => ({
   activeJob: null,
   taskResults: {},
   stages: [],
+  queuedStages: [],
   tasks: {},
   mapOutputs: {},
   cacheLocations: {},
@@ -48,8 +49,8 @@ export const lostSparkExecutors = ({ executors }: SparkDriverState): string[] =>
 export function createSparkDriverRole(
   settings: SparkSettings,
 ): Role<SparkDriverState, SparkMessage, SparkTimer, SparkCommand> {
-  function reschedule(state: SparkDriverState, ctx: SparkHandlerContext): void {
-    continueSparkJob(state, settings, ctx)
+  function reschedule(state: SparkDriverState, ctx: SparkHandlerContext, finished?: SparkTask): void {
+    continueSparkJob(state, finished, settings, ctx)
     if (state.status !== 'running' || state.isProbingLostExecutors || lostSparkExecutors(state).length === 0) return
     state.isProbingLostExecutors = true
     ctx.setTimer({ kind: 'probeLostExecutors' }, PROBE_INTERVAL_us, 'background')
@@ -116,7 +117,7 @@ export function createSparkDriverRole(
         return
       }
       handleTaskCompletion(state, message, ctx)
-      reschedule(state, ctx)
+      reschedule(state, ctx, message.kind === 'taskFinished' ? task : undefined)
     },
     onTimer(state, timer, ctx) {
       if (timer.kind === 'taskTimeout') return handleTaskTimeout(state, timer.executor, ctx)

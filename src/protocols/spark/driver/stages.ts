@@ -26,16 +26,28 @@ function getShuffleDependencies(rdds: readonly Rdd[], last: number, stopsAt?: (r
 export function createJobStages(state: SparkDriverState, action: RddAction, partitions: readonly number[]): SparkJob {
   const { rdds, stages } = state
   const [job, firstStage] = [state.jobs.length, stages.length]
-  const shufflesWithStage = new Set<number>()
-  const createStage = (rdd: number, shuffle: number | null, stagePartitions: readonly number[]): void => {
-    for (const dependency of getShuffleDependencies(rdds, rdd)) {
-      if (shufflesWithStage.has(dependency.shuffle)) continue
-      shufflesWithStage.add(dependency.shuffle)
-      createStage(dependency.parent, dependency.shuffle, partitionsOf(rdds[dependency.parent] as Rdd))
+  const shuffleMapStages = new Map<number, SparkStage>()
+  const getOrCreateShuffleMapStage = ({ parent, shuffle }: ShuffleDependency): SparkStage =>
+    shuffleMapStages.get(shuffle) ?? createStage(parent, shuffle, partitionsOf(rdds[parent] as Rdd))
+  const createStage = (rdd: number, shuffle: number | null, stagePartitions: readonly number[]): SparkStage => {
+    const parents = getShuffleDependencies(rdds, rdd).map(getOrCreateShuffleMapStage)
+    const stage: SparkStage = {
+      id: stages.length,
+      job,
+      rdd,
+      shuffle,
+      partitions: Object.freeze([...stagePartitions]),
+      children: [],
+      // A stage stays skipped unless submitStage reaches it.
+      status: 'skipped',
+      attempts: 0,
+      launches: {},
+      failures: {},
     }
-    // A stage stays skipped unless submitStage reaches it.
-    const progress = { status: 'skipped' as const, attempts: 0, launches: {}, failures: {} }
-    stages.push({ id: stages.length, job, rdd, shuffle, partitions: Object.freeze([...stagePartitions]), ...progress })
+    stages.push(stage)
+    for (const parent of parents) parent.children.push(stage.id)
+    if (shuffle !== null) shuffleMapStages.set(shuffle, stage)
+    return stage
   }
   createStage(action.rdd, null, partitions)
   return Object.freeze({ id: job, action, firstStage, finalStage: stages.length - 1 })
