@@ -183,6 +183,7 @@ export const BIG_DATA_COMPONENTS: readonly BigDataComponent[] = [
         ['mesos', 'bdas-yarn'],
         ['tachyon', ...STORES],
       ],
+      labLink: { words: 'Run Spark', path: 'spark/spark-lazy' },
     },
   ),
   ...inLayer(
