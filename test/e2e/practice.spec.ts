@@ -192,7 +192,10 @@ test('axe finds no violation in a form, in its errors and in the marks', async (
   }
 })
 
-for (const [path, typeId] of [['#/custom/custom-logical-clocks', 'clocks-timestamps']]) {
+for (const [path, typeId] of [
+  ['#/custom/custom-logical-clocks', 'clocks-timestamps'],
+  ['#/spark/spark-lazy', 'spark-stages'],
+]) {
   test(`Practice in the header of ${path} opens the topic's problem type`, async ({ page }) => {
     await openAsUser(page, path)
     await practice.headerButton(page).click()

@@ -24,6 +24,7 @@ const EditorToolbar = lazy(async () => ({
 
 /** Every core topic has practice problems. These other topics have one problem type each, which Practice opens. */
 const PROBLEM_TYPE_OF_TOPIC: Readonly<Record<string, string>> = {
+  spark: 'spark-stages',
   'logical-clocks': 'clocks-timestamps',
 }
 

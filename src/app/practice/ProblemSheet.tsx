@@ -42,6 +42,11 @@ export function ProblemSheet({ type, problem }: { type: ProblemType; problem: Pr
       </div>
       <ProblemSetScore problem={problem} />
       <div className={styles.figure}>
+        {problem.code !== undefined && (
+          <pre className={styles.code} data-is-answered={submitted !== undefined}>
+            <code>{problem.code}</code>
+          </pre>
+        )}
         <ProblemFigureView figure={figure} />
         <details>
           <summary>Problem as text</summary>

@@ -18,8 +18,8 @@ export interface ProblemMarks {
 }
 
 /** A name before a number, as in "N49", "key 5" or "w3". */
-const NAME_BEFORE_NUMBER = /\b(?:(?:nodes?|keys?|replicas?|reducers?|racks?|blocks?|datanodes?)\s*|[a-z])(?=\d)/g
-const UNIT_AFTER_NUMBER = /\s*(?:%|mb|hops?|tasks?|blocks?|nodes?|replicas?|racks?|failures?|votes?|pairs?)$/
+const NAME_BEFORE_NUMBER = /\b(?:(?:nodes?|keys?|replicas?|reducers?|racks?|blocks?|datanodes?|rdds?)\s*|[a-z])(?=\d)/g
+const UNIT_AFTER_NUMBER = /\s*(?:%|mb|hops?|tasks?|blocks?|nodes?|replicas?|racks?|failures?|votes?|pairs?|stages?)$/
 const LIST_SEPARATOR = /(?:[\s,;>→⟶⇒➔➜{}()[\]]|[-–—=]+\s*>|\band\b|\bthen\b|(?<=\d)\s*[-–](?=\s*\d))+/
 const EMPTY_LIST = /^(?:none|no \w+|nothing|empty|∅|[-–—]|\{\s*\}|\[\s*\])$/
 

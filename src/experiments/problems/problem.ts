@@ -39,6 +39,8 @@ export interface PracticeProblem {
   readonly rules: string
   /** The whole problem as plain text, including all given values, so that it can be solved without the figure. */
   readonly prompt: string
+  /** A program that the student must read. `prompt` contains it too. The page and the exports show it as code. */
+  readonly code?: string
   /** The given values and the answer as JSON, for programs. */
   readonly given: unknown
   readonly answer: unknown

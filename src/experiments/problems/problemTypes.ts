@@ -64,6 +64,16 @@ export const PROBLEM_TYPES: readonly ProblemType[] = [
     title: 'Shuffle',
     load: async () => (await import('./mapreduce/shuffleProblem.ts')).generateShuffleProblem,
   },
+  // Spark
+  {
+    id: 'spark-stages',
+    topic: 'Spark',
+    title: 'How many stages?',
+    load: async () => {
+      await loadProtocol('spark')
+      return (await import('./spark/stageProblem.ts')).generateStageProblem
+    },
+  },
   // Logical clocks
   {
     id: 'clocks-timestamps',

@@ -3,10 +3,17 @@ import type { PracticeProblem } from '../problem.ts'
 import { escapeMarkup, markupElement, markupTextElement } from './markup.ts'
 import { formatExpectedValue, formatLabeledValue } from './typedAnswers.ts'
 
-/** Writes the task and its conventions as paragraphs. */
-export function formatPromptHtml({ prompt, rules }: PracticeProblem): string {
-  const lines = [...prompt.split('\n'), ...(prompt.includes(rules) ? [] : [rules])]
-  return lines
+/** Writes the task and its conventions as paragraphs, and its program as a code block. */
+export function formatPromptHtml({ prompt, rules, code }: PracticeProblem): string {
+  const text = prompt.includes(rules) ? prompt : `${prompt}\n${rules}`
+  if (code === undefined) return formatParagraphs(text)
+  const codeBlock = markupElement('pre', {}, markupTextElement('code', code))
+  return text.split(code).map(formatParagraphs).join(`\n${codeBlock}\n`)
+}
+
+function formatParagraphs(text: string): string {
+  return text
+    .split('\n')
     .filter((line) => line.trim() !== '')
     .map((line) => markupTextElement('p', line))
     .join('\n')

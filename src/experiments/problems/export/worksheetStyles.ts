@@ -6,6 +6,7 @@ header { display: flex; justify-content: space-between; align-items: baseline; g
 h1 { margin: 0 0 3mm; font-size: 13pt }
 h2 { margin: 0 0 1.5mm; font-size: 11.5pt }
 p { margin: 0 0 1.5mm }
+pre { margin: 0 0 1.5mm 4mm; font-size: 9.5pt; white-space: pre-wrap }
 ul { margin: 0; padding: 0; list-style: none; font-size: 9.5pt }
 li { margin-bottom: 1.2mm }
 small { color: #414956; font-size: 9.5pt }
