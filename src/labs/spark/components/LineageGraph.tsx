@@ -28,8 +28,8 @@ export function LineageGraph({ outline, model, layout, chosen }: LineageGraphPro
     <>
       {hasRowTitles && (
         <>
-          <text y={top - 21}>RDD</text>
-          <text y={top - 5}>Operation</text>
+          <text y={top - 24}>RDD</text>
+          <text y={top - 8}>Operation</text>
         </>
       )}
       {rows.map(({ partition, y, height }) => (

@@ -31,24 +31,26 @@ export function RddColumn({ model, layout, index, chosen }: RddColumnProps) {
     model.partitions.get(rddBlockId(id ?? -1, partition))
   return (
     <g data-rdd={rdd.id} data-undefined={!isDefined || undefined}>
-      <text className={rdd.name === null ? styles.unnamed : styles.rddName} x={x} y={layout.top - 21}>
+      <text className={rdd.name === null ? styles.unnamed : styles.rddName} x={x} y={layout.top - 24}>
         {name}
       </text>
       {isCached && (
         <>
-          <rect className={styles.tag} x={tagX} y={layout.top - 35} width={CACHED_TAG_WIDTH} height={18} rx={4} />
-          <text className={styles.tagText} x={tagX + CACHED_TAG_WIDTH / 2} y={layout.top - 21.5}>
+          <rect className={styles.tag} x={tagX} y={layout.top - 38} width={CACHED_TAG_WIDTH} height={18} rx={4} />
+          <text className={styles.tagText} x={tagX + CACHED_TAG_WIDTH / 2} y={layout.top - 24.5}>
             cached
           </text>
         </>
       )}
-      <text x={x} y={layout.top - 5}>
+      <text x={x} y={layout.top - 8}>
         {truncateTextToWidth(operations, width, 13)}
       </text>
       {boxes.map(({ partition: row, ...rect }) => {
         if (!isDefined) return <rect key={row} className={styles.placeholder} {...rect} rx={7} />
         const partition = partitionOf(rdd.id, row)
-        const note = partition && describePartitionLocation(partition)
+        const isRead = partition?.status === 'cached' && model.cacheReads.has(rddBlockId(rdd.id, row))
+        const note =
+          partition && (isRead ? `read from ${partition.task.executor}’s cache` : describePartitionLocation(partition))
         // One task computes a whole row of its stage, so only the row's first box names the executor.
         const left = previous?.isFold ? undefined : partitionOf(previous?.columns[0]?.rdd.id, row)
         const isRepeated =
@@ -58,6 +60,7 @@ export function RddColumn({ model, layout, index, chosen }: RddColumnProps) {
           <g
             key={row}
             data-partition={row}
+            data-read={isRead || undefined}
             data-chosen={(partition && partition.task.executor === chosen) || undefined}
           >
             <PartitionBox

@@ -42,7 +42,7 @@ export function layOutSparkMessages(
     const to = { x: rectCenter(receiver).x - (side * receiver.width) / 2, y: receiver.y + 6 }
     // A long arc must clear the nodes that it passes.
     const isLong = Math.abs(frame.addresses.indexOf(record.from) - frame.addresses.indexOf(record.to)) > 1
-    const y = isLong ? area.y + 1 : from.y + 6
+    const y = isLong ? area.y + 7 : from.y + 6
     const reach = Math.min(40, Math.abs(to.x - from.x) / 3) * side
     const curve: BezierCurve = { from, control: { x: from.x + reach, y }, control2: { x: to.x - reach, y }, to }
     const message = record.message as SparkMessage

@@ -6,7 +6,7 @@ import { chooseLineageSlots, type LineageSlot, measureLineageSlots } from './vis
 
 export const RECORD_LINE_HEIGHT = 15
 /** The stage header, the RDD's name and its operation. */
-const HEADER_HEIGHT = 60
+const HEADER_HEIGHT = 62
 /** The line below the partitions, for captions and results. */
 const FOOTER_HEIGHT = 20
 /** The driver, the executors and their messages. */
@@ -17,8 +17,9 @@ const NOTE_HEIGHT = 16
 const BYPASS_HEIGHT = 7
 const MIN_BOX_HEIGHT = 19
 const MAX_BOX_HEIGHT = 96
-/** Gaps grow by at most this factor to fill the width. */
-const MAX_GAP_STRETCH = 2.6
+/** To fill the width, the gaps and then the columns grow by at most these factors. */
+const MAX_GAP_STRETCH = 3
+const MAX_COLUMN_STRETCH = 1.5
 
 export interface PlacedLineageSlot extends LineageSlot {
   readonly x: number
@@ -83,13 +84,18 @@ export function layOutLineage(
 
   const gaps = chosen.reduce((total, { gap }) => total + gap, 0)
   const stretch = Math.min(MAX_GAP_STRETCH, 1 + (width - gutter - measureLineageSlots(chosen)) / Math.max(1, gaps))
+  const columnStretch = Math.min(
+    MAX_COLUMN_STRETCH,
+    (width - gutter - gaps * stretch) / (measureLineageSlots(chosen) - gaps),
+  )
   let right = gutter
   const slots = chosen.map((slot) => {
     const gap = slot.gap * stretch
     const x = right + gap
-    right = x + slot.width
+    const slotWidth = slot.width * (slot.isFold ? 1 : columnStretch)
+    right = x + slotWidth
     const boxes = rows.filter(({ partition }) => partition < partitionsOf(slot))
-    return { ...slot, gap, x, boxes: boxes.map((row) => ({ ...row, x, width: slot.width })) }
+    return { ...slot, gap, x, width: slotWidth, boxes: boxes.map((row) => ({ ...row, x, width: slotWidth })) }
   })
   const cluster = { x: 0, y: height - CLUSTER_HEIGHT, width, height: CLUSTER_HEIGHT }
   const bottom = HEADER_HEIGHT + rowsPerPage * pitch

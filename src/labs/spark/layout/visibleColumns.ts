@@ -85,8 +85,10 @@ export function chooseLineageSlots(
     [-1, 1].some((side) => shown.has(merged[merged.indexOf(column) + side] as LineageColumn))
   const stage = model.stageOfRdd.get(focus.rdd.id)
   showWhere((column) => stage !== undefined && model.stageOfRdd.get(column.rdd.id) === stage && isNeighbor(column))
-  const parents = new Set([...shown.keys()].flatMap(({ dependencies }) => dependencies.map(({ parent }) => parent)))
-  showWhere(({ rdd }) => parents.has(rdd.id))
+  const dependencies = [...shown.keys()].flatMap((column) => column.dependencies)
+  // A narrow parent comes first, because it is often the cached RDD that every iteration reads.
+  showWhere(({ rdd }) => dependencies.some(({ kind, parent }) => kind === 'narrow' && parent === rdd.id))
+  showWhere(({ rdd }) => dependencies.some(({ parent }) => parent === rdd.id))
   showWhere(({ rdd }) =>
     listPartitionStatuses(model, rdd).some((status) => status?.lostOn || status?.recomputed === 'lost'),
   )

@@ -11,6 +11,7 @@ import {
   type SparkStage,
   type SparkState,
   sparkDriverOf,
+  sparkExecutorOf,
 } from '../../../protocols/spark/state.ts'
 import { formatActionValue, formatRecordForFigure } from './recordText.ts'
 import { assignRddsToStages } from './stageHeaders.ts'
@@ -28,6 +29,8 @@ export interface LineageModel extends SparkDataStatus {
   readonly driver: SparkDriverState
   /** By RDD id. */
   readonly stageOfRdd: ReadonlyMap<number, SparkStage>
+  /** The cached partitions that a running task reads, by `rddBlockId`. */
+  readonly cacheReads: ReadonlySet<string>
   /** The partition that the figure keeps in view. */
   readonly focus: { readonly rdd: number; readonly partition: number }
   /** The finished actions, such as `counts.collect()`, with their values. */
@@ -47,7 +50,18 @@ export function buildLineageOutline(world: World<SparkState>): LineageOutline {
 export function buildLineageModel(world: World<SparkState>): LineageModel {
   const driver = sparkDriverOf(world)
   const stageOfRdd = assignRddsToStages(driver)
-  return { ...sparkDataStatusOf(world), driver, stageOfRdd, focus: findFocus(driver), results: listResults(driver) }
+  const inputs = Object.keys(driver.executors).flatMap(
+    (name) => sparkExecutorOf(world, name).running?.task.inputs ?? [],
+  )
+  const cacheReads = new Set(inputs.filter(({ block }) => block === null).map(({ id }) => id))
+  return {
+    ...sparkDataStatusOf(world),
+    driver,
+    stageOfRdd,
+    cacheReads,
+    focus: findFocus(driver),
+    results: listResults(driver),
+  }
 }
 
 function listResults({ results, tasks, stages, jobs, rdds }: SparkDriverState): LineageModel['results'] {

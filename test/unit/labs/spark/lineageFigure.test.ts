@@ -1,0 +1,124 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { layOutSparkNodes } from '../../../../src/labs/spark/layout/clusterRow.ts'
+import { layOutDependencyArrows } from '../../../../src/labs/spark/layout/dependencyArrows.ts'
+import { layOutLineage } from '../../../../src/labs/spark/layout/lineageLayout.ts'
+import { buildLineageModel, buildLineageOutline } from '../../../../src/labs/spark/model/lineageModel.ts'
+import { formatRecordForFigure, listRecordLines } from '../../../../src/labs/spark/model/recordText.ts'
+import { loadSparkSandbox } from '../../../../src/protocols/spark/program/programSandbox.ts'
+import { createSparkProtocol } from '../../../../src/protocols/spark/protocol.ts'
+import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
+import { read, recorded } from '../../../support/scenarios.ts'
+
+await loadSparkSandbox()
+
+const DESKTOP = { width: 900, height: 340 }
+const PHONE = { width: 366, height: 240 }
+const pairs = (partitions) => `sc.parallelize([['a', 1], ['b', 2], ['a', 3], ['a long key', 4]], ${partitions})`
+
+/** Records a program. `at` lays out the figure at a step, by default the last step. */
+function recordProgram(program) {
+  const document = { schema: 'clusterscope/1', lab: 'spark', title: 'a test', config: { executors: 3, program } }
+  const recording = recorded(sparkProtocol, read({ ...document, actions: [{ do: 'submit' }] }))
+  const outline = buildLineageOutline(recording.frame(recording.length))
+  const at = (options = DESKTOP, step = recording.length) => {
+    const model = buildLineageModel(recording.frame(step))
+    const layout = layOutLineage(outline, model, options)
+    return { model, layout, ...layOutDependencyArrows(layout) }
+  }
+  return { at, length: recording.length }
+}
+
+const shownColumns = ({ slots }) => slots.filter(({ isFold }) => !isFold).map(({ columns }) => columns[0])
+
+test('a box shows the first records and counts the others', () => {
+  const partition = { count: 30, bytes: 0, sample: [['a', 1 / 3], ['b', ['c', 'd']], 'e'] }
+  expect(listRecordLines(partition, 3)).toEqual({
+    records: ['(a, 0.33)', '(b, [c, d])'],
+    rest: expect.stringMatching(/28/),
+  })
+  expect(listRecordLines(partition, 1)).toEqual({ records: [], rest: expect.stringMatching(/30/) })
+  expect(listRecordLines({ ...partition, count: 3 }, 3)).toEqual({ records: ['(a, 0.33)', '(b, [c, d])', 'e'] })
+  expect(formatRecordForFigure(0.000123)).toBe('0.00012')
+})
+
+describe('the lineage graph', { tags: ['slow'] }, () => {
+  test('a union shifts the partitions of its second parent, and a shuffle connects all partitions', () => {
+    const { at } = recordProgram(`const a = ${pairs(2)}\nconst b = ${pairs(1)}\na.union(b).groupByKey(2).count()`)
+    const { arrows, files } = at()
+    const links = arrows.map(
+      ({ dependency, source, target }) => `${dependency.parent}.${source}>${target.rdd}.${target.partition}`,
+    )
+    const shuffle = [0, 1, 2].flatMap((source) => [`2.${source}>3.0`, `2.${source}>3.1`])
+    expect(links).toEqual(['0.0>2.0', '0.1>2.1', '1.0>2.2', ...shuffle])
+    expect(files.map(({ blocks }) => blocks.length)).toEqual([2, 2, 2])
+  })
+
+  test('a second job shows its skipped stage, and each result names its action', () => {
+    const { at } = recordProgram(
+      `const sums = ${pairs(3)}.reduceByKey((a, b) => a + b)\nsums.take(3)\nsums.take(0)\nsums.count()`,
+    )
+    const { layout, model } = at()
+    expect(layout.headers.map(({ stage }) => stage.status)).toEqual(['skipped', 'done'])
+    expect(model.results[0].call).toBe('sums.take(3)')
+    expect(model.results[2]).toEqual({ call: 'sums.count()', value: '3' })
+  })
+
+  test('a long loop folds, and keeps the cached RDD that the current iteration reads', () => {
+    const { at } = recordProgram(`const links = ${pairs(2)}.partitionBy(2).cache()
+      let ranks = links.mapValues(() => 1)
+      for (let i = 0; i < 8; i++) {
+        const shares = links.join(ranks).map(([key]) => [key, 1])
+        ranks = shares.reduceByKey((a, b) => a + b)
+      }
+      links.join(ranks).count()`)
+    const { layout } = at()
+    expect(layout.slots.some(({ isFold }) => isFold)).toBe(true)
+    expect(shownColumns(layout).map(({ rdd }) => rdd.name)).toContain('links')
+    expect(shownColumns(layout).map(({ operations }) => operations)).toContain('join, map')
+    const unmerged = shownColumns(at({ ...DESKTOP, showsEveryRdd: true }).layout)
+    expect(unmerged.every(({ chain }) => chain.length === 1)).toBe(true)
+  })
+
+  test('for random programs, the focus is visible, and no shapes overlap or leave the figure', () => {
+    const partitions = fc.constantFrom(1, 2, 3, 5, 12)
+    const operation = fc.tuple(fc.nat(6), fc.nat(), fc.nat(), partitions, fc.boolean())
+    const toLine = ([kind, first, second, count, hasAction], index) => {
+      const [a, b] = [first, second].map((choice) => `r${choice % (index + 1)}`)
+      const call = [
+        pairs(count),
+        `${a}.map((x) => x).filter(() => true)`,
+        `${a}.reduceByKey((x) => x, ${count}).cache()`,
+        `${a}.partitionBy(${count})`,
+        `${a}.join(${b}, ${count}).reduceByKey((x) => x).mapValues(() => 1)`,
+        `${a}.union(${pairs(2)})`,
+        `${a}.mapValues(() => 2).cache()`,
+      ][kind]
+      return `const r${index + 1} = ${call}${hasAction ? `\nr${index + 1}.count()` : ''}`
+    }
+    const check = ({ model, layout, arrows, files }, { width, height }) => {
+      const shapes = [
+        ...layout.slots.flatMap(({ boxes }) => boxes),
+        ...files.flatMap(({ blocks }) => blocks),
+        ...layOutSparkNodes(['driver', 'E1', 'E2', 'E3'], layout.cluster).values(),
+      ]
+      expect(shapes.filter((a) => a.x < 0 || a.x + a.width > width + 0.01 || a.y + a.height > height)).toEqual([])
+      expect(shapes.filter((a, i) => shapes.slice(i + 1).some((b) => rectsOverlap(a, b)))).toEqual([])
+      expect(arrows.filter(({ path }) => /NaN|undefined/.test(path))).toEqual([])
+      const focused = layout.slots.find(({ columns }) =>
+        columns.some(({ chain }) => chain.some(({ id }) => id === model.focus.rdd)),
+      )
+      expect(focused.isFold).toBe(false)
+      expect(focused.boxes.map(({ partition }) => partition)).toContain(model.focus.partition)
+    }
+    fc.assert(
+      fc.property(fc.array(operation, { minLength: 1, maxLength: 8 }), (operations) => {
+        const lines = [`const r0 = ${pairs(3)}`, ...operations.map(toLine), `r${operations.length}.collect()`]
+        const { at, length } = recordProgram(lines.join('\n'))
+        for (const size of [DESKTOP, PHONE])
+          for (const share of [0, 0.3, 0.6, 1]) check(at(size, Math.floor(share * length)), size)
+      }),
+      { numRuns: 30 },
+    )
+  })
+})
