@@ -20,6 +20,7 @@ const runs = samplesByLab(
     threads: ['threads-counter/12'],
     raft: ['raft-minority/30'],
     custom: ['custom-two-phase-commit-blocking/14', 'custom-paxos/9'],
+    spark: ['spark-recovery/50', 'spark-lazy/0'],
     stack: ['stack-machine-dies/1035'],
     tiers: ['tiers-hedged/20'],
     quorum: ['quorum-put-k14/6', 'quorum-put-at-3-get-at-3/20'],

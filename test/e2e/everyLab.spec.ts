@@ -23,6 +23,7 @@ const runs = samplesByLab<{ scenario: string; node?: string }>(
     // The first scenario of this lab ends after fewer than eight steps.
     threads: { scenario: 'threads-philosophers' },
     custom: { scenario: 'custom-two-phase-commit', node: 'P1' },
+    spark: { scenario: 'spark-dependencies', node: 'E1' },
     // The Chord node of machine w1.
     stack: { scenario: 'stack-word-count', node: '20' },
   },

@@ -89,6 +89,7 @@ const runs = samplesByLab<Record<string, number[]>>(
     threads: { 'threads-counter': [12] },
     raft: { 'raft-minority': [30] },
     custom: { 'custom-two-phase-commit-blocking': [14], 'custom-paxos': [9] },
+    spark: { 'spark-recovery': [50], 'spark-dependencies': [30] },
     stack: { 'stack-machine-dies': [1035] },
     tiers: { 'tiers-hedged': [20] },
     quorum: { 'quorum-put-at-3-get-at-3': [24] },

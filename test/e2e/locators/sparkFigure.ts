@@ -5,7 +5,6 @@ export const sparkFigure = {
   partitions: (scope: Scope, status: string) =>
     scope.locator(`[data-figure] [data-partition] > [data-status=${status}]`),
   recomputed: (scope: Scope) => scope.locator('[data-figure] [data-partition]:has([data-recomputed])'),
-  lostFiles: (scope: Scope) => scope.locator('[data-shuffle-file][data-tone=lost]'),
   rdd: (scope: Scope, id: number) => scope.locator(`[data-figure] [data-rdd="${id}"]`),
   fold: (scope: Scope, side: 'earlier' | 'later') => scope.locator(`[data-fold=${side}]`),
   results: (scope: Scope) => scope.locator('[data-action-results]'),

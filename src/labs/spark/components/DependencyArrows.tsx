@@ -12,7 +12,9 @@ const ARROWHEADS = { pale: 'head-pale', used: 'head-route', computing: 'head-fin
 function toneOf({ dependency, source, target }: DependencyArrow, model: LineageModel): (typeof TONES)[number] {
   const partition = model.partitions.get(rddBlockId(target.rdd, target.partition))
   if (partition === undefined) return 'pale'
-  if (isPartitionRecomputed(partition)) return 'recomputed'
+  // A shuffle has so many arrows that they are highlighted only after a loss.
+  const isHighlighted = dependency.kind === 'narrow' || partition.recomputed === 'lost'
+  if (isPartitionRecomputed(partition) && isHighlighted) return 'recomputed'
   if (dependency.kind === 'narrow') return partition.status === 'computing' ? 'computing' : 'used'
   if (partition.status !== 'computing') return 'pale'
   return model.shuffleFiles.get(shuffleFileId(dependency.shuffle, source))?.status === 'lost' ? 'pale' : 'computing'

@@ -47,7 +47,7 @@ export function FoldButtons({
         onClick={() => onFocus(nearest.rdd.id)}
       >
         <Icon size={16 * zoom} aria-hidden="true" />
-        {formatCount(count, 'RDD')}
+        <span>{formatCount(count, 'RDD')}</span>
       </button>
     )
   })

@@ -2,9 +2,10 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { LineageLayout, PlacedLineageSlot } from '../layout/lineageLayout.ts'
+import { fitPartitionNote } from '../layout/partitionNotes.ts'
 import { CACHED_TAG_WIDTH } from '../layout/visibleColumns.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
-import { describePartitionLocation, isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
+import { isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
 import styles from './lineage.module.css'
 import { PartitionBox } from './PartitionBox.tsx'
 
@@ -25,10 +26,6 @@ export function RddColumn({ model, layout, index, chosen }: RddColumnProps) {
   const isCached = isDefined && model.driver.rdds[rdd.id]?.isCached
   const name = truncateTextToWidth(rdd.name ?? 'unnamed', width - (isCached ? CACHED_TAG_WIDTH + 6 : 0), 14, 'code')
   const tagX = x + estimateTextWidth(name, 14, 'code') + 6
-  const [previous, next] = [layout.slots[index - 1], layout.slots[index + 1]]
-  const noteWidth = (next ? next.x - 4 : layout.width) - x
-  const partitionOf = (id: number | undefined, partition: number) =>
-    model.partitions.get(rddBlockId(id ?? -1, partition))
   return (
     <g data-rdd={rdd.id} data-undefined={!isDefined || undefined}>
       <text className={rdd.name === null ? styles.unnamed : styles.rddName} x={x} y={layout.top - 24}>
@@ -47,15 +44,10 @@ export function RddColumn({ model, layout, index, chosen }: RddColumnProps) {
       </text>
       {boxes.map(({ partition: row, ...rect }) => {
         if (!isDefined) return <rect key={row} className={styles.placeholder} {...rect} rx={7} />
-        const partition = partitionOf(rdd.id, row)
-        const isRead = partition?.status === 'cached' && model.cacheReads.has(rddBlockId(rdd.id, row))
-        const note =
-          partition && (isRead ? `read from ${partition.task.executor}’s cache` : describePartitionLocation(partition))
-        // One task computes a whole row of its stage, so only the row's first box names the executor.
-        const left = previous?.isFold ? undefined : partitionOf(previous?.columns[0]?.rdd.id, row)
-        const isRepeated =
-          left !== undefined && left.task.id === partition?.task.id && describePartitionLocation(left) === note
-        const fitsNote = note !== undefined && estimateTextWidth(note, 13) * 1.04 <= noteWidth
+        const id = rddBlockId(rdd.id, row)
+        const partition = model.partitions.get(id)
+        const isRead = partition?.status === 'cached' && model.cacheReads.has(id)
+        const note = fitPartitionNote(model, layout, index, row)
         return (
           <g
             key={row}
@@ -69,14 +61,14 @@ export function RddColumn({ model, layout, index, chosen }: RddColumnProps) {
               isFile={rdd.operation === 'textFile'}
               namesExecutor={!layout.hasNotes}
             />
-            {partition && layout.hasNotes && !isRepeated && (
+            {partition && note && (
               <text
                 className={styles.note}
                 x={x}
                 y={rect.y - 4}
                 data-tone={isPartitionRecomputed(partition) ? 'recomputed' : partition.status}
               >
-                {fitsNote ? note : truncateTextToWidth(`on ${partition.task.executor}`, noteWidth, 13)}
+                {note}
               </text>
             )}
           </g>

@@ -92,6 +92,8 @@ export function chooseLineageSlots(
   showWhere(({ rdd }) =>
     listPartitionStatuses(model, rdd).some((status) => status?.lostOn || status?.recomputed === 'lost'),
   )
+  const shownStages = new Set([...shown.keys()].map(({ rdd }) => model.stageOfRdd.get(rdd.id)))
+  showWhere((column) => shownStages.has(model.stageOfRdd.get(column.rdd.id)) && isNeighbor(column))
   showWhere(isNeighbor)
   return foldColumns(merged, shown)
 }

@@ -77,11 +77,12 @@ function listResults({ results, tasks, stages, jobs, rdds }: SparkDriverState): 
   })
 }
 
-/** The focus is on the latest task of the latest job, unless the program has defined RDDs since that job. */
+/** During a job, the focus is on the latest task. Otherwise it is on the newest RDD, or on the last action. */
 function findFocus({ activeJob, jobs, tasks, definedRdds, status }: SparkDriverState): LineageModel['focus'] {
-  const job = activeJob ?? (status === 'running' ? undefined : jobs.at(-1))
   const task = Object.values(tasks).at(-1)?.task
-  if (job && task && task.stage >= job.firstStage) return { rdd: task.rdd, partition: task.partition }
+  if (activeJob && task && task.stage >= activeJob.firstStage)
+    return task.computes.find(({ isCached, recomputed }) => isCached && recomputed === 'lost') ?? task
+  const job = activeJob ?? (status === 'running' ? undefined : jobs.at(-1))
   return { rdd: job?.action.rdd ?? Math.max(0, definedRdds - 1), partition: 0 }
 }
 

@@ -5,12 +5,11 @@ import { layOutDependencyArrows } from '../../../../src/labs/spark/layout/depend
 import { layOutLineage } from '../../../../src/labs/spark/layout/lineageLayout.ts'
 import { buildLineageModel, buildLineageOutline } from '../../../../src/labs/spark/model/lineageModel.ts'
 import { formatRecordForFigure, listRecordLines } from '../../../../src/labs/spark/model/recordText.ts'
-import { loadSparkSandbox } from '../../../../src/protocols/spark/program/programSandbox.ts'
-import { createSparkProtocol } from '../../../../src/protocols/spark/protocol.ts'
+import { loadSparkProtocol } from '../../../../src/protocols/spark/protocol.ts'
 import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
 import { read, recorded } from '../../../support/scenarios.ts'
 
-await loadSparkSandbox()
+const sparkProtocol = await loadSparkProtocol()
 
 const DESKTOP = { width: 900, height: 340 }
 const PHONE = { width: 366, height: 240 }
@@ -75,9 +74,10 @@ describe('the lineage graph', { tags: ['slow'] }, () => {
     const { layout } = at()
     expect(layout.slots.some(({ isFold }) => isFold)).toBe(true)
     expect(shownColumns(layout).map(({ rdd }) => rdd.name)).toContain('links')
-    expect(shownColumns(layout).map(({ operations }) => operations)).toContain('join, map')
-    const unmerged = shownColumns(at({ ...DESKTOP, showsEveryRdd: true }).layout)
-    expect(unmerged.every(({ chain }) => chain.length === 1)).toBe(true)
+    const operationsAroundFirstJoin = (showsEveryRdd) =>
+      shownColumns(at({ ...DESKTOP, focusRdd: 3, showsEveryRdd }).layout).map(({ operations }) => operations)
+    expect(operationsAroundFirstJoin(false)).toContain('join, map')
+    expect(operationsAroundFirstJoin(true)).toContain('join')
   })
 
   test('for random programs, the focus is visible, and no shapes overlap or leave the figure', () => {
