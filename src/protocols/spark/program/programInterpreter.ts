@@ -58,7 +58,9 @@ export class SparkInterpreter {
     const { context } = this.#interpreter
     this.#interpreter.resetAndErase(memoryBytes, this.#withoutProgram)
     const budget = { remaining: limitForInputSize(workPerCall, resultsJson.length) }
-    const reply = runWithinSandboxLimits(this.#interpreter, budget, toSparkCodeError, () => {
+    // The interpreter updates its position only at a call, so it would blame an earlier line for an infinite loop.
+    const toLimitError = (failure: SandboxFailure) => toSparkCodeError({ ...failure, stack: '' })
+    const reply = runWithinSandboxLimits(this.#interpreter, budget, toLimitError, () => {
       this.#enter('start', resultsJson)
       try {
         const { error } = context.evalCode(source, SPARK_PROGRAM_FILE_NAME, { type: 'global', strict: true })

@@ -109,7 +109,7 @@ const copyArrays = (value, depth) => {
   for (let i = 0; i < value.length; i++) if ((copy[i] = copyArrays(value[i], depth - 1)) === undefined) return undefined
   return copy
 }
-const copyRecord = (value) => copyArrays(value, 4) ?? copyJson(value, 'record')
+const copyRecord = (value) => copyArrays(value, 4) ?? (RDD.isRdd(value) ? refuse('A record cannot be an RDD') : copyJson(value, 'record'))
 
 const appliers = {
   map: (f, records) => records.map((record) => copyRecord(f(record))),

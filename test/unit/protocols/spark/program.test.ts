@@ -91,7 +91,7 @@ describe('operations', () => {
   })
 
   test('textFile reads every line once, wherever the splits end', () => {
-    for (const splits of [1, 2, 5])
+    for (const splits of [2, 5])
       expect(run(`sc.textFile('any', ${splits}).collect()`, 'één\r\n\ntwo\n3')).toEqual([['één', '', 'two', '3']])
   })
 
