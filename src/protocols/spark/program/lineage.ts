@@ -87,9 +87,14 @@ function shapeOf(
       const dependencies = [narrow(first.id), narrow(second.id, offset)]
       return { partitions: offset + second.partitions, partitioner: isAligned ? 'hash' : null, dependencies }
     }
-    // Spark runs map, reduceByKey and map. The first map makes the shuffle necessary, and the last drops its partitioner.
-    case 'distinct':
-      return { partitions: call.partitions ?? first.partitions, partitioner: null, dependencies: [shuffle(first.id)] }
+    case 'distinct': {
+      const partitions = call.partitions ?? first.partitions
+      // Equal records have equal keys, so a partitioner has already put them in the same partition.
+      if (hasPartitioner(first, partitions))
+        return { partitions, partitioner: 'hash', dependencies: [narrow(first.id)] }
+      // Otherwise Spark runs map, reduceByKey and map. The last map drops the partitioner.
+      return { partitions, partitioner: null, dependencies: [shuffle(first.id)] }
+    }
     case 'groupByKey':
     case 'reduceByKey':
     case 'join':

@@ -35,7 +35,10 @@ export function transformRecords(rdd: Rdd, inputs: readonly SparkRecords[], run:
     case 'values':
       return asPairs(rdd, records).map(([, value]) => value)
     case 'distinct':
-      return [...groupPairs(rdd, records).values()].map(([key]) => key)
+      // In a shuffle, each record travels as the key of a pair.
+      return withoutDuplicates(
+        rdd.dependencies[0]?.kind === 'shuffle' ? asPairs(rdd, records).map(([key]) => key) : records,
+      )
     case 'groupByKey':
       return [...groupPairs(rdd, records).values()]
     case 'reduceByKey':
@@ -69,7 +72,11 @@ export function checkRecordLimits({ operation, line }: Rdd | RddAction, records:
 function combineOnMapSide(child: Rdd, records: SparkRecords, run: SparkFunctionRunner): readonly Pair[] {
   if (child.operation === 'reduceByKey') return reducePairs(child, records, run)
   if (child.operation !== 'distinct') return asPairs(child, records)
-  return [...new Map(records.map((record): [unknown, Pair] => [identityOf(record), [record, null]])).values()]
+  return withoutDuplicates(records).map((record) => [record, null])
+}
+
+function withoutDuplicates(records: SparkRecords): SparkRecords {
+  return [...new Map(records.map((record) => [identityOf(record), record])).values()]
 }
 
 function asPairs({ operation, line, column }: Rdd, records: SparkRecords): readonly Pair[] {
