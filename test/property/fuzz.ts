@@ -4,9 +4,10 @@ import { mapReduceLaws } from './mapreduce.ts'
 import { mesosLaws } from './mesos.ts'
 import { overlayLaws } from './overlays.ts'
 import { quorumLaws } from './quorum.ts'
+import { sparkLaws } from './spark/laws.ts'
 import { tiersLaws } from './tiers.ts'
 
-const everyLaw = [...laws, ...overlayLaws, ...quorumLaws, ...mesosLaws, ...mapReduceLaws, ...tiersLaws]
+const everyLaw = [...laws, ...overlayLaws, ...quorumLaws, ...mesosLaws, ...mapReduceLaws, ...sparkLaws, ...tiersLaws]
 
 // `npm run fuzz -- --seed N [--runs M] [--law WORDS]`: checks the laws of the property tests on many more scenarios.
 const { values } = parseArgs({

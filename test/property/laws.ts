@@ -357,6 +357,7 @@ function withFrozenValues<S, M, T, C>(behaviour: Behavior<S, M, T, C>): Behavior
     self: ctx.self,
     send: (to, message) => ctx.send(to, deepFrozen(message)),
     setTimer: (timer, delay_us, kind) => ctx.setTimer(deepFrozen(timer), delay_us, kind),
+    replaceTimer: (timer, delay_us) => ctx.replaceTimer(deepFrozen(timer), delay_us),
     cancelTimer: (id) => ctx.cancelTimer(id),
     choose: (count) => ctx.choose(count),
     begin: (description) => ctx.begin(deepFrozen(description)),
@@ -367,6 +368,7 @@ function withFrozenValues<S, M, T, C>(behaviour: Behavior<S, M, T, C>): Behavior
     onMessage: (state, message, from, ctx) => role.onMessage(state, message, from, frozenContext(ctx)),
     onTimer: (state, timer, ctx) => role.onTimer(state, timer, frozenContext(ctx)),
     onCommand: (state, command, ctx) => role.onCommand(state, deepFrozen(command), frozenContext(ctx)),
+    onCrash: (state, ctx) => role.onCrash?.(state, ctx),
     onRecover: (state, ctx) => role.onRecover?.(state, frozenContext(ctx)),
   })
   return { ...behaviour, role: (address: Address) => frozenRole(behaviour.role(address)) }

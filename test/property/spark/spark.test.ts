@@ -1,0 +1,37 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { loadSparkProtocol } from '../../../src/protocols/spark/protocol.ts'
+import { recorded } from '../../support/scenarios.ts'
+import { describeFailure, type Law } from '../laws.ts'
+import { sparkLaws, sparkRunsWithCrashes } from './laws.ts'
+import { findRepeatedWork } from './recomputation.ts'
+
+const sparkProtocol = await loadSparkProtocol()
+
+const QUICK_RUNS = 3
+/** The laws about results and recomputation. */
+const QUICK_LAWS = sparkLaws.slice(0, 3)
+
+function expectHolds(law: Law, runs: number): void {
+  const failure = law.check(runs)
+  expect(failure && describeFailure(failure)).toBeUndefined()
+}
+
+for (const law of QUICK_LAWS) test(`${law.title} (a few inputs)`, () => expectHolds(law, QUICK_RUNS))
+// There is no timeout, so a slow machine tries the same inputs.
+for (const law of sparkLaws) test(law.title, { tags: ['slow'], timeout: 0 }, () => expectHolds(law, law.runs))
+
+test('the random runs use every operation, and their crashes destroy needed data', { tags: ['slow'] }, () => {
+  const scenarios = fc.sample(sparkRunsWithCrashes, { numRuns: 100, seed: 1 })
+  const programs = scenarios.map(({ config }) => config.program).join('\n')
+  const operations = [
+    ...['textFile', 'parallelize', 'map', 'flatMap', 'filter', 'mapValues', 'keys', 'values', 'union', 'distinct'],
+    ...['groupByKey', 'reduceByKey', 'join', 'partitionBy', 'cache', 'collect', 'count', 'reduce', 'take'],
+  ]
+  expect(operations.filter((name) => !programs.includes(`.${name}(`))).toEqual([])
+
+  const repeated = scenarios.map((scenario) => findRepeatedWork(recorded(sparkProtocol, scenario)))
+  const runsThatRepeat = (kind: string) => repeated.filter((run) => run.some(({ data }) => data.startsWith(kind)))
+  expect(runsThatRepeat('partition').length).toBeGreaterThan(10)
+  expect(runsThatRepeat('file').length).toBeGreaterThan(10)
+})
