@@ -6,8 +6,8 @@
  * as in the baseline. Times are CPU times, so a busy machine has little effect. The absolute nanoseconds apply only to
  * this machine at this moment.
  *
- * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, problems, wordcount,
- * streaming, trace, page. By default, all parts run. `page` needs the page built by `npm run build`.
+ * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, problems, spark,
+ * wordcount, streaming, trace, page. By default, all parts run. `page` needs the page built by `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -32,6 +32,7 @@ import { operationGrowth } from './operationGrowth.ts'
 import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
+import { benchmarkSparkPageRank } from './spark.ts'
 import { benchmarkAgainstSpin } from './spin.ts'
 import { measureStreaming } from './streaming.ts'
 import { compareTraceWithRun } from './trace.ts'
@@ -338,6 +339,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   explorer: () => benchmarkTimeToVerdict(note),
   spin: () => benchmarkAgainstSpin(note),
   problems,
+  spark: () => benchmarkSparkPageRank(note),
   wordcount,
   streaming,
   trace,
