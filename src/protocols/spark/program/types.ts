@@ -93,7 +93,7 @@ export interface SparkProgramState {
    * several jobs. `taskResults` holds the results of the earlier jobs, by partition.
    */
   nextJobPartitions(taskResults: readonly SparkRecords[]): readonly number[]
-  /** What a task of the final stage sends to the driver: its records, `[count]`, or `[reduced value]`. */
+  /** A task of the final stage sends this result to the driver: its records, `[count]`, or `[reduced value]`. */
   computeTaskResult(records: SparkRecords): SparkRecords
   /** The value that the action returns to the program. `taskResults` is in the order of the partitions. */
   mergeTaskResults(taskResults: readonly SparkRecords[]): SparkRecord
