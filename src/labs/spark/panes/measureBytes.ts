@@ -42,12 +42,9 @@ async function measureSparkLesson(label: string, name: string): Promise<Measured
 /** Returns the MapReduce lab's PageRank chain, changed to the links and the number of iterations of a Spark lesson. */
 export function toMapReducePageRank(chain: Scenario, { input, program }: SparkConfig): Scenario {
   const lines = input && 'files' in input ? input.files.flatMap(({ text }) => text.trim().split('\n')) : []
-  const linksByPage = Map.groupBy(
-    lines.map((line) => line.split(' ').map(Number)),
-    ([page]) => page,
-  )
-  const text = [...linksByPage]
-    .map(([page, links]) => `${page}\t${JSON.stringify([1, links.map(([, to]) => to)])}\n`)
+  const links = lines.map((line) => line.split(' ').map(Number))
+  const text = [...new Set(links.map(([page]) => page))]
+    .map((page) => `${page}\t[1,[${links.flatMap(([from, to]) => (from === page ? [to] : [])).join(',')}]]\n`)
     .join('')
   const config = chain.config as { readonly job: object }
   const repeat = Number(/i < (\d+)/.exec(program)?.[1])
