@@ -25,7 +25,7 @@ function listTaskBars(recording: Recording<unknown>, length: number): GanttTaskB
   const running = new Map<Address, { readonly task: SparkTask; readonly bar: number }>()
   for (const { after, index, node, statusAfter } of recording.steps.slice(0, length) as Step<SparkState>[]) {
     if (node === null || after?.role !== 'executor') continue
-    const task = statusAfter === 'up' ? after.running?.task : undefined
+    const task = statusAfter === 'crashed' ? undefined : after.running?.task
     const open = running.get(node)
     if (task?.sequence === open?.task.sequence) continue
     if (open !== undefined) {

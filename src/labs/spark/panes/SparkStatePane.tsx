@@ -38,7 +38,7 @@ export function SparkStatePane() {
   const task = state?.role === 'executor' ? state.running?.task : undefined
   const activity = task ? `runs stage ${task.stage}, task ${task.partition}` : node === SPARK_DRIVER ? '' : 'idle'
   return (
-    <>
+    <div className={styles.state}>
       <NodeInspector
         address={node}
         title={node === SPARK_DRIVER ? 'Driver' : 'Executor'}
@@ -53,7 +53,7 @@ export function SparkStatePane() {
         )}
       </NodeInspector>
       <ActionResults driver={driver} />
-    </>
+    </div>
   )
 }
 
@@ -107,7 +107,11 @@ function ExecutorFields({
   // The executor drops its inputs when a task ends, but they explain the output of that step.
   const running =
     executor.running ?? (before?.role === 'executor' && frame.status(node) === 'up' ? before.running : null)
-  const fetched = running?.fetched.flatMap((records) => records ?? []) ?? []
+  // A partition in the executor's own cache needs no fetch.
+  const fetched =
+    running?.task.inputs.flatMap((input, i) =>
+      input.block === null && input.executor === node ? [] : (running.fetched[i] ?? []),
+    ) ?? []
   const cached = sparkDriverOf(frame)
     .rdds.filter(({ isCached }) => isCached)
     .flatMap(({ id, name, operation, partitions }) =>

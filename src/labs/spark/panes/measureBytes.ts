@@ -1,7 +1,7 @@
 import { simulate } from '../../../engine/run/simulation.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../protocols/registry.ts'
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import type { ByteComparisonKind } from './comparedRuns.ts'
 
@@ -40,7 +40,7 @@ async function measureSparkLesson(label: string, name: string): Promise<Measured
 }
 
 /** Returns the MapReduce lab's PageRank chain, changed to the links and the number of iterations of a Spark lesson. */
-export function toMapReducePageRank(chain: Scenario, { input, program }: SparkConfig): Scenario {
+export function toMapReducePageRank(chain: Scenario, { input, program, executors }: SparkConfig): Scenario {
   const lines = input && 'files' in input ? input.files.flatMap(({ text }) => text.trim().split('\n')) : []
   const links = lines.map((line) => line.split(' ').map(Number))
   const text = [...new Set(links.map(([page]) => page))]
@@ -48,7 +48,9 @@ export function toMapReducePageRank(chain: Scenario, { input, program }: SparkCo
     .join('')
   const config = chain.config as { readonly job: object }
   const repeat = Number(/i < (\d+)/.exec(program)?.[1])
-  return { ...chain, config: { ...config, input: { text }, job: { ...config.job, repeat } } }
+  // Each block of a shuffle file has a fixed overhead, so both engines must divide their data into as many parts.
+  const reducers = sparkExecutorNames({ executors }).length
+  return { ...chain, config: { ...config, input: { text }, reducers, job: { ...config.job, repeat } } }
 }
 
 async function comparePageRank(): Promise<ByteComparison> {
@@ -67,7 +69,7 @@ async function comparePageRank(): Promise<ByteComparison> {
   return {
     title: `Bytes read in ${jobs.length} iterations`,
     runs: [mapReduce, uncached, cached],
-    conclusion: `MapReduce reads an input file in every iteration, and Spark only once. With cache(), Spark reads ${uncached.shuffleBytes - cached.shuffleBytes} fewer bytes from shuffle files.`,
+    conclusion: `MapReduce reads input files in every iteration, Spark only in the first. With cache(), Spark reads ${uncached.shuffleBytes - cached.shuffleBytes} fewer bytes from shuffle files.`,
   }
 }
 

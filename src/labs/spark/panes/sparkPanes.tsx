@@ -1,5 +1,11 @@
-import { useSession } from '../../../store/session/session.ts'
-import { CodePane } from '../../../ui/panes/CodePane.tsx'
+import { useMemo } from 'react'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import { sparkProgramLineId } from '../../../protocols/spark/phrases.ts'
+import { type SparkState, sparkDriverOf } from '../../../protocols/spark/state.ts'
+import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
+import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
 import type { SidebarPane } from '../../../ui/panes/sidebarPane.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../../sidebarPanes.tsx'
 import { ByteComparisonPane } from './ByteComparisonPane.tsx'
@@ -7,10 +13,29 @@ import { findByteComparisonKind } from './comparedRuns.ts'
 import styles from './panes.module.css'
 import { SparkStatePane } from './SparkStatePane.tsx'
 
+/** A step that runs no line, such as a fetch, still belongs to the lines of the executor's task. */
+function findCurrentLines(frame: Frame<SparkState>): Pick<Step<unknown>, 'node' | 'notes'> | undefined {
+  const step = frame.last
+  const task = step?.after?.role === 'executor' ? step.after.running?.task : undefined
+  if (step === undefined || task === undefined || step.notes.some(({ line }) => line !== undefined)) return step
+  const { rdds } = sparkDriverOf(frame)
+  return {
+    node: step.node,
+    notes: task.computes.map(({ rdd }) => ({ line: sparkProgramLineId(rdds[rdd]?.line ?? 0) })),
+  }
+}
+
 /** Shows the program in every step, also if none of its lines runs. */
 function ProgramPane() {
-  const name = useSession(({ opened }) => opened?.listing[0]?.name)
-  return <div className={styles.program}>{name !== undefined && <CodePane idleProcedure={name} />}</div>
+  const run = useTypedLabRun<SparkState>('spark')
+  const toneOf = useNodeChipStyle()
+  const lines = useMemo(() => run && findCurrentLines(run.frame), [run])
+  if (run === undefined) return null
+  return (
+    <div className={styles.program}>
+      <PseudocodeListing lastStep={lines} listing={run.listing} toneOf={toneOf} idleProcedure={run.listing[0]?.name} />
+    </div>
+  )
 }
 
 export const sparkPanes: readonly SidebarPane[] = [
