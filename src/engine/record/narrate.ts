@@ -112,7 +112,7 @@ function describeLossReason<S>(step: Step<S>): Sentence {
 /** An address that is only an identifier, such as 58, a, S1 or 2b. */
 const IDENTIFIER = /^(\w|\w*\d\w*)$/
 /** An address that is itself the noun for its node. */
-const ROLE_NAME = /^(client|reader|writer|master|namenode|jobtracker)$/
+const ROLE_NAME = /^(client|reader|writer|master|driver|namenode|jobtracker)$/
 
 /** Returns a node with its noun or article: "node S1", "the writer". A proper name such as Hadoop needs neither. */
 export function nodeNounPhrase(address: Address, isSentenceStart = false): Sentence {

@@ -26,7 +26,7 @@ export interface RddPartitionStatus {
   readonly lostOn: string | null
 }
 
-export interface ShuffleFileStatus {
+interface ShuffleFileStatus {
   readonly status: 'stored' | 'lost'
   readonly task: SparkTask
   readonly blocks: readonly RecordSample[]

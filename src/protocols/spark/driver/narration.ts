@@ -74,12 +74,13 @@ export function explainLaunches(state: SparkDriverState, tasks: readonly SparkTa
       : say`${formatSparkTask(task)} on executor ${nodeInSentence(task.executor)}`
   const isRecovery = ({ shuffle, attempt, computes }: SparkTask) =>
     (shuffle !== null && attempt > 0) || computes.some(({ recomputed }) => recomputed === 'lost')
-  const cached = task.inputs.find(({ block }) => block === null)
+  const cachedInputs = tasks.map(({ inputs }) => inputs.find(({ block }) => block === null))
+  const cached = cachedInputs.includes(undefined) ? undefined : cachedInputs[0]
   const reason = tasks.every(isRecovery)
     ? ', to compute only the missing data'
     : cached === undefined
       ? ''
-      : `, where ${formatRddName(state.rdds[cached.rdd] as Rdd)} is cached`
+      : `${tasks.length > 1 ? ' on the executors' : ','} where ${formatRddName(state.rdds[cached.rdd] as Rdd)} is cached`
   ctx.explain?.({ says: say`${THE_DRIVER} launches ${launched}${reason}` })
 }
 
@@ -104,10 +105,12 @@ export function explainTaskSuccess(
 
 export function explainExecutorLoss(executor: string, cached: number, files: number, ctx: SparkHandlerContext): void {
   const lost = formatStoredData(cached, files)
-  const consequence = lost === '' ? say`, which held no data` : say`, and with it ${errorInSentence(lost)}`
   ctx.announce?.({
     milestone: sparkMilestones.executorLost(executor),
-    says: say`${THE_DRIVER} has lost executor ${nodeInSentence(executor)}${consequence}`,
+    says:
+      lost === ''
+        ? say`${executorInSentence(executor)} held no data that the driver knew of`
+        : say`${THE_DRIVER} marks the data on executor ${nodeInSentence(executor)} as missing: ${errorInSentence(lost)}`,
   })
 }
 

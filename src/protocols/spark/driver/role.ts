@@ -67,7 +67,7 @@ export function createSparkDriverRole(
       })
       return
     }
-    ctx.explain?.({ says: say`${executorInSentence(executor)} does not reply` })
+    ctx.explain?.({ says: say`${executorInSentence(executor)} does not reply, so the driver marks it lost` })
     handleExecutorLost(state, task, ctx)
     reschedule(state, ctx)
   }

@@ -86,7 +86,7 @@ export function createSparkExecutorRole(
     const isComplete = missingInputs(running).length === 0
     if (isComplete) fetchOrCompute(running, ctx)
     ctx.explain?.({
-      says: say`${executorInSentence(ctx.self)} receives ${formatCount(blocks.flat().length, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'It has all its input now, so it starts to compute' : 'It waits for the rest of its input'}`,
+      says: say`${executorInSentence(ctx.self)} receives ${formatCount(blocks.flat().length, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'The task has all its input now, so it starts to compute' : 'The task waits for the rest of its input'}`,
     })
   }
 
@@ -143,14 +143,14 @@ function serveBlocks(state: SparkExecutorState, task: SparkTask, ctx: SparkHandl
   if (!ctx.explain) return
   const [self, reader] = [executorInSentence(ctx.self), nodeInSentence(task.executor)]
   const { block } = inputs[0] as TaskInput
-  const origin = block === null ? 'its cache' : `its shuffle files, because their keys belong to partition ${block}`
+  const origin = block === null ? 'its cache' : `the shuffle block for partition ${block}`
   ctx.explain({
     says:
       blocks === null
         ? say`${self} has restarted, so it no longer has the data that executor ${reader} requests`
         : blocks.flat().length === 0
           ? say`${self} has no records for the task of executor ${reader}, so it sends an empty block`
-          : say`${self} sends executor ${reader} ${formatCount(blocks.flat().length, 'record')} from ${origin}`,
+          : say`${self} sends ${formatCount(blocks.flat().length, 'record')} to executor ${reader}, from ${origin}`,
   })
 }
 
