@@ -35,7 +35,8 @@ describe('skipped actions', () => {
     'custom',
   ])('in %s, a drop of a message that does not exist is skipped', (lab) => {
     const scenario = withActions(`${lab}-new`, [{ do: 'drop', message: 9999, at_step: 0 }])
-    expect(positions(skippedIn(scenario))).toEqual([[0, 0]])
+    // In custom-new, a user action waits until both nodes have run onStart.
+    expect(positions(skippedIn(scenario))).toEqual([[0, lab === 'custom' ? 2 : 0]])
   })
 
   test.each([
