@@ -7,5 +7,5 @@ export const sparkFigure = {
   recomputed: (scope: Scope) => scope.locator('[data-figure] [data-partition]:has([data-recomputed])'),
   rdd: (scope: Scope, id: number) => scope.locator(`[data-figure] [data-rdd="${id}"]`),
   fold: (scope: Scope, side: 'earlier' | 'later') => scope.locator(`[data-fold=${side}]`),
-  results: (scope: Scope) => scope.locator('[data-action-results]'),
+  results: (scope: Scope) => scope.locator('[data-figure] [data-action-results]'),
 }
