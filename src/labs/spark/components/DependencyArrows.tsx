@@ -24,15 +24,13 @@ function toneOf({ dependency, source, target }: DependencyArrow, model: LineageM
 export function DependencyArrows({ model, layout }: { model: LineageModel; layout: LineageLayout }) {
   const { arrows, files } = layOutDependencyArrows(layout)
   const isDefined = (rdd: number) => rdd < model.driver.definedRdds
-  const byTone = Object.groupBy(
-    arrows.filter(({ target }) => isDefined(target.rdd)),
-    (arrow) => toneOf(arrow, model),
-  )
+  const arrowsWith = (tone: string) =>
+    arrows.filter((arrow) => isDefined(arrow.target.rdd) && toneOf(arrow, model) === tone)
   return (
     <>
       {TONES.map((tone) => (
         <g key={tone} className={styles.arrows} data-tone={tone}>
-          {byTone[tone]?.map(({ path, dependency }, index) => (
+          {arrowsWith(tone).map(({ path, dependency }, index) => (
             <path key={index} d={path} markerEnd={`url(#${ARROWHEADS[tone]})`} data-dependency={dependency.kind} />
           ))}
         </g>
