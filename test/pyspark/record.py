@@ -2,10 +2,10 @@
 
 The programs are the Python blocks of docs/spark.md (the lessons) and of programs.md (special cases). pyspark.test.ts
 compares the lab with recorded.json, so the tests do not need PySpark. After you change a program or its input, install
-Java 17 and Python 3.11 or later, and run these commands:
+Java 17 and micromamba (or conda), and run these commands:
 
-    python3 -m venv /tmp/pyspark-env && /tmp/pyspark-env/bin/pip install pyspark==4.1.2
-    /tmp/pyspark-env/bin/python test/pyspark/record.py
+    micromamba create -p ../pyspark-env -c conda-forge pyspark=4.1.2
+    ../pyspark-env/bin/python test/pyspark/record.py
     npx biome format --write test/pyspark
 """
 

@@ -1,4 +1,5 @@
 // Evaluates a Spark program over plain arrays, without partitions, stages or executors. It imports nothing from src.
+import { compileFunction } from 'node:vm'
 
 type Pair = [key: unknown, value: unknown]
 
@@ -73,7 +74,7 @@ export function evaluateDirectly(program: string, text: string): ExpectedActionR
     textFile: () => createArrayRdd(lines, true, results),
     parallelize: (records: readonly unknown[]) => createArrayRdd(records, true, results),
   }
-  new Function('sc', program)(sc)
+  compileFunction(program, ['sc'])(sc)
   return results
 }
 

@@ -8,7 +8,7 @@ import { findRepeatedWork } from './recomputation.ts'
 
 const sparkProtocol = await loadSparkProtocol()
 
-const QUICK_RUNS = 3
+const QUICK_RUNS = 2
 /** The laws about results and recomputation. */
 const QUICK_LAWS = sparkLaws.slice(0, 3)
 
@@ -24,10 +24,9 @@ for (const law of sparkLaws) test(law.title, { tags: ['slow'], timeout: 0 }, () 
 test('the random runs use every operation, and their crashes destroy needed data', { tags: ['slow'] }, () => {
   const scenarios = fc.sample(sparkRunsWithCrashes, { numRuns: 100, seed: 1 })
   const programs = scenarios.map(({ config }) => config.program).join('\n')
-  const operations = [
-    ...['textFile', 'parallelize', 'map', 'flatMap', 'filter', 'mapValues', 'keys', 'values', 'union', 'distinct'],
-    ...['groupByKey', 'reduceByKey', 'join', 'partitionBy', 'cache', 'collect', 'count', 'reduce', 'take'],
-  ]
+  const operations =
+    `textFile parallelize map flatMap filter mapValues keys values union distinct groupByKey reduceByKey
+    join partitionBy cache collect count reduce take`.split(/\s+/)
   expect(operations.filter((name) => !programs.includes(`.${name}(`))).toEqual([])
 
   const repeated = scenarios.map((scenario) => findRepeatedWork(recorded(sparkProtocol, scenario)))
