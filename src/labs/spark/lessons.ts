@@ -37,9 +37,9 @@ export const sparkLessons: LabLessons = {
         summary:
           'reduceByKey adds up the values of each key before the shuffle, like a combiner in MapReduce. Only 6 of the 12 pairs went through the shuffle.',
         suggestion: {
-          question: 'groupByKey can count words too. How many pairs does it shuffle?',
-          label: 'Use groupByKey',
-          path: '/spark/spark-group-by-key',
+          question: 'A combiner can give a wrong average. Why must the function of reduceByKey be associative?',
+          label: 'Compute averages in MapReduce',
+          path: '/mapreduce/mapreduce-average',
         },
       },
       'spark-group-by-key': {

@@ -167,6 +167,28 @@ export const TOPIC_PICTURES: readonly Picture[] = [
     ],
   },
   {
+    name: 'spark',
+    show: (page) => openKeyStep(page, '#/spark/spark-recovery', 6),
+    callouts: [
+      {
+        target: inFigure('[data-rdd="0"] [data-partition="1"]'),
+        side: 'left',
+        legend:
+          'Each column is an RDD, and each box is a partition. Executor E2 has crashed, so executor E1 has read partition 1 of the input again.',
+      },
+      {
+        target: inFigure('[data-rdd="1"] [data-partition="2"]'),
+        side: 'below',
+        legend: 'Stage 0 ends with a shuffle. The shuffle files of partitions 0 and 2 survived, so Spark reuses them.',
+      },
+      {
+        target: inFigure('[data-rdd="2"] [data-partition="2"]'),
+        side: 'below',
+        legend: 'The RDD `links` is cached. Spark recomputes only its lost partition, which has a dashed outline.',
+      },
+    ],
+  },
+  {
     name: 'other-dhts',
     show: async (page) => {
       await openAsUser(page, '#/overlays/compare')
