@@ -32,7 +32,11 @@ export function SparkActionBar({ layers = [] }: { layers?: readonly ToggleableFi
   return (
     <ActionBar className={styles.actions} layers={layers}>
       {renderExecutorForm('Crash an executor', 'crash', 'up')}
-      {isEditable && <ProgramEditorButton label="Edit the program" />}
+      {isEditable && (
+        <span className={styles.editAction}>
+          <ProgramEditorButton label="Edit the program" />
+        </span>
+      )}
       {cacheSwitch && <Button onClick={() => cacheSwitch.run()}>{cacheSwitch.label}</Button>}
       <MoreActionsMenu>
         {renderExecutorForm('Recover an executor', 'recover', 'crashed')}
