@@ -89,9 +89,10 @@ export function chooseLineageSlots(
   // A narrow parent comes first, because it is often the cached RDD that every iteration reads.
   showWhere(({ rdd }) => dependencies.some(({ kind, parent }) => kind === 'narrow' && parent === rdd.id))
   showWhere(({ rdd }) => dependencies.some(({ parent }) => parent === rdd.id))
-  showWhere(({ rdd }) =>
-    listPartitionStatuses(model, rdd).some((status) => status?.lostOn || status?.recomputed === 'lost'),
-  )
+  const wasLost = ({ rdd }: LineageColumn) =>
+    listPartitionStatuses(model, rdd).some((status) => status?.lostOn || status?.recomputed === 'lost')
+  showWhere((column) => column.rdd.isCached && wasLost(column))
+  showWhere(wasLost)
   const shownStages = new Set([...shown.keys()].map(({ rdd }) => model.stageOfRdd.get(rdd.id)))
   showWhere((column) => shownStages.has(model.stageOfRdd.get(column.rdd.id)) && isNeighbor(column))
   showWhere(isNeighbor)
