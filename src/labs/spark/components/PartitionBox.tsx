@@ -8,7 +8,7 @@ import styles from './lineage.module.css'
 
 const STATUS_WORDS = { pending: 'pending', computing: 'running', lost: '✕ lost' } as const
 
-/** Returns the outline of data on disk: a sheet of paper with a cut corner. */
+/** Returns the outline of data on disk: a sheet of paper with one corner removed. */
 export function formatFileShapePath({ x, y, width, height }: PixelRect): string {
   const corner = Math.min(12, width / 3, height / 3)
   return `M${x} ${y}h${width - corner}l${corner} ${corner}v${height - corner}h${-width}z`
