@@ -8,6 +8,8 @@ import { changeSettings, openSettings } from './support/header.ts'
 import { modelOf } from './support/model.ts'
 
 const LAZY = '#/spark/spark-lazy'
+const UNFINISHED = 'sc.parallelize([1,'
+const LAZY_RESULTS = ['3', '["network","memory","disk"]']
 const DOUBLE = 'const numbers = sc.parallelize([1, 2, 3], 2)\nnumbers.map((n) => n * 2).collect()'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -22,7 +24,7 @@ async function expectFinalResults(page: Page, results: string[]) {
   await expect(async () => {
     await page.keyboard.press('End')
     await expect(sparkPanes.results(page)).toHaveText(results, { timeout: 1000 })
-  }).toPass()
+  }).toPass({ timeout: 30_000 })
 }
 
 test('the Step tab shows the line, the records and the cache of the acting executor', async ({ page }) => {
@@ -60,7 +62,7 @@ test('a crash shows a failed task on the timeline, and the results stay the same
   await open(page, `${LAZY}/${model.findStep(({ node, after }) => node === 'E1' && after.running !== null)}`)
   await sparkPanes.crashButton(page).click()
   await page.locator('form button[type=submit]').click()
-  await expectFinalResults(page, ['3', '["disk","network","memory"]'])
+  await expectFinalResults(page, LAZY_RESULTS)
   await expect(page.locator('[data-bar][data-tone="failed"]')).toHaveAttribute('data-lane-of', 'E1')
   await expect(page.locator('[data-bar][data-tone="again"]')).toHaveCount(1)
 })
@@ -88,14 +90,14 @@ for (const [place, badLine] of [
     await expectNoViolations(page, 'the program editor')
     await page.keyboard.press('Escape')
     await expect(programEditor.openButton(page)).toBeFocused()
-    await expectFinalResults(page, ['3', '["disk","network","memory"]'])
+    await expectFinalResults(page, LAZY_RESULTS)
   })
 }
 
 test('a draft survives a reload, and discarding it can be undone', async ({ page }) => {
   await open(page, LAZY)
   await programEditor.openButton(page).click()
-  await programEditor.code(page).fill('const unfinished = (')
+  await programEditor.code(page).fill(UNFINISHED)
   await jobEditor.fileText(page, 1).fill('my line')
   await page.reload()
   await waitUntilReady(page)
@@ -103,7 +105,7 @@ test('a draft survives a reload, and discarding it can be undone', async ({ page
   await programEditor.discard(page).click()
   await expect(programEditor.code(page)).toContainText('sc.textFile')
   await jobEditor.undo(page).click()
-  await expect(programEditor.code(page)).toHaveText('const unfinished = (')
+  await expect(programEditor.code(page)).toHaveText(UNFINISHED)
   await expect(jobEditor.fileText(page, 1)).toHaveValue('my line')
 })
 

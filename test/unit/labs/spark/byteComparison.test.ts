@@ -7,7 +7,7 @@ import { getLoadedProtocol, loadProtocol } from '../../../../src/protocols/regis
 import { publicScenario } from '../../../support/scenarios.ts'
 
 vi.mock('../../../../src/store/loading/builtInScenarios.ts', () => ({
-  getCachedBuiltInScenario: publicScenario,
+  getCachedBuiltInScenario: (name) => publicScenario(name),
   loadBuiltInScenario: async (name) => ({ ok: true, scenario: await prepareScenario(publicScenario(name)) }),
 }))
 
