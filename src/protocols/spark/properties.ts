@@ -11,20 +11,22 @@ import { runSparkProgram } from './program/programSandbox.ts'
 import type { Rdd, RddAction, SparkProgram, SparkRecord, SparkRecords } from './program/types.ts'
 import { rddBlockId, SPARK_DRIVER, type SparkState, shuffleFileId, sparkDriverOf, sparkExecutorOf } from './state.ts'
 
-/** The results of a run on one machine, with the partitions and shuffle files that it has computed so far. */
+/** The results of a run on one machine, with the cached partitions and shuffle files that it has computed so far. */
 interface DirectRun {
   results: SparkRecords
-  readonly partitions: Map<string, SparkRecords>
+  readonly cache: Map<string, SparkRecords>
   readonly shuffleFiles: Map<string, readonly SparkRecords[]>
 }
 
 const directRuns = new WeakMap<SparkProgram, DirectRun>()
 
 /** Evaluates the next action without stages, tasks or messages. */
-function evaluateNextAction(program: SparkProgram, { results, partitions, shuffleFiles }: DirectRun): SparkRecord {
+function evaluateNextAction(program: SparkProgram, { results, cache, shuffleFiles }: DirectRun): SparkRecord {
   const paused = runSparkProgram(program, results)
+  // A later action computes an uncached RDD again, and its functions may then see other values in the variables.
+  const uncached = new Map<string, SparkRecords>()
   const recordsOf = (rdd: number, partition: number): SparkRecords =>
-    getOrCompute(partitions, rddBlockId(rdd, partition), () => {
+    getOrCompute((paused.rdds[rdd] as Rdd).isCached ? cache : uncached, rddBlockId(rdd, partition), () => {
       const inputs = (paused.rdds[rdd] as Rdd).dependencies.map((dependency) => {
         const { id, partitions: length } = paused.rdds[dependency.parent] as Rdd
         if (dependency.kind === 'narrow') {
@@ -66,7 +68,7 @@ function checkResults(world: World<SparkState>): PropertyVerdict {
     const direct = getOrCompute(
       directRuns,
       program,
-      (): DirectRun => ({ results: [], partitions: new Map(), shuffleFiles: new Map() }),
+      (): DirectRun => ({ results: [], cache: new Map(), shuffleFiles: new Map() }),
     )
     while (direct.results.length < results.length)
       direct.results = [...direct.results, evaluateNextAction(program, direct)]
