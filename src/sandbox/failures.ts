@@ -23,6 +23,9 @@ const LIMIT_FAILURES = {
 
 /** Rewords the messages with which the interpreter reports its own limits. */
 function explainLimit(failure: SandboxFailure): Omit<SandboxFailure, 'stack'> {
+  // The interpreter knows no line for some instructions, such as those of an empty loop.
+  if (failure.problem === 'InternalError: interrupted')
+    return { ...LIMIT_FAILURES.work, advice: 'Look for an infinite loop in this line or after it.' }
   if (/^(Internal|Syntax)Error: stack overflow/.test(failure.problem)) return LIMIT_FAILURES.nesting
   if (/^InternalError: (out of memory|string too long)/.test(failure.problem)) return LIMIT_FAILURES.memory
   return failure

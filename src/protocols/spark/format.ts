@@ -95,10 +95,13 @@ export const sparkScenarioFormat: ScenarioFormat = {
     const parsed = v.safeParse(configSchema, document.config)
     if (!parsed.success) return []
     const nodes = [SPARK_DRIVER, ...sparkExecutorNames(parsed.output)]
+    const { input } = parsed.output
+    const fileNames = input !== undefined && 'files' in input ? input.files.map(({ name }) => name) : []
     const expected = (node: unknown) => (nodes.includes(node as string) ? undefined : `one of ${nodes.join(', ')}`)
     const actions = actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution'])
     return [
       ...validateUnique(nodes.slice(1), (i) => ['config', 'executors', i], 'a name that is not already used'),
+      ...validateUnique(fileNames, (i) => ['config', 'input', 'files', i, 'name'], 'a name that is not already used'),
       ...validateProgram(parsed.output),
       ...actions.flatMap(({ action: { groups, node }, path }) => {
         if (groups !== undefined)

@@ -1,6 +1,6 @@
 import type { ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { SparkMessage, SparkTimer } from './messages.ts'
-import { createSparkWorkBudget } from './program/programSandbox.ts'
+import { createExecutorWorkBudget } from './program/workBudget.ts'
 import { SPARK_DRIVER, type SparkState } from './state.ts'
 
 const TIMER_CATEGORIES: Readonly<Record<SparkTimer['kind'], TimerCategory>> = {
@@ -17,7 +17,9 @@ export const SPARK_MODEL_CHECK_SPEC: ModelCheckSpec<SparkState, SparkMessage, Sp
   isHeartbeat: ({ kind }) => kind === 'restartExecutor',
   // No handler or invariant reads the lists of past tasks. The work budget only stops a program that runs too long.
   canonicalState: (state) =>
-    state.role === 'driver' ? { ...state, tasks: {} } : { ...state, history: {}, workBudget: createSparkWorkBudget() },
+    state.role === 'driver'
+      ? { ...state, tasks: {} }
+      : { ...state, history: {}, workBudget: createExecutorWorkBudget() },
   allows: ({ do: verb, node }) => verb !== 'crash' || node !== SPARK_DRIVER,
   rules: [
     'The model checker crashes only executors, because a crash of the driver ends the program.',

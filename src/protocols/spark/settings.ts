@@ -1,10 +1,14 @@
+import { KernelContext } from '../../engine/kernel/context.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import { createLatencySampler } from '../../engine/network/latency.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { SandboxWorkBudget } from '../../sandbox/failures.ts'
 import { textInputFiles } from '../textInput.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
+import type { SparkHandlerContext } from './messages.ts'
 import type { SparkProgram } from './program/types.ts'
+import { createSparkWorkBudget } from './program/workBudget.ts'
 import type { SparkTask } from './state.ts'
 
 export interface SparkSettings {
@@ -12,6 +16,8 @@ export interface SparkSettings {
   readonly timeout_us: Microseconds
   /** A node gives up after this many requests without a reply. */
   readonly maxRequests: number
+  /** Shared by all nodes, so that no program keeps the computer busy for long. Read it with `sparkRunBudgetOf`. */
+  readonly runBudget: SandboxWorkBudget
 }
 
 const DELAY_SAMPLES = 100
@@ -20,8 +26,16 @@ const DELAY_SAMPLES = 100
 export function sparkSettingsOf({ network }: Scenario): SparkSettings {
   const [sample, random] = [createLatencySampler(network.latency_ms), new RandomStream(1, 'workload')]
   const longestDelay_us = Math.max(...Array.from({ length: DELAY_SAMPLES }, () => sample(random)))
-  return { timeout_us: Math.max(fromSeconds(1), 3 * longestDelay_us), maxRequests: network.loss > 0 ? 8 : 2 }
+  return {
+    timeout_us: Math.max(fromSeconds(1), 3 * longestDelay_us),
+    maxRequests: network.loss > 0 ? 8 : 2,
+    runBudget: createSparkWorkBudget(),
+  }
 }
+
+/** The narration and the model checker repeat handlers any number of times, so only a real run has a total limit. */
+export const sparkRunBudgetOf = ({ runBudget }: SparkSettings, ctx: SparkHandlerContext): SandboxWorkBudget =>
+  ctx instanceof KernelContext ? runBudget : createSparkWorkBudget()
 
 /** `texts` holds the contents of the scenario's external files, by path. */
 export function sparkProgramOf(config: SparkConfig, texts?: Scenario['files']): SparkProgram {

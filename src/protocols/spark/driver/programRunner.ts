@@ -2,7 +2,8 @@ import { fromMilliseconds } from '../../../engine/kernel/time.ts'
 import type { SparkHandlerContext } from '../messages.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import type { Rdd, RddAction } from '../program/types.ts'
-import type { SparkSettings } from '../settings.ts'
+import { chargeSparkWork, SPARK_SIMULATION_WORK } from '../program/workBudget.ts'
+import { type SparkSettings, sparkRunBudgetOf } from '../settings.ts'
 import type { SparkDriverState, SparkStage, SparkTask } from '../state.ts'
 import { findRunnableStages, runningSparkTasks, submitStages } from './dagScheduler.ts'
 import { explainActionResult, explainJobEnd, explainJobStart, explainNewRdds, explainProgramEnd } from './narration.ts'
@@ -14,7 +15,13 @@ const PROGRAM_STEP_us = fromMilliseconds(100)
 const pausedProgramOf = ({ program, results }: SparkDriverState) => runSparkProgram(program, results)
 
 /** Finds the lineage up to the next action. The following steps reveal its RDDs line by line. */
-export function resumeSparkProgram(state: SparkDriverState, ctx: SparkHandlerContext): void {
+export function resumeSparkProgram(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
+  const { replayWork, action } = pausedProgramOf(state)
+  chargeSparkWork(sparkRunBudgetOf(settings, ctx), replayWork, action?.line)
+  scheduleNextStep(state, ctx)
+}
+
+function scheduleNextStep(state: SparkDriverState, ctx: SparkHandlerContext): void {
   const { rdds, action } = pausedProgramOf(state)
   state.rdds = Object.freeze(rdds)
   if (action !== null || state.definedRdds < rdds.length)
@@ -35,12 +42,14 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
     const defined: readonly Rdd[] = end < 0 ? pending : pending.slice(0, end)
     state.definedRdds += defined.length
     explainNewRdds(defined, ctx)
-    return resumeSparkProgram(state, ctx)
+    return scheduleNextStep(state, ctx)
   }
   const paused = pausedProgramOf(state)
   const partitions = paused.nextJobPartitions(Object.values(state.taskResults))
-  if (partitions.length === 0) return finishAction(state, ctx)
+  if (partitions.length === 0) return finishAction(state, settings, ctx)
   const job = createJobStages(state, paused.action as RddAction, partitions)
+  const stageWork = SPARK_SIMULATION_WORK.perStage * stagesOfSparkJob(state, job).length
+  chargeSparkWork(sparkRunBudgetOf(settings, ctx), stageWork, job.action.line)
   state.jobs.push(job)
   state.activeJob = job
   explainJobStart(state, job, ctx)
@@ -70,16 +79,16 @@ export function continueSparkJob(
   state.activeJob = null
   const needsAnotherJob = pausedProgramOf(state).nextJobPartitions(Object.values(state.taskResults)).length > 0
   explainJobEnd(job, needsAnotherJob, ctx)
-  if (needsAnotherJob) resumeSparkProgram(state, ctx)
-  else finishAction(state, ctx)
+  if (needsAnotherJob) scheduleNextStep(state, ctx)
+  else finishAction(state, settings, ctx)
 }
 
-function finishAction(state: SparkDriverState, ctx: SparkHandlerContext): void {
-  const paused = pausedProgramOf(state)
+function finishAction(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
+  const paused = runSparkProgram(state.program, state.results, sparkRunBudgetOf(settings, ctx))
   // Integer keys are listed in ascending order, so the order in which the tasks finished does not matter.
   const result = paused.mergeTaskResults(Object.values(state.taskResults))
   state.results = Object.freeze([...state.results, result])
   state.taskResults = {}
   explainActionResult(paused.action as RddAction, result, ctx)
-  resumeSparkProgram(state, ctx)
+  resumeSparkProgram(state, settings, ctx)
 }

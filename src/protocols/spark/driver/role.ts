@@ -98,7 +98,7 @@ export function createSparkDriverRole(
             ? say`${THE_DRIVER} starts the program. The executors are idle until the program calls an action`
             : say`${THE_DRIVER} starts the program again. A new application cannot use the earlier cache or shuffle files`,
       })
-      resumeSparkProgram(state, ctx)
+      resumeSparkProgram(state, settings, ctx)
       reschedule(state, ctx)
     },
     onMessage(state, message, from, ctx) {

@@ -1,5 +1,7 @@
+import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import type { Rdd, SparkProgram, SparkRecords } from '../program/types.ts'
+import { chargeSparkWork, SPARK_SIMULATION_WORK } from '../program/workBudget.ts'
 import {
   type RecordSample,
   type RunningSparkTask,
@@ -23,8 +25,13 @@ export function computeSparkTask(
   state: SparkExecutorState,
   { task, fetched }: RunningSparkTask,
   program: SparkProgram,
+  runBudget: SandboxWorkBudget,
 ): TaskReport {
-  const paused = runSparkProgram(program, task.results, state.workBudget)
+  const paused = runSparkProgram(program, task.results, state.workBudget, runBudget)
+  const { perTask, perTaskItem, perRecord, perResultCharacter } = SPARK_SIMULATION_WORK
+  const items = task.inputs.length + task.computes.length
+  const taskWork = perTask + perTaskItem * items + perResultCharacter * paused.resultCharacters
+  chargeSparkWork(runBudget, taskWork, paused.action?.line)
   const partitions = new Map<string, SparkRecords>()
   const shuffleBlocks = new Map<string, SparkRecords>()
   let [bytesRead, bytesShuffled] = [0, 0]
@@ -38,7 +45,7 @@ export function computeSparkTask(
   })
 
   const computed = task.computes.map(({ rdd, partition, isCached }) => {
-    const { dependencies, splits } = paused.rdds[rdd] as Rdd
+    const { dependencies, splits, line } = paused.rdds[rdd] as Rdd
     const inputs = dependencies.map((dependency): SparkRecords => {
       if (dependency.kind === 'narrow')
         return partitions.get(rddBlockId(dependency.parent, partition - dependency.offset)) ?? []
@@ -49,6 +56,7 @@ export function computeSparkTask(
         (_, map) => shuffleBlocks.get(`${shuffleFileId(dependency.shuffle, map)}_${partition}`) as SparkRecords,
       ).flat()
     })
+    for (const { length } of inputs) chargeSparkWork(runBudget, perRecord * length, line)
     const records = Object.freeze(paused.computePartition(rdd, partition, inputs))
     partitions.set(rddBlockId(rdd, partition), records)
     if (isCached) state.cache[rddBlockId(rdd, partition)] = records

@@ -2,9 +2,9 @@ import { type Address, errorInSentence, nodeInSentence, type Role, say } from '.
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkCommand, SparkHandlerContext, SparkMessage, SparkTimer } from '../messages.ts'
 import { executorInSentence, formatSparkTask } from '../phrases.ts'
-import { createSparkWorkBudget } from '../program/programSandbox.ts'
 import type { SparkProgram, SparkRecords } from '../program/types.ts'
-import { type SparkSettings, sparkTaskDuration } from '../settings.ts'
+import { createExecutorWorkBudget } from '../program/workBudget.ts'
+import { type SparkSettings, sparkRunBudgetOf, sparkTaskDuration } from '../settings.ts'
 import {
   type RunningSparkTask,
   SPARK_DRIVER,
@@ -21,7 +21,7 @@ const createEmptyMemory = () => ({
   outcome: null,
   cache: {},
   shuffleFiles: {},
-  workBudget: createSparkWorkBudget(),
+  workBudget: createExecutorWorkBudget(),
 })
 
 export function createSparkExecutorState(): SparkExecutorState {
@@ -101,7 +101,7 @@ export function createSparkExecutorRole(
     onTimer(state, timer, ctx) {
       const running = state.running as RunningSparkTask
       if (timer.kind === 'taskComputed') {
-        const report = computeSparkTask(state, running, program)
+        const report = computeSparkTask(state, running, program, sparkRunBudgetOf(settings, ctx))
         state.history[report.task.id] = report
         if (ctx.announce) explainTaskReport(report, program, ctx)
         return reportOutcome(state, { kind: 'taskFinished', report }, ctx)

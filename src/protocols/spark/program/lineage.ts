@@ -39,7 +39,8 @@ export function buildLineage(calls: readonly RddCall[], program: SparkProgram): 
     const parents = call.parents.map((parent) => rdds[parent] as Rdd)
     const shape = shapeOf(call, parents, program, (parent) => ({ kind: 'shuffle', parent, shuffle: shuffles++ }))
     const max = SPARK_PROGRAM_LIMITS.partitionsPerRdd
-    if (shape.partitions === 0) throw new UserCodeError('The scenario has no input for textFile.', { line, column })
+    if (shape.partitions === 0)
+      throw new UserCodeError('textFile has no file to read, because the scenario has no input.', { line, column })
     if (shape.partitions > max)
       throw new UserCodeError(`${operation} gives ${shape.partitions} partitions, but the limit is ${max}.`, {
         line,

@@ -16,6 +16,8 @@ import type { Rdd, RddAction, SparkRecords } from './types.ts'
 
 /** The same rate as for the interpreter's own copying: see sandbox/metering.ts. */
 const SNAPSHOT_BYTES_PER_WORK_UNIT = 16
+/** The work that the interpreter may still do until it notices an interrupt. */
+const INTERRUPT_RESERVE = 10_000_000
 const { memoryBytes, workPerCall } = SPARK_PROGRAM_LIMITS
 
 export interface PausedSparkProgram {
@@ -23,6 +25,7 @@ export interface PausedSparkProgram {
   readonly action?: Omit<RddAction, 'line'> & { readonly stack: string }
   /** The memory at the start of the action. Every task starts from it, so no task sees the changes of another. */
   readonly snapshot: SandboxSnapshot
+  readonly replayWork: number
 }
 
 /** 'test' returns 1 or 0 for each item. 'fold' takes lists, and reduces each list to one value. */
@@ -34,6 +37,7 @@ export class SparkInterpreter {
   readonly #entryPoint: QuickJSHandle
   readonly #withoutProgram: SandboxSnapshot
   #isPausing = false
+  #isInDriverCode = false
 
   static async load(): Promise<SparkInterpreter> {
     return new SparkInterpreter(await loadInterpreter(''))
@@ -43,7 +47,9 @@ export class SparkInterpreter {
     const { context } = interpreter
     interpreter.resetAndErase(memoryBytes)
     interpreter.addFuel(workPerCall.max)
-    context.runtime.setInterruptHandler(() => this.#isPausing)
+    // An interrupt gives the line of an infinite loop. Running out of fuel gives only the line of the latest call.
+    const isNearLimit = () => this.#isInDriverCode && interpreter.fuel() < INTERRUPT_RESERVE
+    context.runtime.setInterruptHandler(() => this.#isPausing || isNearLimit())
     const requestInterrupt = context.newFunction('requestInterrupt', () => {
       this.#isPausing = true
     })
@@ -57,16 +63,18 @@ export class SparkInterpreter {
   runToNextAction(source: string, resultsJson: string): PausedSparkProgram {
     const { context } = this.#interpreter
     this.#interpreter.resetAndErase(memoryBytes, this.#withoutProgram)
-    const budget = { remaining: limitForInputSize(workPerCall, resultsJson.length) }
-    // The interpreter updates its position only at a call, so it would blame an earlier line for an infinite loop.
-    const toLimitError = (failure: SandboxFailure) => toSparkCodeError({ ...failure, stack: '' })
-    const reply = runWithinSandboxLimits(this.#interpreter, budget, toLimitError, () => {
+    const limit = limitForInputSize(workPerCall, resultsJson.length) + INTERRUPT_RESERVE
+    const budget = { remaining: limit }
+    const reply = runWithinSandboxLimits(this.#interpreter, budget, toSparkCodeError, () => {
       this.#enter('start', resultsJson)
+      this.#isInDriverCode = true
       try {
         const { error } = context.evalCode(source, SPARK_PROGRAM_FILE_NAME, { type: 'global', strict: true })
+        this.#isInDriverCode = false
         if (error !== undefined && !this.#isPausing) return this.#enter('rethrow', 'null', error)
       } finally {
         this.#isPausing = false
+        this.#isInDriverCode = false
       }
       if (context.runtime.hasPendingJob())
         throw toSparkCodeError({
@@ -76,8 +84,11 @@ export class SparkInterpreter {
         })
       return this.#enter('describe', 'null')
     })
-    const description = parseSandboxReply(reply, toSparkCodeError) as Omit<PausedSparkProgram, 'snapshot'>
-    return { ...description, snapshot: this.#interpreter.takeSnapshot() }
+    const description = parseSandboxReply(reply, toSparkCodeError) as Omit<
+      PausedSparkProgram,
+      'snapshot' | 'replayWork'
+    >
+    return { ...description, snapshot: this.#interpreter.takeSnapshot(), replayWork: limit - budget.remaining }
   }
 
   /** Applies the function of an RDD or of the paused action to all items, in one call. */
@@ -113,7 +124,8 @@ function toSparkCodeError(failure: SparkFailure, location?: string, fallbackLine
   return toUserCodeError({ ...failure, advice: adviceFor(failure) }, SPARK_PROGRAM_FILE_NAME, location, fallbackLine)
 }
 
-function adviceFor({ unknownOperation, advice }: SparkFailure): string | undefined {
+function adviceFor({ problem, unknownOperation, advice }: SparkFailure): string | undefined {
+  if (problem === 'undefined is not JSON: record') return 'Look for a missing return statement or a missing field.'
   if (unknownOperation === undefined) return advice
   const { name, known } = unknownOperation
   const similar = findSpellingCorrections(name, known)

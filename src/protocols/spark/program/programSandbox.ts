@@ -9,6 +9,7 @@ import type { PausedSparkProgram, SparkInterpreter } from './programInterpreter.
 import { SPARK_PROGRAM_FILE_NAME } from './setupScript.ts'
 import { checkRecordLimits, divideIntoBuckets, type SparkFunctionRunner, transformRecords } from './transformations.ts'
 import type { Rdd, RddAction, SparkProgram, SparkProgramState, SparkRecords } from './types.ts'
+import { chargeSparkWork } from './workBudget.ts'
 
 /** Each entry holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
 const MAX_CACHED_PAUSES = 8
@@ -21,6 +22,7 @@ let interpreter: SparkInterpreter | undefined
 let loading: Promise<SparkInterpreter> | undefined
 /** Errors are cached too, because finding an infinite loop takes time. */
 const cache: { program: SparkProgram; resultsJson: string; outcome: Pause | UserCodeError }[] = []
+const jsonByResults = new WeakMap<SparkRecords, string>()
 
 /** Loads the interpreter. `runSparkProgram` is synchronous, so this must finish first. */
 export async function loadSparkSandbox(): Promise<void> {
@@ -33,24 +35,20 @@ export async function loadSparkSandbox(): Promise<void> {
   }
 }
 
-export const createSparkWorkBudget = (): SandboxWorkBudget => ({ remaining: SPARK_PROGRAM_LIMITS.workPerRun })
-
 /**
  * Runs the program up to its first action that has no result in `results`. The outcome is cached, so every task can
- * call this function. The methods of the returned state subtract their work from `budget`.
+ * call this function. The methods of the returned state subtract their work from each of the `budgets`.
  */
 export function runSparkProgram(
   program: SparkProgram,
   results: SparkRecords,
-  budget = createSparkWorkBudget(),
+  ...budgets: readonly SandboxWorkBudget[]
 ): SparkProgramState {
-  const { rdds, action, calls, snapshot } = getPause(program, JSON.stringify(results))
+  const resultsJson = jsonByResults.get(results) ?? JSON.stringify(results)
+  if (Object.isFrozen(results)) jsonByResults.set(results, resultsJson)
+  const { rdds, action, calls, snapshot, replayWork } = getPause(program, resultsJson)
   const charge = ({ line }: Rdd | RddAction, work: number) => {
-    budget.remaining -= work
-    if (budget.remaining < 0)
-      throw new UserCodeError('The tasks do too much computation in total. Use less data or fewer iterations.', {
-        line,
-      })
+    for (const budget of budgets) chargeSparkWork(budget, work, line)
   }
   const runnerOf =
     (owner: Rdd | RddAction): SparkFunctionRunner =>
@@ -70,6 +68,8 @@ export function runSparkProgram(
   return {
     rdds,
     action,
+    replayWork,
+    resultCharacters: resultsJson.length,
     computePartition(id, partition, inputs) {
       const rdd = rdds[id] as Rdd
       if (rdd.dependencies.length > 0) return checkSize(rdd, transformRecords(rdd, inputs, runnerOf(rdd)))

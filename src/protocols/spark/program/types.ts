@@ -78,6 +78,10 @@ export interface SparkProgramState {
   readonly rdds: readonly Rdd[]
   /** The first action that has no result yet. Null if the program has finished. */
   readonly action: RddAction | null
+  /** The work of running the program from its start to this point. */
+  readonly replayWork: number
+  /** The length of the earlier actions' results, as JSON. */
+  readonly resultCharacters: number
   /**
    * Computes one partition. `inputs` has one list for each dependency: the records of the parent's partition (none if
    * a `union` does not need this parent), or the shuffle buckets for this partition, concatenated in map task order.

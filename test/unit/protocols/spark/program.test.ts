@@ -2,11 +2,8 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { encodeUtf8 } from '../../../../src/engine/input/utf8.ts'
 import { UserCodeError } from '../../../../src/engine/scenario/userCodeError.ts'
 import { hashPartitionOfKey } from '../../../../src/protocols/spark/program/partitioner.ts'
-import {
-  createSparkWorkBudget,
-  loadSparkSandbox,
-  runSparkProgram,
-} from '../../../../src/protocols/spark/program/programSandbox.ts'
+import { loadSparkSandbox, runSparkProgram } from '../../../../src/protocols/spark/program/programSandbox.ts'
+import { createSparkWorkBudget } from '../../../../src/protocols/spark/program/workBudget.ts'
 
 beforeAll(loadSparkSandbox)
 
@@ -222,6 +219,14 @@ describe('errors', () => {
   ])('a limit stops %s', { tags: ['slow'] }, (line) => {
     expect(errorOf(PAIRS + line)).toMatchSnapshot()
   })
+
+  test.for(['for (let i = 0; i < 1; ) i *= 2', '/(a+)+$/.test("a".repeat(50) + "b")'])(
+    'the error for %s in the driver has its line',
+    { tags: ['slow'] },
+    (loop) => {
+      expect(errorOf(`${PAIRS}pairs.count()\n\n${loop}\n\npairs.count()`)).toMatch(/\(line 4\)$/)
+    },
+  )
 
   test('all tasks share one budget', () => {
     expect(errorOf(`${PAIRS}pairs.map((x) => x).count()`, { remaining: 400_000 })).toMatchSnapshot()

@@ -233,6 +233,19 @@ describe('invariants', () => {
     expect(verdictsWith(end, 'E2', { running: { task } })).toEqual([true, false])
   })
 
+  test('hold if a variable changes between two actions, which only an uncached RDD notices', () => {
+    const program = `let n = 1
+      const create = () => sc.parallelize([1], 1).map(() => n)
+      const both = create().union(create().cache())
+      both.collect()
+      n = 2
+      both.collect()`
+    expect(run(program).results).toEqual([
+      [1, 1],
+      [2, 1],
+    ])
+  })
+
   test.each(['crashes', 'losses', 'duplicates', 'timeouts'])(
     'hold in every order of events with 1 of %s',
     SLOW,
@@ -263,7 +276,19 @@ describe('bad input', () => {
     expect(failing).toThrow(/line 2/)
   })
 
+  const BUSY_LOOP = 'for (let i = 0; i < 1e5; i++);'
+  test.for([
+    ['the tasks of all executors', `sc.parallelize(Array(8).fill(1), 8).filter(() => { ${BUSY_LOOP} }).count()`],
+    ['the replays of the driver', `${BUSY_LOOP.repeat(5)} sc.parallelize([], 1).count()`],
+    ['tasks without records', 'sc.parallelize([], 64).count()'],
+  ])('%s count toward one work limit for the run', SLOW, ([, program]) => {
+    const scenario = read(documentOf(program, Array(100).fill(SUBMIT), { config: { executors: 8 } }))
+    expect(() => simulate(protocol, scenario)).toThrow(UserCodeError)
+    expect(simulate(protocol, { ...scenario, actions: [SUBMIT] }).status).toBe('done')
+  })
+
   test.each([
+    [{ input: { files: ['x', 'y'].map((text) => ({ name: 'a', text })) } }, SUBMIT, 'config.input.files[1].name'],
     [{ executors: ['A', 'A'] }, SUBMIT, 'config.executors[1]'],
     [{ executors: ['driver'] }, SUBMIT, 'config.executors[0]'],
     [{ executors: 2 }, crash('E3', 0), 'actions[0].node'],

@@ -1,0 +1,34 @@
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
+import { SPARK_PROGRAM_LIMITS } from './limits.ts'
+
+/**
+ * For the driver and all executors together, however often the program is submitted. It takes a few seconds, and allows
+ * a word count over the largest input.
+ */
+const MAX_TOTAL_WORK = 800_000_000
+
+/** The work that is charged for simulating the cluster, outside the sandbox. */
+export const SPARK_SIMULATION_WORK = {
+  perStage: 200_000,
+  perTask: 250_000,
+  /** For each partition that a task computes, and each block that it reads. */
+  perTaskItem: 5000,
+  /** For each record that an operation reads. */
+  perRecord: 100,
+  /** The messages of a task contain the results of the earlier actions. */
+  perResultCharacter: 30,
+} as const
+
+export const createSparkWorkBudget = (): SandboxWorkBudget => ({ remaining: MAX_TOTAL_WORK })
+export const createExecutorWorkBudget = (): SandboxWorkBudget => ({ remaining: SPARK_PROGRAM_LIMITS.workPerRun })
+
+/** Subtracts `work` from the budget. If the budget is exceeded, the error names `line` of the program. */
+export function chargeSparkWork(budget: SandboxWorkBudget, work: number, line: number | undefined): void {
+  budget.remaining -= work
+  if (budget.remaining < 0)
+    throw new UserCodeError(
+      'The run does too much computation in total. Use less data, fewer partitions or fewer iterations.',
+      { line },
+    )
+}
