@@ -12,6 +12,8 @@ type DirectCauseContext = Pick<CausalAnalysisContext, 'causes' | 'recording' | '
 export function describeDirectCause(step: Step<unknown> | undefined, run: DirectCauseContext): Sentence {
   if (step === undefined) return ['The run has not started yet. Step forward to see the first event and its cause.']
   const cause = findDirectCause(step, run)
+  const work = step.kind === 'timer' ? WORK_DESCRIPTIONS.get(timerKindOf(step)) : undefined
+  if (work !== undefined) return cause === undefined ? [work] : [`${work} Earlier: `, ...narrateStep(cause, run.names)]
   if (cause !== undefined) {
     const hasSetTimer = step.kind === 'timer' && cause.index === step.causedBy
     return [hasSetTimer ? 'A timer fired. It was set earlier: ' : 'Earlier: ', ...narrateStep(cause, run.names)]
@@ -26,6 +28,15 @@ export function describeDirectCause(step: Step<unknown> | undefined, run: Direct
   ]
 }
 
+const timerKindOf = ({ input }: Step<unknown>): unknown =>
+  (input as { readonly kind?: unknown } | null | undefined)?.kind
+
+/** The timers that only simulate the duration of some work, by their `kind`. The real system has no such timer. */
+const WORK_DESCRIPTIONS: ReadonlyMap<unknown, string> = new Map([
+  ['runProgram', 'The driver continues with the program.'],
+  ['taskComputed', 'The task had all its input, and has now finished computing.'],
+])
+
 /**
  * The display names of recurring timers, by their `kind`. The answer names such a timer, because the step that set it
  * is usually just its previous firing.
@@ -39,8 +50,9 @@ const TIMER_NAMES: ReadonlyMap<unknown, string> = new Map([
   ['beat', 'heartbeat'],
 ])
 
-function timerFired({ node, input }: Step<unknown>): Sentence {
-  const name = TIMER_NAMES.get((input as { readonly kind?: unknown } | null | undefined)?.kind)
+function timerFired(step: Step<unknown>): Sentence {
+  const { node } = step
+  const name = TIMER_NAMES.get(timerKindOf(step))
   const timer = name === undefined ? 'A timer' : `The ${name} timer`
   return node === null ? [`${timer} fired.`] : say`${timer} fired at ${nodeNounPhrase(node)}.`
 }

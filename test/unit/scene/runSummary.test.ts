@@ -104,3 +104,16 @@ test('a periodic timer is named with its node', () => {
     `"The allocation timer fired at the master. Timers let a node act without waiting for a message."`,
   )
 })
+
+test('a Spark program line and a finished task are not explained as timers', { tags: ['slow'] }, () => {
+  const run = runOf('spark-lazy')
+  const steps = ['runProgram', 'taskComputed'].map((kind) =>
+    run.recording.steps.find(({ input }) => input?.kind === kind),
+  )
+  expect(steps.map((step) => sentenceToText(describeDirectCause(step, run)))).toMatchInlineSnapshot(`
+    [
+      "The driver continues with the program. Earlier: The driver starts the program. The executors are idle until the program calls an action.",
+      "The task had all its input, and has now finished computing. Earlier: Executor E1 starts task 0 of stage 0. It reads its part of the input file.",
+    ]
+  `)
+})
