@@ -61,6 +61,6 @@ export const courseJobLessons: LabLessons['byScenario'] = {
       question: 'Page 1 had the ranks 2.7, 1.255 and 2.483. What is its rank after ten rounds?',
       ...createRerunButtonWithConfig('Run ten rounds', 'functions', { job: { ...PAGERANK_JOB, repeat: 10 } }),
     },
-    next: mapReduceScenarioLink('hdfs-write', 'HDFS: the write pipeline'),
+    next: { title: 'PageRank in Spark', path: '/spark/spark-pagerank' },
   },
 }
