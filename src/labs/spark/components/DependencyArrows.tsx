@@ -1,7 +1,8 @@
 import { rddBlockId, shuffleFileId } from '../../../protocols/spark/state.ts'
-import { type DependencyArrow, layOutDependencyArrows } from '../layout/dependencyArrows.ts'
+import { type DependencyArrow, layOutDependencyArrows, type PlacedShuffleFile } from '../layout/dependencyArrows.ts'
 import type { LineageLayout } from '../layout/lineageLayout.ts'
 import { isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
+import { formatShuffleBlock } from '../model/recordText.ts'
 import styles from './lineage.module.css'
 import { formatFileShapePath } from './PartitionBox.tsx'
 
@@ -35,15 +36,37 @@ export function DependencyArrows({ model, layout }: { model: LineageModel; layou
           ))}
         </g>
       ))}
-      {files.map(({ shuffle, rdd, partition, blocks }) => {
-        const id = shuffleFileId(shuffle, partition)
-        const file = model.shuffleFiles.get(id)
-        const tone = file?.status === 'stored' && file.lostOn !== null ? 'recomputed' : (file?.status ?? 'pending')
-        const path = blocks.map(formatFileShapePath).join('')
-        return (
-          isDefined(rdd) && <path key={id} className={styles.file} d={path} data-shuffle-file={id} data-tone={tone} />
-        )
-      })}
+      {files.map(
+        (placed) =>
+          isDefined(placed.rdd) && (
+            <ShuffleFile key={shuffleFileId(placed.shuffle, placed.partition)} model={model} placed={placed} />
+          ),
+      )}
     </>
+  )
+}
+
+function ShuffleFile({ model, placed }: { model: LineageModel; placed: PlacedShuffleFile }) {
+  const { shuffle, partition, blocks, showsRecords } = placed
+  const id = shuffleFileId(shuffle, partition)
+  const file = model.shuffleFiles.get(id)
+  const tone = file?.status === 'stored' && file.lostOn !== null ? 'recomputed' : (file?.status ?? 'pending')
+  const texts = file?.status === 'stored' ? file.blocks.map(formatShuffleBlock) : []
+  return (
+    <g data-shows-records={showsRecords || undefined}>
+      {texts.length > 0 && <title>{texts.map((text, i) => `For partition ${i}: ${text || 'empty'}`).join('\n')}</title>}
+      <path
+        className={styles.file}
+        d={blocks.map(formatFileShapePath).join('')}
+        data-shuffle-file={id}
+        data-tone={tone}
+      />
+      {showsRecords &&
+        blocks.map(({ x, y, height }, i) => (
+          <text key={i} className={styles.record} x={x + 5} y={y + height / 2 + 4}>
+            {texts[i]}
+          </text>
+        ))}
+    </g>
   )
 }

@@ -1,7 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { LineageLayout } from '../layout/lineageLayout.ts'
-import { startsWithShuffle } from '../layout/visibleColumns.ts'
 import type { LineageModel, LineageOutline } from '../model/lineageModel.ts'
 import { describeLoopIteration, describeStageProgress } from '../model/stageHeaders.ts'
 import { DependencyArrows } from './DependencyArrows.tsx'
@@ -19,11 +18,14 @@ interface LineageGraphProps {
 export function LineageGraph({ outline, model, layout, chosen }: LineageGraphProps) {
   const { slots, rows, gutter, top, bottom } = layout
   const hasRowTitles = gutter > 40
-  const shuffles = slots.filter(
-    ({ columns: [first], gap }) =>
-      gap > 0 && first && startsWithShuffle(first) && first.rdd.id < model.driver.definedRdds,
+  const definedColumns = slots.flatMap(({ columns }) => columns).filter(({ rdd }) => rdd.id < model.driver.definedRdds)
+  const shuffledRdds = new Set(
+    definedColumns.flatMap(({ dependencies }) =>
+      dependencies.flatMap(({ kind, parent }) => (kind === 'shuffle' ? parent : [])),
+    ),
   )
-  const boundaries = shuffles.map(({ x, gap }) => x - gap / 2 + 4)
+  const stageStarts = slots.filter((_, index) => shuffledRdds.has(slots[index - 1]?.columns.at(-1)?.rdd.id ?? -1))
+  const boundaries = stageStarts.map(({ x, gap }) => x - gap / 2 + 6)
   return (
     <>
       {hasRowTitles && (

@@ -1,13 +1,13 @@
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { describePartitionLocation, type LineageModel, listPartitionStatuses } from '../model/lineageModel.ts'
-import { listRecordLines } from '../model/recordText.ts'
+import { formatShuffleBlock, listRecordLines } from '../model/recordText.ts'
 import { describeStageProgress } from '../model/stageHeaders.ts'
 
 /** The table view. Unlike the figure, it lists every RDD and partition. */
 export function LineageTables({ model }: { model: LineageModel }) {
   const { driver, results, stageOfRdd } = model
   const rdds = driver.rdds.slice(0, driver.definedRdds)
-  const nameOf = (id: number) => `${rdds[id]?.name ?? 'unnamed'} (RDD ${id})`
+  const nameOf = (id: number) => (rdds[id]?.name ? `${rdds[id].name} (RDD ${id})` : `RDD ${id}`)
   const partitionRows = rdds.flatMap((rdd) =>
     listPartitionStatuses(model, rdd).flatMap((partition, index) => {
       if (partition === undefined) return []
@@ -52,6 +52,19 @@ export function LineageTables({ model }: { model: LineageModel }) {
         caption="Partitions"
         titles={['RDD', 'Partition', 'Executor', 'Records']}
         rows={partitionRows}
+        omitIfEmpty
+      />
+      <DataTable
+        caption="Shuffle files"
+        titles={['RDD', 'Partition', 'Executor', 'Records for each partition of the next RDD']}
+        rows={[...model.shuffleFiles.values()].map(({ task, status, blocks }) => [
+          nameOf(task.rdd),
+          task.partition,
+          task.executor,
+          status === 'lost'
+            ? status
+            : blocks.map((block, i) => `${i}: ${formatShuffleBlock(block) || 'empty'}`).join('; '),
+        ])}
         omitIfEmpty
       />
     </TableView>

@@ -1,10 +1,13 @@
 import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatus.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { RECORD_LINE_HEIGHT } from '../layout/lineageLayout.ts'
 import { describePartitionLocation, isPartitionRecomputed } from '../model/lineageModel.ts'
 import { formatRecordForFigure, listRecordLines } from '../model/recordText.ts'
 import styles from './lineage.module.css'
+
+/** The lines of a box move closer together if that makes space for another record. */
+const MIN_LINE_HEIGHT = 13
+const MAX_LINE_HEIGHT = 15
 
 const STATUS_WORDS = { pending: 'pending', computing: 'running', lost: '✕ lost' } as const
 
@@ -26,7 +29,7 @@ interface PartitionBoxProps {
 export function PartitionBox({ rect, partition, isFile, namesExecutor }: PartitionBoxProps) {
   const status = partition?.status ?? 'pending'
   const sample = partition?.records ?? { count: 0, bytes: 0, sample: [] }
-  const maxLines = Math.max(1, Math.floor((rect.height - 3) / RECORD_LINE_HEIGHT))
+  const maxLines = Math.max(1, Math.floor((rect.height - 3) / MIN_LINE_HEIGHT))
   const { records, rest } =
     status === 'cached' || status === 'computed'
       ? listRecordLines(sample, maxLines)
@@ -34,7 +37,9 @@ export function PartitionBox({ rect, partition, isFile, namesExecutor }: Partiti
   const center = rectCenter(rect)
   const lines = records.map((text) => truncateTextToWidth(text, rect.width - 10, 13, 'code'))
   const left = center.x - Math.max(...lines.map((line) => estimateTextWidth(line, 13, 'code'))) / 2
-  const baseline = (line: number) => center.y + 4.5 + RECORD_LINE_HEIGHT * (line - (lines.length - (rest ? 0 : 1)) / 2)
+  const lineCount = lines.length + (rest ? 1 : 0)
+  const lineHeight = Math.min(MAX_LINE_HEIGHT, (rect.height - 3) / lineCount)
+  const baseline = (line: number) => center.y + 4.5 + lineHeight * (line - (lineCount - 1) / 2)
   const withExecutor = `${partition?.task.executor}: ${rest}`
   const summary =
     namesExecutor && partition && estimateTextWidth(withExecutor, 13) < rect.width - 4 ? withExecutor : rest

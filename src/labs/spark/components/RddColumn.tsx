@@ -3,8 +3,9 @@ import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { LineageLayout, PlacedLineageSlot } from '../layout/lineageLayout.ts'
 import { fitPartitionNote } from '../layout/partitionNotes.ts'
+import { SHUFFLE_FILE_GAP } from '../layout/shuffleFileWidths.ts'
 import { CACHED_TAG_WIDTH } from '../layout/visibleColumns.ts'
-import type { LineageColumn } from '../model/lineageColumns.ts'
+import { formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
 import { isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
 import styles from './lineage.module.css'
 import { PartitionBox } from './PartitionBox.tsx'
@@ -20,11 +21,11 @@ interface RddColumnProps {
 
 /** Draws an RDD's name, operation and partitions. Until the program defines the RDD, only its outline is drawn. */
 export function RddColumn({ model, layout, index, chosen }: RddColumnProps) {
-  const { x, width, boxes, columns } = layout.slots[index] as PlacedLineageSlot
+  const { x, width, boxes, columns, fileWidth } = layout.slots[index] as PlacedLineageSlot
   const { rdd, chain, operations } = columns[0] as LineageColumn
   const isDefined = (chain[0] ?? rdd).id < model.driver.definedRdds
   const isCached = isDefined && model.driver.rdds[rdd.id]?.isCached
-  const name = truncateTextToWidth(rdd.name ?? 'unnamed', width - (isCached ? CACHED_TAG_WIDTH + 6 : 0), 14, 'code')
+  const name = truncateTextToWidth(formatRddTitle(rdd), width - (isCached ? CACHED_TAG_WIDTH + 6 : 0), 14, 'code')
   const tagX = x + estimateTextWidth(name, 14, 'code') + 6
   return (
     <g data-rdd={rdd.id} data-undefined={!isDefined || undefined}>
@@ -42,6 +43,11 @@ export function RddColumn({ model, layout, index, chosen }: RddColumnProps) {
       <text x={x} y={layout.top - 8}>
         {truncateTextToWidth(operations, width, 13)}
       </text>
+      {fileWidth !== undefined && (
+        <text x={x + width + SHUFFLE_FILE_GAP} y={layout.top - 8}>
+          Shuffle file
+        </text>
+      )}
       {boxes.map(({ partition: row, ...rect }) => {
         if (!isDefined) return <rect key={row} className={styles.placeholder} {...rect} rx={7} />
         const id = rddBlockId(rdd.id, row)

@@ -2,8 +2,8 @@ import type { RddDependency } from '../../../protocols/spark/program/types.ts'
 import { formatSvgPoint, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageLayout, PlacedLineageSlot } from './lineageLayout.ts'
+import { CLOSED_FILE_WIDTH, SHUFFLE_FILE_GAP } from './shuffleFileWidths.ts'
 
-const BLOCK_WIDTH = 10
 const MIN_BLOCK_PITCH = 8
 const MAX_BLOCK_PITCH = 19
 
@@ -21,6 +21,7 @@ export interface PlacedShuffleFile {
   readonly rdd: number
   readonly partition: number
   readonly blocks: readonly PixelRect[]
+  readonly showsRecords: boolean
 }
 
 function curveTo(from: Point, to: Point): string {
@@ -34,14 +35,14 @@ function curveTo(from: Point, to: Point): string {
     .join(' ')}H${to.x}`
 }
 
-function placeBlocks(box: PixelRect, count: number): PixelRect[] {
+function placeBlocks(box: PixelRect, count: number, width = CLOSED_FILE_WIDTH): PixelRect[] {
   const shown = box.height / count >= MIN_BLOCK_PITCH ? count : 1
   const pitch = Math.min(MAX_BLOCK_PITCH, box.height / shown)
   const top = box.y + (box.height - shown * pitch) / 2 + 1.5
   return Array.from({ length: shown }, (_, i) => ({
-    x: box.x + box.width + 3,
+    x: box.x + box.width + SHUFFLE_FILE_GAP,
     y: top + i * pitch,
-    width: BLOCK_WIDTH,
+    width,
     height: pitch - 3,
   }))
 }
@@ -77,11 +78,17 @@ export function layOutDependencyArrows({ slots }: LineageLayout): {
     sources.forEach((box, sourceIndex) => {
       const { partition } = box
       const hasFile = dependency.kind === 'shuffle' && !parentSlot.isFold
-      const blocks = hasFile ? placeBlocks(box, child.rdd.partitions) : []
+      const blocks = hasFile ? placeBlocks(box, child.rdd.partitions, parentSlot.fileWidth) : []
       // A partition with several shuffle files shows only the file for the nearest child.
       const key = `${from} ${partition}`
       if (hasFile && !files.has(key))
-        files.set(key, { shuffle: dependency.shuffle, rdd: dependency.parent, partition, blocks })
+        files.set(key, {
+          shuffle: dependency.shuffle,
+          rdd: dependency.parent,
+          partition,
+          blocks,
+          showsRecords: parentSlot.fileWidth !== undefined,
+        })
       for (const target of targets) {
         if (dependency.kind === 'narrow' && target.partition !== partition + dependency.offset) continue
         const spread = dependency.kind === 'shuffle' ? (sourceIndex + 0.5) / sources.length - 0.5 : 0

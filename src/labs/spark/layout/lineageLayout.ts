@@ -2,9 +2,9 @@ import type { SparkStage } from '../../../protocols/spark/state.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel, LineageOutline } from '../model/lineageModel.ts'
+import { extraWidthOfFile, fitOpenShuffleFiles } from './shuffleFileWidths.ts'
 import { chooseLineageSlots, type LineageSlot, measureLineageSlots } from './visibleColumns.ts'
 
-export const RECORD_LINE_HEIGHT = 15
 /** The stage header, the RDD's name and its operation. */
 const HEADER_HEIGHT = 62
 /** The line below the partitions, for captions and results. */
@@ -23,6 +23,8 @@ const MAX_COLUMN_STRETCH = 1.5
 
 export interface PlacedLineageSlot extends LineageSlot {
   readonly x: number
+  /** The width of the column's shuffle files, if there is space to show their records. */
+  readonly fileWidth: number | undefined
   /** The boxes of the visible partitions. A fold has one invisible box in each row, where arrows end. */
   readonly boxes: readonly (PixelRect & { readonly partition: number })[]
 }
@@ -82,20 +84,30 @@ export function layOutLineage(
     height: pitch - noteHeight - BYPASS_HEIGHT,
   }))
 
+  const fileWidths = fitOpenShuffleFiles(chosen, outline, { width: width - gutter, boxHeight: rows[0]?.height ?? 0 })
+  const widthForSlots = fileWidths.reduce<number>((rest, file) => rest - extraWidthOfFile(file), width - gutter)
   const gaps = chosen.reduce((total, { gap }) => total + gap, 0)
-  const stretch = Math.min(MAX_GAP_STRETCH, 1 + (width - gutter - measureLineageSlots(chosen)) / Math.max(1, gaps))
+  const stretch = Math.min(MAX_GAP_STRETCH, 1 + (widthForSlots - measureLineageSlots(chosen)) / Math.max(1, gaps))
   const columnStretch = Math.min(
     MAX_COLUMN_STRETCH,
-    (width - gutter - gaps * stretch) / (measureLineageSlots(chosen) - gaps),
+    (widthForSlots - gaps * stretch) / (measureLineageSlots(chosen) - gaps),
   )
   let right = gutter
-  const slots = chosen.map((slot) => {
+  const slots = chosen.map((slot, index) => {
+    const fileWidth = fileWidths[index]
     const gap = slot.gap * stretch
     const x = right + gap
     const slotWidth = slot.width * (slot.isFold ? 1 : columnStretch)
-    right = x + slotWidth
+    right = x + slotWidth + extraWidthOfFile(fileWidth)
     const boxes = rows.filter(({ partition }) => partition < partitionsOf(slot))
-    return { ...slot, gap, x, width: slotWidth, boxes: boxes.map((row) => ({ ...row, x, width: slotWidth })) }
+    return {
+      ...slot,
+      gap,
+      x,
+      fileWidth,
+      width: slotWidth,
+      boxes: boxes.map((row) => ({ ...row, x, width: slotWidth })),
+    }
   })
   const cluster = { x: 0, y: height - CLUSTER_HEIGHT, width, height: CLUSTER_HEIGHT }
   const bottom = HEADER_HEIGHT + rowsPerPage * pitch

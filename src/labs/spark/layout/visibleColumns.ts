@@ -1,6 +1,6 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import { buildLineageColumns, type LineageColumn } from '../model/lineageColumns.ts'
+import { buildLineageColumns, formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
 import { type LineageModel, type LineageOutline, listPartitionStatuses } from '../model/lineageModel.ts'
 
 export const CACHED_TAG_WIDTH = 54
@@ -20,12 +20,12 @@ export interface LineageSlot {
 }
 
 function measureColumn({ rdd, operations }: LineageColumn, { recordTexts }: LineageOutline): number {
-  const name = estimateTextWidth(rdd.name ?? 'unnamed', 14, 'code') + (rdd.isCached ? CACHED_TAG_WIDTH + 6 : 0)
+  const name = estimateTextWidth(formatRddTitle(rdd), 14, 'code') + (rdd.isCached ? CACHED_TAG_WIDTH + 6 : 0)
   const records = (recordTexts[rdd.id] ?? []).map((text) => estimateTextWidth(text, 13, 'code') + 14)
   return clamp(Math.max(name, estimateTextWidth(operations, 13) + 2, ...records), MIN_COLUMN_WIDTH, MAX_COLUMN_WIDTH)
 }
 
-export const startsWithShuffle = ({ dependencies }: LineageColumn): boolean =>
+const startsWithShuffle = ({ dependencies }: LineageColumn): boolean =>
   dependencies.some(({ kind }) => kind === 'shuffle')
 
 export const measureLineageSlots = (slots: readonly LineageSlot[]): number =>

@@ -12,9 +12,12 @@ export interface LineageColumn {
   readonly operations: string
 }
 
+/** An RDD in the middle of a chain of calls has no variable name, so it is named by its id. */
+export const formatRddTitle = ({ name, id }: Rdd): string => name ?? `RDD ${id}`
+
 /**
- * Orders the RDDs from left to right. Each RDD follows its ancestors as closely as possible, so most arrows connect
- * neighbors.
+ * Orders the RDDs from left to right, stage by stage. Within a stage, each RDD follows its ancestors as closely as
+ * possible, so most arrows connect neighbors.
  *
  * @param canMerge whether an RDD may share the column of its child. Only unnamed RDDs with one narrow child do.
  */
@@ -35,6 +38,23 @@ export function buildLineageColumns(rdds: readonly Rdd[], canMerge: (rdd: Rdd) =
     for (const { parent } of dependencies) add(rdds[parent] as Rdd)
     columns.set(rdd.id, { rdd, chain, dependencies, operations: chain.map(({ operation }) => operation).join(', ') })
   }
-  for (const rdd of rdds) if (!uses.has(rdd.id)) add(rdd)
+  const addStage = (last: Rdd): void => {
+    const members = new Set<Rdd>()
+    const shuffles: { readonly parent: Rdd; readonly reader: Rdd }[] = []
+    const visit = (rdd: Rdd): void => {
+      if (columns.has(rdd.id) || members.has(rdd)) return
+      members.add(rdd)
+      for (const { kind, parent } of (chainOf(rdd)[0] as Rdd).dependencies) {
+        if (kind === 'narrow') visit(rdds[parent] as Rdd)
+        else shuffles.push({ parent: rdds[parent] as Rdd, reader: rdd })
+      }
+    }
+    visit(last)
+    for (const { parent } of shuffles) addStage(parent)
+    // The stage begins with the RDD that reads the shuffle files of the column to its left.
+    add(shuffles.at(-1)?.reader ?? last)
+    add(last)
+  }
+  for (const rdd of rdds) if (!uses.has(rdd.id)) addStage(rdd)
   return [...columns.values()]
 }

@@ -4,7 +4,7 @@ import {
   type SparkDataStatus,
   sparkDataStatusOf,
 } from '../../../protocols/spark/partitionStatus.ts'
-import type { Rdd } from '../../../protocols/spark/program/types.ts'
+import type { Rdd, RddAction } from '../../../protocols/spark/program/types.ts'
 import {
   rddBlockId,
   type SparkDriverState,
@@ -13,7 +13,7 @@ import {
   sparkDriverOf,
   sparkExecutorOf,
 } from '../../../protocols/spark/state.ts'
-import { formatActionValue, formatRecordForFigure } from './recordText.ts'
+import { formatActionValue, formatRecordForFigure, formatShuffleBlock } from './recordText.ts'
 import { assignRddsToStages } from './stageHeaders.ts'
 
 /** The facts about a whole run that decide the order and width of the columns, so that stepping does not move them. */
@@ -23,6 +23,8 @@ export interface LineageOutline {
   readonly actionRdds: ReadonlySet<number>
   /** The first records of each RDD as text, by RDD id. */
   readonly recordTexts: readonly (readonly string[])[]
+  /** The blocks of all shuffle files as text, by shuffle number. */
+  readonly shuffleBlockTexts: ReadonlyMap<number | null, readonly string[]>
 }
 
 export interface LineageModel extends SparkDataStatus {
@@ -44,7 +46,13 @@ export function buildLineageOutline(world: World<SparkState>): LineageOutline {
   const recordTexts = rdds.map((rdd) =>
     listPartitionStatuses(data, rdd).flatMap((status) => status?.records?.sample.map(formatRecordForFigure) ?? []),
   )
-  return { rdds, actionRdds: new Set(jobs.map(({ action }) => action.rdd)), recordTexts }
+  const shuffleBlockTexts = new Map<number | null, string[]>()
+  for (const { task, blocks } of data.shuffleFiles.values())
+    shuffleBlockTexts.set(task.shuffle, [
+      ...(shuffleBlockTexts.get(task.shuffle) ?? []),
+      ...blocks.map(formatShuffleBlock),
+    ])
+  return { rdds, actionRdds: new Set(jobs.map(({ action }) => action.rdd)), recordTexts, shuffleBlockTexts }
 }
 
 export function buildLineageModel(world: World<SparkState>): LineageModel {
@@ -64,11 +72,19 @@ export function buildLineageModel(world: World<SparkState>): LineageModel {
   }
 }
 
-function listResults({ results, tasks, stages, jobs, rdds }: SparkDriverState): LineageModel['results'] {
-  // A task carries the results of all earlier actions, so their number identifies the task's own action.
-  const stageOfAction = new Map(Object.values(tasks).map(({ task }) => [task.results.length, stages[task.stage]]))
+/** Returns the actions that have launched a task, by their index in the driver's results. */
+export function findLaunchedActions({ tasks, stages, jobs }: SparkDriverState): Map<number, RddAction | undefined> {
+  // A task carries the results of all earlier actions, so their number is the index of its own action.
+  return new Map(
+    Object.values(tasks).map(({ task }) => [task.results.length, jobs[stages[task.stage]?.job ?? -1]?.action]),
+  )
+}
+
+function listResults(driver: SparkDriverState): LineageModel['results'] {
+  const { results, rdds } = driver
+  const actions = findLaunchedActions(driver)
   return results.map((value, index) => {
-    const action = jobs[stageOfAction.get(index)?.job ?? -1]?.action
+    const action = actions.get(index)
     // An action such as `take(0)` needs no task.
     if (action === undefined) return { call: `action ${index + 1}`, value: formatActionValue(value, true) }
     const { operation, rdd, count = '' } = action

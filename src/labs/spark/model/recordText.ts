@@ -26,6 +26,14 @@ export function formatActionValue(value: SparkRecord, isList: boolean): string {
   return isList && Array.isArray(value) ? formatList(value, formatRecordForFigure) : formatRecordForFigure(value)
 }
 
+/** Writes a block of a shuffle file on one line. Equal records are counted, as in "3 × (frog, 1)". */
+export function formatShuffleBlock({ count, sample }: RecordSample): string {
+  if (count > sample.length) return formatCount(count, 'record')
+  const counts = new Map<string, number>()
+  for (const text of sample.map(formatRecordForFigure)) counts.set(text, (counts.get(text) ?? 0) + 1)
+  return [...counts].map(([text, times]) => (times > 1 ? `${times} × ${text}` : text)).join(', ')
+}
+
 /** Fits a partition into `maxLines` lines: its first records, and a line that counts the others. */
 export function listRecordLines(
   { count, sample }: RecordSample,

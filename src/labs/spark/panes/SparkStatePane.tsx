@@ -15,6 +15,7 @@ import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { SparkActionBar } from '../controls/SparkActionBar.tsx'
 import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
+import { findLaunchedActions } from '../model/lineageModel.ts'
 import { formatRecordForFigure } from '../model/recordText.ts'
 import styles from './panes.module.css'
 
@@ -134,12 +135,10 @@ function ExecutorFields({
   )
 }
 
-function ActionResults({ driver: { results, tasks, stages, jobs } }: { driver: SparkDriverState }) {
+function ActionResults({ driver }: { driver: SparkDriverState }) {
+  const { results } = driver
   if (results.length === 0) return null
-  // A task carries the results of all earlier actions, so their number is the index of its own action.
-  const actions = new Map(
-    Object.values(tasks).map(({ task }) => [task.results.length, jobs[stages[task.stage]?.job ?? -1]?.action]),
-  )
+  const actions = findLaunchedActions(driver)
   return (
     <section className={styles.section} data-action-results>
       <h2>Results of actions</h2>

@@ -4,7 +4,11 @@ import { layOutSparkNodes } from '../../../../src/labs/spark/layout/clusterRow.t
 import { layOutDependencyArrows } from '../../../../src/labs/spark/layout/dependencyArrows.ts'
 import { layOutLineage } from '../../../../src/labs/spark/layout/lineageLayout.ts'
 import { buildLineageModel, buildLineageOutline } from '../../../../src/labs/spark/model/lineageModel.ts'
-import { formatRecordForFigure, listRecordLines } from '../../../../src/labs/spark/model/recordText.ts'
+import {
+  formatRecordForFigure,
+  formatShuffleBlock,
+  listRecordLines,
+} from '../../../../src/labs/spark/model/recordText.ts'
 import { loadSparkProtocol } from '../../../../src/protocols/spark/protocol.ts'
 import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
 import { read, recorded } from '../../../support/scenarios.ts'
@@ -51,6 +55,22 @@ describe('the lineage graph', { tags: ['slow'] }, () => {
     const shuffle = [0, 1, 2].flatMap((source) => [`2.${source}>3.0`, `2.${source}>3.1`])
     expect(links).toEqual(['0.0>2.0', '0.1>2.1', '1.0>2.2', ...shuffle])
     expect(files.map(({ blocks }) => blocks.length)).toEqual([2, 2, 2])
+  })
+
+  test('the columns of a stage with two parent stages are next to each other', () => {
+    const { at } = recordProgram(`${pairs(2)}.reduceByKey((a) => a).join(${pairs(2)}.partitionBy(2)).count()`)
+    expect(at().layout.headers.map(({ stage }) => stage.id)).toEqual([0, 1, 2])
+  })
+
+  test('a shuffle file shows its records if they fit, and counts equal records', () => {
+    const shuffle = (operation) =>
+      recordProgram(`sc.parallelize([['a', 1], ['a', 1], ['a', 1]], 1).${operation}.count()`)
+    const textsOf = ({ at }) => [...at().model.shuffleFiles.values()][0].blocks.map(formatShuffleBlock)
+    const grouped = shuffle('groupByKey()')
+    expect(textsOf(grouped)).toEqual(['3 × (a, 1)'])
+    expect(textsOf(shuffle('reduceByKey((a, b) => a + b)'))).toEqual(['(a, 3)'])
+    expect(grouped.at().files[0].showsRecords).toBe(true)
+    expect(grouped.at({ width: 300, height: 240 }).files[0].showsRecords).toBe(false)
   })
 
   test('a second job shows its skipped stage, and each result names its action', () => {
