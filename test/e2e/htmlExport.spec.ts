@@ -9,6 +9,8 @@ for (const { place, step, steps } of [
   { place: '#/mapreduce/mapreduce-average', step: 0, steps: 114 },
   // This protocol runs in the interpreter, and its key steps open the logical time diagram.
   { place: '#/custom/custom-logical-clocks/4/all-messages', step: 4, steps: 18 },
+  // The Spark lab loads its own interpreter module.
+  { place: '#/spark/spark-lazy/4/all-messages', step: 4, steps: 24 },
 ]) {
   test(`the exported file of ${place} opens from disk without a network, and steps to its end`, async ({
     page,
