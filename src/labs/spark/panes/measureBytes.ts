@@ -5,7 +5,7 @@ import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/c
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import type { ByteComparisonKind } from './comparedRuns.ts'
 
-export interface MeasuredRun {
+interface MeasuredRun {
   readonly label: string
   /** Undefined for MapReduce. */
   readonly program?: string

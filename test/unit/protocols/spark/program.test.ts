@@ -132,7 +132,7 @@ describe('the lineage', () => {
     ['sc.parallelize([]).groupByKey()', '3 hash shuffle'],
   ])('%s has the partitions, partitioner and dependencies %s', (call, expected) => {
     const rdd = lastRdd(`${PAIRS}const hashed = pairs.partitionBy(4), f = (x) => x\n${call}`)
-    expect(`${rdd.partitions} ${rdd.partitioner} ${rdd.dependencies.map(({ kind }) => kind)}`).toBe(expected)
+    expect(`${rdd.partitions} ${rdd.partitioner} ${rdd.dependencies.map(({ kind }) => kind).join()}`).toBe(expected)
   })
 
   test('has variable names, lines and iterations', () => {
