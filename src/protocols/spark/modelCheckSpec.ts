@@ -1,6 +1,5 @@
 import type { ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { SparkMessage, SparkTimer } from './messages.ts'
-import { createExecutorWorkBudget } from './program/workBudget.ts'
 import { SPARK_DRIVER, type SparkState } from './state.ts'
 
 const TIMER_CATEGORIES: Readonly<Record<SparkTimer['kind'], TimerCategory>> = {
@@ -15,11 +14,8 @@ export const SPARK_MODEL_CHECK_SPEC: ModelCheckSpec<SparkState, SparkMessage, Sp
   ignoresOperations: true,
   classifyTimer: ({ kind }) => TIMER_CATEGORIES[kind],
   isHeartbeat: ({ kind }) => kind === 'restartExecutor',
-  // No handler or invariant reads the lists of past tasks. The work budget only stops a program that runs too long.
-  canonicalState: (state) =>
-    state.role === 'driver'
-      ? { ...state, tasks: {} }
-      : { ...state, history: {}, workBudget: createExecutorWorkBudget() },
+  // No handler or invariant reads the lists of past tasks.
+  canonicalState: (state) => (state.role === 'driver' ? { ...state, tasks: {} } : { ...state, history: {} }),
   allows: ({ do: verb, node }) => verb !== 'crash' || node !== SPARK_DRIVER,
   rules: [
     'The model checker crashes only executors, because a crash of the driver ends the program.',

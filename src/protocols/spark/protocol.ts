@@ -83,7 +83,6 @@ const sparkProtocol: SparkProtocol = {
       'sequence',
       'outcome',
       'history',
-      'workBudget',
     ],
   },
   tableFields: ['tasks', 'history', 'blockHistory', 'mapOutputs', 'shuffleFiles'],

@@ -1,5 +1,4 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { SandboxWorkBudget } from '../../sandbox/failures.ts'
 import type { Rdd, RddAction, SparkProgram, SparkRecords } from './program/types.ts'
 
 export const SPARK_DRIVER = 'driver'
@@ -175,8 +174,6 @@ export interface SparkExecutorState {
   shuffleFiles: Record<string, readonly SparkRecords[]>
   /** The outcome of the latest task, which is sent again if the driver did not receive it. */
   outcome: TaskOutcome | null
-  /** The work that the program's functions may still do on this executor. */
-  workBudget: SandboxWorkBudget
   /** The finished tasks, by id. Only the views and the result read this field, so it outlasts a crash. */
   history: Record<string, TaskReport>
 }

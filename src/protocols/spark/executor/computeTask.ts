@@ -27,7 +27,7 @@ export function computeSparkTask(
   program: SparkProgram,
   runBudget: SandboxWorkBudget,
 ): TaskReport {
-  const paused = runSparkProgram(program, task.results, state.workBudget, runBudget)
+  const paused = runSparkProgram(program, task.results, runBudget)
   const { perTask, perTaskItem, perRecord, perResultCharacter } = SPARK_SIMULATION_WORK
   const items = task.inputs.length + task.computes.length
   const taskWork = perTask + perTaskItem * items + perResultCharacter * paused.resultCharacters

@@ -3,7 +3,6 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkCommand, SparkHandlerContext, SparkMessage, SparkTimer } from '../messages.ts'
 import { executorInSentence, formatSparkTask } from '../phrases.ts'
 import type { SparkProgram, SparkRecords } from '../program/types.ts'
-import { createExecutorWorkBudget } from '../program/workBudget.ts'
 import { type SparkSettings, sparkRunBudgetOf, sparkTaskDuration } from '../settings.ts'
 import {
   type RunningSparkTask,
@@ -21,7 +20,6 @@ const createEmptyMemory = () => ({
   outcome: null,
   cache: {},
   shuffleFiles: {},
-  workBudget: createExecutorWorkBudget(),
 })
 
 export function createSparkExecutorState(): SparkExecutorState {

@@ -13,6 +13,4 @@ export const SPARK_PROGRAM_LIMITS = {
    * partition. Its limit grows with its input, so that an infinite loop over little data is stopped early.
    */
   workPerCall: { base: 40_000_000, perCharacter: 500, max: 200_000_000 },
-  /** For all tasks of one executor together. Unlike the lower limit in workBudget.ts, it applies in the model checker. */
-  workPerRun: 2_000_000_000,
 } as const

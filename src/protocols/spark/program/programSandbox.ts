@@ -37,18 +37,18 @@ export async function loadSparkSandbox(): Promise<void> {
 
 /**
  * Runs the program up to its first action that has no result in `results`. The outcome is cached, so every task can
- * call this function. The methods of the returned state subtract their work from each of the `budgets`.
+ * call this function. The methods of the returned state subtract their work from the `budget`, if given.
  */
 export function runSparkProgram(
   program: SparkProgram,
   results: SparkRecords,
-  ...budgets: readonly SandboxWorkBudget[]
+  budget?: SandboxWorkBudget,
 ): SparkProgramState {
   const resultsJson = jsonByResults.get(results) ?? JSON.stringify(results)
   if (Object.isFrozen(results)) jsonByResults.set(results, resultsJson)
   const { rdds, action, calls, snapshot, replayWork } = getPause(program, resultsJson)
   const charge = ({ line }: Rdd | RddAction, work: number) => {
-    for (const budget of budgets) chargeSparkWork(budget, work, line)
+    if (budget !== undefined) chargeSparkWork(budget, work, line)
   }
   const runnerOf =
     (owner: Rdd | RddAction): SparkFunctionRunner =>

@@ -54,7 +54,10 @@ class RDD {
   mapValues(f) { return transform('mapValues', [this], { apply: checkFunction('mapValues', f, '(x) => x + 1') }) }
   keys() { return transform('keys', [this]) }
   values() { return transform('values', [this]) }
-  union(other) { return transform('union', [this, other]) }
+  union(other, ...more) {
+    if (more.length > 0) refuse('union takes one RDD', 'To combine three RDDs, write a.union(b).union(c).')
+    return transform('union', [this, other])
+  }
   distinct(partitions) { return transform('distinct', [this], { partitions }) }
   groupByKey(partitions) { return transform('groupByKey', [this], { partitions }) }
   reduceByKey(f, partitions) { return transform('reduceByKey', [this], { partitions, apply: checkFunction('reduceByKey', f, '(a, b) => a + b') }) }

@@ -1,6 +1,5 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
-import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 
 /**
  * For the driver and all executors together, however often the program is submitted. It takes a few seconds, and allows
@@ -21,7 +20,6 @@ export const SPARK_SIMULATION_WORK = {
 } as const
 
 export const createSparkWorkBudget = (): SandboxWorkBudget => ({ remaining: MAX_TOTAL_WORK })
-export const createExecutorWorkBudget = (): SandboxWorkBudget => ({ remaining: SPARK_PROGRAM_LIMITS.workPerRun })
 
 /** Subtracts `work` from the budget. If the budget is exceeded, the error names `line` of the program. */
 export function chargeSparkWork(budget: SandboxWorkBudget, work: number, line: number | undefined): void {

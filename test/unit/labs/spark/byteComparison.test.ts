@@ -1,19 +1,20 @@
-import { beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { findByteComparisonKind } from '../../../../src/labs/spark/panes/comparedRuns.ts'
 import { measureByteComparison, toMapReducePageRank } from '../../../../src/labs/spark/panes/measureBytes.ts'
 import { prepareScenario } from '../../../../src/protocols/prepareScenario.ts'
-import { getLoadedProtocol, loadProtocol } from '../../../../src/protocols/registry.ts'
-import { publicScenario } from '../../../support/scenarios.ts'
-
-vi.mock('../../../../src/store/loading/builtInScenarios.ts', () => ({
-  getCachedBuiltInScenario: (name) => publicScenario(name),
-  loadBuiltInScenario: async (name) => ({ ok: true, scenario: await prepareScenario(publicScenario(name)) }),
-}))
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { loadBuiltInScenario } from '../../../../src/store/loading/builtInScenarios.ts'
+import { publicScenario, publicText } from '../../../support/scenarios.ts'
 
 const run = async (scenario) => simulate(getLoadedProtocol(scenario.lab), await prepareScenario(scenario))
 
-beforeAll(() => Promise.all([loadProtocol('spark'), loadProtocol('mapreduce')]))
+beforeAll(async () => {
+  vi.stubGlobal('document', { baseURI: 'http://localhost/' })
+  vi.stubGlobal('fetch', async (address) => new Response(publicText(String(address).replace(/^.*\/(.*)\.json$/, '$1'))))
+  await loadBuiltInScenario('spark-pagerank')
+})
+afterAll(() => vi.unstubAllGlobals())
 
 test('the compared MapReduce chain computes the same ranks as Spark', { tags: ['slow'] }, async () => {
   const lesson = publicScenario('spark-pagerank')

@@ -243,3 +243,7 @@ test('PageRank over 10,000 links fits the limits, and its work grows linearly', 
   })
   expect(large / small).toBeLessThan(13)
 })
+
+test('union refuses a second argument instead of ignoring it', () => {
+  expect(() => run(`${PAIRS}pairs.union(pairs, pairs).count()`)).toThrow(UserCodeError)
+})
