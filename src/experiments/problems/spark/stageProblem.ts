@@ -98,7 +98,7 @@ export function generateStageProblem(seed: number): PracticeProblem {
       claim: `Each of the ${answer.stages} stages ran one task for each of its ${partitions} partitions, so the job ran *${answer.tasks} tasks*.`,
     },
   ]
-  const rules = `Every RDD has ${partitions} partitions, and no task fails. All operations that group, join or partition by key use the same hash partitioner. As in Spark’s Scala API, they shuffle only the inputs that do not have this partitioner yet. An RDD has a wide dependency if its operation shuffles an input. Write 3 for rdd3.`
+  const rules = `Every RDD has ${partitions} partitions, and no task fails. All operations that group, join or partition by key use the same hash partitioner. They shuffle only the inputs that do not have this partitioner yet, and their result has it. filter and mapValues keep the partitioner, but map loses it. An RDD has a wide dependency if its operation shuffles an input. Enter each RDD as the number in its name.`
   return {
     type: TYPE,
     seed,
