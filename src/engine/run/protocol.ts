@@ -216,6 +216,8 @@ interface ProtocolDisplay {
   parameters?(scenario: Scenario): Readonly<Record<string, string>>
   /** Returns the code that the user can edit, so that the title of an edited run can report a change to it. */
   editableCode?(scenario: Scenario): string
+  /** Names a change to that code which the lab recognizes, such as "Without cache()". It starts the run's title. */
+  nameCodeChange?(edited: Scenario, original: Scenario): string | undefined
   /** Returns result fields that describe the scenario itself, such as the names behind its numeric identifiers. */
   legend?(scenario: Scenario): Record<string, unknown>
 }

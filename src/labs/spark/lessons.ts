@@ -1,5 +1,10 @@
-import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import { type SparkState, sparkDriverOf } from '../../protocols/spark/state.ts'
+import { summarizeRun } from '../../scene/runSummary.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import type { LabLessons, Lesson, LessonLink, LessonSuggestion } from '../lesson.ts'
 import { addNextLessonLinks } from '../lessonSequence.ts'
+import { describeRepeatedSparkWork } from './model/repeatedWork.ts'
 
 const PAPER = 'Spark paper'
 const STACK: LessonLink = { title: 'The whole stack', path: '/stack' }
@@ -8,6 +13,34 @@ const CRASH_AN_EXECUTOR: LessonSuggestion = {
   question: 'A cached partition has no replica. What happens if its executor crashes?',
   label: 'See an executor crash',
   path: '/spark/spark-recovery',
+}
+
+const CRASH_A_WORKER: LessonSuggestion = {
+  question: 'Which tasks does MapReduce run again when a worker crashes?',
+  label: 'See a worker crash',
+  path: '/mapreduce/mapreduce-worker-crash',
+}
+
+const FALLBACK: LabLessons['fallback'] = {
+  suggestion: {
+    question: 'How much work does cache() save when a program uses an RDD many times?',
+    label: 'Open PageRank',
+    path: '/spark/spark-pagerank',
+  },
+  next: { title: 'Lazy evaluation', path: '/spark/spark-lazy' },
+}
+
+/** Adds the repeated work to the common summary, and suggests an experiment that the user has not just done. */
+function summarizeEditedRun({ recording, protocol, scenario }: LoadedRun): Lesson {
+  const world = recording.frame(recording.length) as World<SparkState>
+  const hasCrash = recording.steps.some(({ kind }) => kind === 'crash')
+  const hasCache = sparkDriverOf(world).rdds.some(({ isCached }) => isCached)
+  return {
+    subject: scenario.title,
+    summary: [describeRepeatedSparkWork(world), summarizeRun(recording, protocol, scenario)].filter(Boolean).join(' '),
+    suggestion: hasCrash ? CRASH_A_WORKER : hasCache ? CRASH_AN_EXECUTOR : FALLBACK.suggestion,
+    next: FALLBACK.next,
+  }
 }
 
 export const sparkLessons: LabLessons = {
@@ -25,7 +58,7 @@ export const sparkLessons: LabLessons = {
         subject: 'Narrow and wide dependencies',
         source: `${PAPER}, section 4`,
         summary:
-          'A wide dependency needs a shuffle, and each shuffle ends a stage. A join is narrow if both inputs have the same partitioner, because equal keys are already in matching partitions.',
+          'Each shuffle ends a stage. join and reduceByKey need no shuffle if their inputs already have the right partitioner. mapValues keeps the partitioner, but map loses it.',
         suggestion: {
           question: 'PageRank joins the same links in every iteration. How many shuffles does an iteration need?',
           label: 'Open PageRank',
@@ -79,14 +112,11 @@ export const sparkLessons: LabLessons = {
         source: `${PAPER}, section 5.1`,
         summary:
           'A crashed executor loses its cached partitions and its shuffle files. The lineage says how to compute them again, so Spark needs no replicas and repeats only the lost work.',
-        suggestion: {
-          question: 'Which tasks does MapReduce run again when a worker crashes?',
-          label: 'See a worker crash',
-          path: '/mapreduce/mapreduce-worker-crash',
-        },
+        suggestion: CRASH_A_WORKER,
       },
     },
     STACK,
   ),
-  fallback: { suggestion: CRASH_AN_EXECUTOR, next: { title: 'Lazy evaluation', path: '/spark/spark-lazy' } },
+  forEdited: summarizeEditedRun,
+  fallback: FALLBACK,
 }

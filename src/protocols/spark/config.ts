@@ -11,3 +11,6 @@ export interface SparkConfig {
 export function sparkExecutorNames({ executors }: Pick<SparkConfig, 'executors'>): readonly string[] {
   return typeof executors === 'number' ? Array.from({ length: executors }, (_, i) => `E${i + 1}`) : executors
 }
+
+/** Also removes the line of a call that is on a line of its own. */
+export const withoutCacheCalls = (program: string): string => program.replace(/\s*\.cache\(\s*\)/g, '')

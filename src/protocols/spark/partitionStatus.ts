@@ -24,6 +24,10 @@ export interface RddPartitionStatus {
   readonly recomputed: PlannedPartition['recomputed']
   /** The executor that lost the partition. It stays set after the recomputation. */
   readonly lostOn: string | null
+  /** Whether the task put the records into the cache or into a shuffle file. */
+  readonly wasStored: boolean
+  /** Whether the task's executor has crashed since the task ran. */
+  readonly isExecutorLost: boolean
 }
 
 interface ShuffleFileStatus {
@@ -58,7 +62,15 @@ export function sparkDataStatusOf(world: World<SparkState>): SparkDataStatus {
       const status = report === undefined ? 'computing' : finished
       const records = report?.computed[i] ?? earlier?.records ?? null
       const lostOn = status === 'lost' ? task.executor : (earlier?.lostOn ?? null)
-      partitions.set(rddBlockId(rdd, partition), { status, task, records, recomputed, lostOn })
+      partitions.set(rddBlockId(rdd, partition), {
+        status,
+        task,
+        records,
+        recomputed,
+        lostOn,
+        wasStored,
+        isExecutorLost: isLost,
+      })
     })
     if (report === undefined || task.shuffle === null) continue
     const id = shuffleFileId(task.shuffle, task.partition)

@@ -6,11 +6,12 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { createSourceListing } from '../sourceListing.ts'
-import { type SparkConfig, sparkExecutorNames } from './config.ts'
+import { type SparkConfig, sparkExecutorNames, withoutCacheCalls } from './config.ts'
 import { createSparkDriverRole, createSparkDriverState } from './driver/role.ts'
 import { createSparkExecutorRole, createSparkExecutorState } from './executor/role.ts'
 import { sparkScenarioFormat } from './format.ts'
 import { formatSparkMessageLabel, type SparkCommand, type SparkMessage, type SparkTimer } from './messages.ts'
+import { outlineSparkRun } from './milestones.ts'
 import { SPARK_MODEL_CHECK_SPEC } from './modelCheckSpec.ts'
 import { loadSparkSandbox } from './program/programSandbox.ts'
 import { sparkProgress } from './progress.ts'
@@ -60,9 +61,11 @@ const sparkProtocol: SparkProtocol = {
   script: { checkPreconditions },
   progress: sparkProgress,
   checking: { modelCheckSpec: () => SPARK_MODEL_CHECK_SPEC },
-  narration: { isLossRoutine: ({ kind }) => kind === 'restartExecutor' },
+  narration: { isLossRoutine: ({ kind }) => kind === 'restartExecutor', outline: outlineSparkRun },
   display: {
     editableCode: (scenario) => configOf(scenario).program,
+    nameCodeChange: (edited, original) =>
+      configOf(edited).program === withoutCacheCalls(configOf(original).program) ? 'Without cache()' : undefined,
     parameters: (scenario) => ({ executors: formatCount(sparkExecutorNames(configOf(scenario)).length, 'executor') }),
     fieldLabels: {
       rdds: 'lineage',

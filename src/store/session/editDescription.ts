@@ -23,6 +23,9 @@ export function withEditDescription(protocol: AnyProtocol, edited: Scenario, ori
   const changes = [...findParameterChanges(protocol, edited, original), ...restoredLines(protocol, edited, original)]
   const from = `“${original.title}”`
   if (hasEditedCode(protocol, edited, original)) {
+    const change = protocol.display?.nameCodeChange?.(edited, original)
+    if (change !== undefined)
+      return { ...edited, title: `${change}: ${from}`, summary: `This is ${from} with a changed program.` }
     const title = `Your code, based on ${from}`
     return { ...edited, title, summary: 'This run shows your code. Step forward to watch the nodes run it.' }
   }

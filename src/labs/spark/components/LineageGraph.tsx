@@ -2,7 +2,12 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { LineageLayout } from '../layout/lineageLayout.ts'
 import type { LineageModel, LineageOutline } from '../model/lineageModel.ts'
-import { describeLoopIteration, describeStageProgress } from '../model/stageHeaders.ts'
+import {
+  describeLoopIteration,
+  describeStageCacheUse,
+  describeStageProgress,
+  listStageTitles,
+} from '../model/stageHeaders.ts'
 import { DependencyArrows } from './DependencyArrows.tsx'
 import styles from './lineage.module.css'
 import { RddColumn } from './RddColumn.tsx'
@@ -53,11 +58,16 @@ export function LineageGraph({ outline, model, layout, chosen }: LineageGraphPro
 
 function StageHeaders({ outline, model, layout }: LineageGraphProps) {
   return layout.headers.map(({ stage, x, width, columns }) => {
-    const title = `Stage ${stage.id}`
+    const fits = (text: string) => estimateTextWidth(text, 13) + 12 <= width
+    const titles = listStageTitles(stage, model.driver, outline.jobCount)
+    const title = titles.find((text) => fits(`${text} ${stage.status}`)) ?? titles.at(-1)
+    const cacheUse = describeStageCacheUse(stage, model.driver)
     const progress = describeStageProgress(stage, model.driver)
     const iteration = columns.map(({ rdd }) => describeLoopIteration(rdd, outline.rdds)).findLast(Boolean)
-    const details = iteration ? [`${iteration} · ${progress}`, iteration, progress] : [progress, stage.status]
-    const detail = details.find((text) => estimateTextWidth(`${title} ${text}`, 13) + 12 <= width)
+    const details = iteration
+      ? [`${iteration} · ${progress}`, iteration, progress]
+      : [cacheUse ? `${progress} · ${cacheUse}` : progress, progress, stage.status]
+    const detail = details.find((text) => fits(`${title} ${text}`))
     return (
       <g key={x} data-spark-stage={stage.id} data-tone={stage.status}>
         <text x={x} y={14}>

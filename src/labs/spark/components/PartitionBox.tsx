@@ -30,8 +30,11 @@ export function PartitionBox({ rect, partition, isFile, namesExecutor }: Partiti
   const status = partition?.status ?? 'pending'
   const sample = partition?.records ?? { count: 0, bytes: 0, sample: [] }
   const maxLines = Math.max(1, Math.floor((rect.height - 3) / MIN_LINE_HEIGHT))
-  const { records, rest } =
-    status === 'cached' || status === 'computed'
+  // Records in the row of a crashed executor would look as if they had survived. Only the input file does.
+  const hidesRecords = status === 'computed' && partition?.isExecutorLost && !isFile
+  const { records, rest } = hidesRecords
+    ? { records: [], rest: 'not stored' }
+    : status === 'cached' || status === 'computed'
       ? listRecordLines(sample, maxLines)
       : { records: [], rest: STATUS_WORDS[status] }
   const center = rectCenter(rect)

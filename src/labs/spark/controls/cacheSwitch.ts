@@ -1,4 +1,4 @@
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { type SparkConfig, withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
@@ -9,9 +9,6 @@ const COUNTERPARTS: Readonly<Record<string, string>> = {
   'spark-pagerank': 'spark-pagerank-no-cache',
   'spark-pagerank-no-cache': 'spark-pagerank',
 }
-
-/** Also removes the line of a call that is on a line of its own. */
-export const withoutCacheCalls = (program: string): string => program.replace(/\s*\.cache\(\s*\)/g, '')
 
 /** Returns the button that removes `cache()` from the program or puts it back, if the program allows either. */
 export function planCacheSwitch(opened: LoadedRun): { readonly label: string; run(): void } | undefined {

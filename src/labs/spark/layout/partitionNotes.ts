@@ -1,7 +1,18 @@
+import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatus.ts'
 import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { describePartitionLocation, type LineageModel } from '../model/lineageModel.ts'
 import type { LineageLayout } from './lineageLayout.ts'
+
+/** Returns the possible notes for a partition, longest first. */
+function listNoteTexts(partition: RddPartitionStatus, isFile: boolean): string[] {
+  const { status, task, lostOn, wasStored, recomputed } = partition
+  const location = describePartitionLocation(partition)
+  if (status === 'cached' && lostOn !== null) return [location, `cached again on ${task.executor}`, 'cached again']
+  if (status !== 'computed' || wasStored || recomputed !== null) return [location]
+  if (isFile) return [`read by ${task.executor}`]
+  return [`passed through ${task.executor}, not stored`, `passed through ${task.executor}`, `via ${task.executor}`]
+}
 
 /**
  * Returns the note above a box, such as "recomputed on E1". One task computes a whole row of its stage, so boxes with
@@ -20,15 +31,22 @@ export function fitPartitionNote(
     if (partition === undefined) return undefined
     const { task, status } = partition
     const isRead = status === 'cached' && model.cacheReads.has(id)
-    return { task, text: isRead ? `read from ${task.executor}’s cache` : describePartitionLocation(partition) }
+    const isFile = slot?.columns[0]?.rdd.operation === 'textFile'
+    const texts = isRead ? [`read from ${task.executor}’s cache`] : listNoteTexts(partition, isFile)
+    // The header names the latest job, which may not have read the file.
+    const job = model.driver.stages[task.stage]?.job
+    const isEarlierRead =
+      isFile && status === 'computed' && job !== model.stageOfRdd.get(slot.columns[0]?.rdd.id ?? -1)?.job
+    return { task, texts: isEarlierRead ? [`${texts[0]} in job ${job}`, ...texts] : texts }
   }
   const note = noteAt(index)
-  const isSame = (other: typeof note) => other?.task.id === note?.task.id && other?.text === note?.text
+  const isSame = (other: typeof note) => other?.task.id === note?.task.id && other?.texts[0] === note?.texts[0]
   if (!hasNotes || note === undefined || isSame(noteAt(index - 1))) return undefined
   let end = index + 1
   while (isSame(noteAt(end))) end++
   const available = (slots[end]?.x ?? width) - (slots[index]?.x ?? 0) - 8
-  return estimateTextWidth(note.text, 13) <= available
-    ? note.text
-    : truncateTextToWidth(`on ${note.task.executor}`, available, 13)
+  return (
+    note.texts.find((text) => estimateTextWidth(text, 13) <= available) ??
+    truncateTextToWidth(`on ${note.task.executor}`, available, 13)
+  )
 }

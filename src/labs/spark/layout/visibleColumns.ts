@@ -93,8 +93,20 @@ export function chooseLineageSlots(
     listPartitionStatuses(model, rdd).some((status) => status?.lostOn || status?.recomputed === 'lost')
   showWhere((column) => column.rdd.isCached && wasLost(column))
   showWhere(wasLost)
+  // An RDD that every iteration reads stays in view, because it shows the effect of cache().
+  const childrenOf = ({ rdd }: LineageColumn) =>
+    merged.filter((child) => child.dependencies.some(({ parent }) => parent === rdd.id))
+  const parentsOfShown = new Set([...shown.keys()].flatMap((column) => column.dependencies.map(({ parent }) => parent)))
+  const reused = others.filter(
+    (column) => !shown.has(column) && parentsOfShown.has(column.rdd.id) && childrenOf(column).length > 2,
+  )
+  showWhere((column) => reused.includes(column))
+  // The neighbors of a reused RDD belong to the first iteration, so they stay folded.
+  const extendsFocus = (column: LineageColumn) =>
+    isNeighbor(column) &&
+    !reused.some((other) => Math.abs(merged.indexOf(other) - merged.indexOf(column)) === 1 && shown.has(other))
   const shownStages = new Set([...shown.keys()].map(({ rdd }) => model.stageOfRdd.get(rdd.id)))
-  showWhere((column) => shownStages.has(model.stageOfRdd.get(column.rdd.id)) && isNeighbor(column))
-  showWhere(isNeighbor)
+  showWhere((column) => shownStages.has(model.stageOfRdd.get(column.rdd.id)) && extendsFocus(column))
+  showWhere(extendsFocus)
   return foldColumns(merged, shown)
 }

@@ -21,6 +21,7 @@ export interface LineageOutline {
   readonly rdds: readonly Rdd[]
   /** The RDDs on which the program calls an action. */
   readonly actionRdds: ReadonlySet<number>
+  readonly jobCount: number
   /** The first records of each RDD as text, by RDD id. */
   readonly recordTexts: readonly (readonly string[])[]
   /** The blocks of all shuffle files as text, by shuffle number. */
@@ -52,7 +53,13 @@ export function buildLineageOutline(world: World<SparkState>): LineageOutline {
       ...(shuffleBlockTexts.get(task.shuffle) ?? []),
       ...blocks.map(formatShuffleBlock),
     ])
-  return { rdds, actionRdds: new Set(jobs.map(({ action }) => action.rdd)), recordTexts, shuffleBlockTexts }
+  return {
+    rdds,
+    actionRdds: new Set(jobs.map(({ action }) => action.rdd)),
+    jobCount: jobs.length,
+    recordTexts,
+    shuffleBlockTexts,
+  }
 }
 
 export function buildLineageModel(world: World<SparkState>): LineageModel {
@@ -115,6 +122,7 @@ export function isPartitionRecomputed(partition: RddPartitionStatus | undefined)
 export function describePartitionLocation(partition: RddPartitionStatus): string {
   const { status, task } = partition
   if (status === 'lost') return `lost on ${task.executor}`
+  if (status === 'cached' && partition.lostOn !== null) return `recomputed and cached again on ${task.executor}`
   if (isPartitionRecomputed(partition))
     return `${status === 'computing' ? 'recomputing' : 'recomputed'} on ${task.executor}`
   return `${status === 'cached' ? 'cached ' : ''}on ${task.executor}`

@@ -19,11 +19,32 @@ export function assignRddsToStages({ rdds, stages }: SparkDriverState): Map<numb
       const readsCache = rdd.isCached && earlier !== undefined
       if (readsCache && isInSameJob && id !== stage.rdd) return
       assigned.set(id, stage)
-      if (!readsCache) for (const { kind, parent } of rdd.dependencies) if (kind === 'narrow') visit(parent)
+      // A later job takes over the whole narrow chain. Otherwise the cache would look like a stage boundary.
+      if (readsCache && isInSameJob) return
+      for (const { kind, parent } of rdd.dependencies) if (kind === 'narrow') visit(parent)
     }
     visit(stage.rdd)
   }
   return assigned
+}
+
+/** Returns the titles for a stage's header, longest first. They name the job only if the program has several jobs. */
+export function listStageTitles(stage: SparkStage, { jobs }: SparkDriverState, jobCount: number): string[] {
+  const title = `Stage ${stage.id}`
+  if (jobCount < 2) return [title]
+  const job = `Job ${stage.job}`
+  return [`${job}: ${jobs[stage.job]?.action.operation}() · ${title}`, `${job} · ${title}`, title]
+}
+
+/** Returns "reads “links” from the cache" if every task of the stage does so, or else undefined. */
+export function describeStageCacheUse(stage: SparkStage, { tasks, rdds }: SparkDriverState): string | undefined {
+  const reads = Object.values(tasks)
+    .filter(({ task }) => task.stage === stage.id)
+    .map(({ task }) => task.inputs.find(({ block }) => block === null))
+  const [first] = reads
+  if (first === undefined || reads.includes(undefined)) return undefined
+  const name = rdds[first.rdd]?.name
+  return `reads ${name ? `“${name}”` : 'its input'} from the cache`
 }
 
 /** Returns a stage's progress for its header, such as "2 of 3 tasks done". */

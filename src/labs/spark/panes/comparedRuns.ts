@@ -1,7 +1,6 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { type SparkConfig, withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import { withoutCacheCalls } from '../controls/cacheSwitch.ts'
 
 export type ByteComparisonKind = 'pageRank' | 'wordCount'
 

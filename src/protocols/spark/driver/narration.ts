@@ -80,7 +80,7 @@ export function explainLaunches(state: SparkDriverState, tasks: readonly SparkTa
     ? ', to compute only the missing data'
     : cached === undefined
       ? ''
-      : `${tasks.length > 1 ? ' on the executors' : ','} where ${formatRddName(state.rdds[cached.rdd] as Rdd)} is cached`
+      : `${tasks.length > 1 ? ' on the executors that' : ', which'} cached ${formatRddName(state.rdds[cached.rdd] as Rdd)} earlier`
   ctx.explain?.({ says: say`${THE_DRIVER} launches ${launched}${reason}` })
 }
 

@@ -61,11 +61,13 @@ export function explainTaskReport(
   const repeated = computes.findLast(({ recomputed }) => recomputed === 'notCached')
   for (const item of [...computes, lost ?? task]) ctx.explain?.({ line: sparkProgramLineId(rddOf(item).line) })
   if (lost?.isCached) ctx.announce?.({ milestone: sparkMilestones.cacheRecomputed(lost.rdd, lost.partition) })
+  else if (repeated !== undefined && task.shuffle === null && task.partition === 0)
+    ctx.announce?.({ milestone: sparkMilestones.computedAgain(task.stage) })
   if (!ctx.explain) return
 
   let work = say`computes ${changedValueInSentence(nameOf(task))}`
   if (lost !== undefined)
-    work = say`follows the lineage and ${changedValueInSentence(`recomputes ${nameOf(lost)}`)}, which was lost`
+    work = say`follows the lineage and ${changedValueInSentence(`recomputes ${nameOf(lost)}`)}, which was lost${lost.isCached ? ', and caches it again' : ''}`
   else if (repeated !== undefined)
     work = say`${changedValueInSentence(`computes ${nameOf(repeated)} again`)}, because it was not cached`
   else if (cached !== undefined)

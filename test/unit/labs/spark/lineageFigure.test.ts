@@ -83,6 +83,11 @@ describe('the lineage graph', { tags: ['slow'] }, () => {
     expect(model.results[2]).toEqual({ call: 'sums.count()', value: '3' })
   })
 
+  test('a cache does not divide the stage of a later job', () => {
+    const { at } = recordProgram(`const a = ${pairs(3)}\nconst b = a.map((x) => x).cache()\nb.count()\nb.collect()`)
+    expect(at().layout.headers.map(({ stage, columns }) => [stage.job, columns.length])).toEqual([[1, 2]])
+  })
+
   test('a long loop folds, and keeps the cached RDD that the current iteration reads', () => {
     const { at } = recordProgram(`const links = ${pairs(2)}.partitionBy(2).cache()
       let ranks = links.mapValues(() => 1)
