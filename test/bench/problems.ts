@@ -9,16 +9,16 @@ const SEEDS = 200
 /** Times generating and drawing a problem. A generator retries dull instances, so some seeds take longer than others. */
 export async function measureProblemGeneration(type: ProblemType) {
   const generate = await type.load()
-  let slowest_ms = 0
-  for (let seed = 0; seed < SEEDS; seed++) {
-    // The faster of two runs leaves out compilation and most garbage collection.
-    const times_ms = [0, 1].map(() => {
+  const timeEverySeed = () =>
+    Array.from({ length: SEEDS }, (_, seed) => {
       const start_ns = cpu_ns()
       generate(seed).draw()
       return (cpu_ns() - start_ns) / 1e6
     })
-    slowest_ms = Math.max(slowest_ms, Math.min(...times_ms))
-  }
+  // The faster of two passes leaves out compilation and most garbage collection. Repeating a seed at once would instead
+  // measure the sandbox's cache.
+  const [first, second] = [timeEverySeed(), timeEverySeed()]
+  const slowest_ms = Math.max(...first.map((time_ms, seed) => Math.min(time_ms, second[seed])))
   const baseline = createBaselineHoldLoop(1000)
   let seed = 0
   const { ratio, subject_ns } = compareWithBaseline(
