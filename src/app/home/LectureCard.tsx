@@ -2,12 +2,16 @@ import { ArrowRight } from 'lucide-react'
 import styles from './LectureCard.module.css'
 import type { LectureOutline } from './thumbnailData.ts'
 
-/** The card lists only the sections with the most stops, so that their titles fit in one row. */
+/** The card lists only a few sections, so that their titles fit in one row. */
 const MAX_LISTED_SECTIONS = 4
 
-function listMainSections({ sections }: LectureOutline): string[] {
-  const largest = sections.toSorted((a, b) => b.stops.length - a.stops.length).slice(0, MAX_LISTED_SECTIONS)
-  return sections.filter((section) => largest.includes(section)).map(({ title }) => title)
+/** Prefers the sections that the lecture's summary names, and then those with the most stops. */
+function listMainSections({ sections, summary = '' }: LectureOutline): string[] {
+  const isNamed = (title: string) => Number(summary.includes(title))
+  const listed = sections
+    .toSorted((a, b) => isNamed(b.title) - isNamed(a.title) || b.stops.length - a.stops.length)
+    .slice(0, MAX_LISTED_SECTIONS)
+  return sections.filter((section) => listed.includes(section)).map(({ title }) => title)
 }
 
 export function LectureCard({ lecture }: { lecture: LectureOutline }) {
