@@ -34,7 +34,7 @@ const runs = samplesByLab<{ scenario: string; node?: string }>(
 const LABS_WITHOUT_FAULTS = ['threads']
 
 /** The first key step of the exported run with its delayed message, for the labs where it is not step 0. */
-const FIRST_KEY_STEPS: Partial<Record<string, number>> = { mesos: 10, mapreduce: 35, stack: 124 }
+const FIRST_KEY_STEPS: Partial<Record<string, number>> = { mesos: 10, mapreduce: 35, spark: 3, stack: 124 }
 
 const step = async (page: Page) => Number(await page.locator('main').getAttribute('data-step'))
 const narration = (page: Page) => common.narration(page)
@@ -49,6 +49,9 @@ async function press(page: Page, key: string) {
 async function toMessages(page: Page) {
   // MapReduce lists messages in flight only in the state of a selected node.
   if ((await page.locator('main[data-lab=mapreduce]').count()) > 0) await common.stage(page).press('ArrowDown')
+  // In a user's protocol, an action waits until all four nodes have run onStart.
+  if ((await page.locator('main[data-lab=custom]').count()) > 0)
+    while ((await step(page)) < 4) await press(page, 'ArrowRight')
   do await press(page, 'ArrowRight')
   while ((await page.locator('[data-flying]').count()) === 0)
 }

@@ -19,7 +19,7 @@ const MAX_STATES = 300
 const MAX_START_STEP = 300
 const FAULTS = [{}, {}, {}, { losses: 1 }, { duplicates: 1 }, { crashes: 1 }, { timeouts: 1 }]
 /** The labs in which no small question reaches a violation. Their comparison covers only the verdict `holds`. */
-const LABS_WITHOUT_VIOLATION = ['mapreduce', 'stack']
+const LABS_WITHOUT_VIOLATION = ['mapreduce', 'spark', 'stack']
 const GENERATORS = {
   chord: chordScenarios,
   quorum: quorumScenarios,

@@ -38,7 +38,8 @@ function recorded(scenario) {
 
 testScenarios(shortScenarioNames, '%s: the trace has what a recording has, and its fields are whole', (name) => {
   const scenario = publicScenario(name)
-  expect(traced(scenario)).toEqual(recorded(scenario))
+  // Even a short Spark run has large fields, such as the lineage, which are whole only with --full.
+  expect(traced(scenario, scenario.lab === 'spark')).toEqual(recorded(scenario))
 })
 
 test('the line that sends a message shows its final arrival time, even if it is delayed later', () => {
