@@ -42,3 +42,17 @@ export interface ProblemFigure {
   readonly description: string
   readonly shapes: readonly FigureShape[]
 }
+
+/** Returns a function that draws left-aligned labels in the given font size. */
+export const createLeftAlignedLabeler =
+  (size: number) =>
+  (x: number, y: number, text: string, tone: FigureTone = 'ink', isBold = false): FigureShape => ({
+    kind: 'text',
+    x,
+    y,
+    text,
+    size,
+    tone,
+    anchor: 'start',
+    isBold,
+  })

@@ -1,4 +1,4 @@
-import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import { createLeftAlignedLabeler, type FigureShape, type ProblemFigure } from '../figure.ts'
 import { CLOCK_NODES, formatVectorInBrackets, type TimestampedEvent } from './clockRun.ts'
 
 const WIDTH = 480
@@ -13,16 +13,7 @@ const FONT_SIZE = 16
 const yOf = (node: string) => TOP + CLOCK_NODES.indexOf(node) * ROW_HEIGHT
 const DIAGRAM_HEIGHT = 2 * TOP + (CLOCK_NODES.length - 1) * ROW_HEIGHT
 
-const label = (x: number, y: number, text: string, tone: FigureTone = 'ink', isBold = false): FigureShape => ({
-  kind: 'text',
-  x,
-  y,
-  text,
-  size: FONT_SIZE,
-  tone,
-  anchor: 'start',
-  isBold,
-})
+const label = createLeftAlignedLabeler(FONT_SIZE)
 
 /**
  * Draws a space-time diagram of the events, which are in the order of time.

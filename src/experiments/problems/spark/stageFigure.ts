@@ -1,5 +1,5 @@
 import type { Rdd } from '../../../protocols/spark/program/types.ts'
-import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import { createLeftAlignedLabeler, type FigureShape, type ProblemFigure } from '../figure.ts'
 import { formatRddList } from './stageReasons.ts'
 
 const WIDTH = 480
@@ -9,16 +9,7 @@ const ROW_HEIGHT = 56
 const MARGIN = 4
 const FONT_SIZE = 15
 
-const label = (x: number, y: number, text: string, tone: FigureTone = 'ink', isBold = false): FigureShape => ({
-  kind: 'text',
-  x,
-  y,
-  text,
-  size: FONT_SIZE,
-  tone,
-  anchor: 'start',
-  isBold,
-})
+const label = createLeftAlignedLabeler(FONT_SIZE)
 
 /**
  * Draws the lineage graph from top to bottom. The graph must be a tree with at most one join.
