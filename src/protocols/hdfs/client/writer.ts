@@ -81,10 +81,32 @@ export function onBlockStored(
   write.index++
   write.tries = 0
   write.phase = write.index * settings.blockBytes < write.data.length ? 'allocate' : 'complete'
+  const skipped = excludeSkippedDatanodes(write, replicas, settings)
+  const exclusion =
+    skipped.length > 0 && write.phase === 'allocate'
+      ? `. It got no acknowledgment from ${skipped.join(' or ')}, which it excludes for the rest of the file`
+      : ''
   ctx.explain?.({
-    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${block} is stored on ${replicas.join(', ')}`,
+    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${block} is stored on ${replicas.join(', ')}${exclusion}`,
   })
   sendRequest(write, settings, ctx)
+}
+
+/**
+ * Excludes the datanodes that the pipeline continued without, and returns them. Like Hadoop's client, the writer does
+ * not use a failed datanode for the later blocks of the file.
+ */
+function excludeSkippedDatanodes(
+  write: FileWriteProgress,
+  replicas: readonly string[],
+  { isHdfsOnly, lines }: MapReduceSettings,
+): string[] {
+  if (!isHdfsOnly || !lines.forwards) return []
+  const skipped = write.pipeline.filter((name) => !replicas.includes(name))
+  // The writer may have timed out on a first datanode that was only waiting for the rest of the pipeline.
+  if (skipped.length > 0 || write.excluded.length > 0)
+    write.excluded = [...write.excluded.filter((name) => !replicas.includes(name)), ...skipped]
+  return skipped
 }
 
 /** Handles the namenode's reply to the request to close the file. */
@@ -118,6 +140,7 @@ export function onFileWriteTimeout(write: FileWriteProgress, settings: MapReduce
   if (settings.isHdfsOnly && write.phase === 'send' && write.pipeline.length > 1) {
     // Continue with the remaining datanodes. The namenode replaces the missing replica later.
     write.pipeline.shift()
+    write.excluded.push(asked)
     return sendRequest(write, settings, ctx)
   }
   if (write.phase === 'send' && write.tries > 1) return exclude(write, asked, settings, ctx)

@@ -103,6 +103,17 @@ describe('the write pipeline (Hadoop’s DFSOutputStream)', () => {
       expect(properties.BlocksReplicated).toBe('holds')
     },
   )
+
+  test.each([[['d0']], [['d2']], [['d3']], [['d2', 'd3']]])(
+    'after %j timed out, exactly these datanodes are excluded for the rest of the file',
+    (lost) => {
+      const crashes = lost.map((node) => ({ do: 'crash', node, at_ms: 500 }))
+      const messages = messagesOf(record(hdfs([write('log.txt', 5e6), ...crashes]))).map(({ message }) => message)
+      const later = (kind) => messages.filter((message) => message.kind === kind && message.index > 0)
+      expect(later('allocate').map(({ excluded }) => excluded)).toEqual(Array(4).fill(lost))
+      expect(later('allocated').flatMap(({ pipeline }) => pipeline.filter((name) => lost.includes(name)))).toEqual([])
+    },
+  )
 })
 
 describe('re-replication (H3; Hadoop’s LowRedundancyBlocks)', () => {
