@@ -141,12 +141,6 @@ function dataOfRead({ result }: UserOperation): FileData | undefined {
  * each read is checked only once.
  */
 export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: MapReduceCluster): readonly string[] {
-  const { client, workers } = cluster
-  const users = [client, ...workers.map(({ state }) => state)]
-  // Listing the reads is slow if there are many, so it is done only to skip the many operations of a job, or to confirm
-  // a violation.
-  const hasNoReads = () => users.every(({ reads }) => reads === undefined || Object.keys(reads).length === 0)
-  if (client.input.length > 0 && hasNoReads()) return []
   const summary = summarizeFileOperations(world.operations)
   summary.suspectReads = summary.suspectReads.filter((read) => {
     const isRight =
@@ -155,7 +149,7 @@ export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: 
     readCheckCache.set(read.result as object, isRight)
     return !isRight
   })
-  return summary.suspectReads.length === 0 || hasNoReads() ? [] : summary.suspectReads.map(fileOf)
+  return summary.suspectReads.map(fileOf)
 }
 
 function isWhatWasWritten(

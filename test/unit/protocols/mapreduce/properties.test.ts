@@ -124,6 +124,15 @@ describe('the invariants detect corrupted states', () => {
     )
     expect(violated(world)).not.toContain('ReadsReturnWhatWasWritten')
     expect(violated({ ...world, operations })).toContain('ReadsReturnWhatWasWritten')
+    // A node that recovers from a crash has forgotten its reads.
+    const recovered = worldWith(
+      (state) => {
+        for (const address of world.addresses) Object.assign(state(address), { reads: {} })
+      },
+      [],
+      appended,
+    )
+    expect(violated({ ...recovered, operations })).toContain('ReadsReturnWhatWasWritten')
   })
 
   test('a replica that lacks a confirmed append is detected', () => {
