@@ -23,7 +23,10 @@ export const jobNameOfTask = ({ job }: Pick<FrameworkTask, 'job'>): string => jo
 const hasWaited = ({ waits }: Pick<FrameworkState, 'waits'>, job: string): boolean => waits[job]?.timer === null
 
 /** The part of a framework's state that `planTaskLaunches` reads. */
-export type TaskLaunchPlanInput = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 'queue' | 'tasks' | 'waits'>
+export type TaskLaunchPlanInput = Pick<
+  FrameworkState,
+  'policy' | 'wait_us' | 'tasksPerOffer' | 'queue' | 'tasks' | 'waits'
+>
 
 /**
  * Chooses the tasks to launch on an offer, one job at a time (Zaharia et al., EuroSys 2010, algorithms 1 and 2).
@@ -34,7 +37,7 @@ export type TaskLaunchPlanInput = Pick<FrameworkState, 'policy' | 'tasksPerOffer
  * Tasks that can run anywhere are spread over the agents in round-robin order.
  */
 export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly AgentResources[]): TaskLaunchPlan {
-  const { policy, tasksPerOffer } = planner
+  const { policy, wait_us, tasksPerOffer } = planner
   const tasks = forReading(planner.tasks)
   const offer = new RemainingOffer(parts)
   const launches: TaskLaunchPlan['launches'][number][] = []
@@ -49,7 +52,7 @@ export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly A
       else launches.push({ task: name, agent, isLocal: true })
     }
     const hasLocal = elsewhere.length < names.length
-    const takesAny = policy !== 'delay' || (hasWaited(planner, job) && !hasLocal)
+    const takesAny = policy !== 'delay' || wait_us === 0 || (hasWaited(planner, job) && !hasLocal)
     for (const name of elsewhere) {
       if (launches.length >= limit) return { launches, waiting, atLimit: true }
       if (offer.isUsedUp) return { launches, waiting, atLimit: false }

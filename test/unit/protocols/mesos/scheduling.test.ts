@@ -157,18 +157,20 @@ describe('how a scheduler places tasks on an offer', () => {
       { name: 'S2', cpus: 2, mem_gb: 2 },
     ]
     const input = { cpus: 2, mem_gb: 2, duration_s: 5, prefers: ['S2'] }
-    const frameworks = (wait_s: number) => [
+    const frameworks = (wait_s: number, policy = 'delay') => [
       { name: 'MPI', tasks: [{ ...input, duration_s: 30 }] },
-      { name: 'Hadoop', policy: 'delay', wait_s, tasks: [{ ...input, job: 'scan' }] },
+      { name: 'Hadoop', policy, wait_s, tasks: [{ ...input, job: 'scan' }] },
     ]
-    const hadoop = (wait_s: number) =>
-      run(mesosScenario({ agents, frameworks: frameworks(wait_s) })).tasks.find(
+    const hadoop = (wait_s: number, policy?: string) =>
+      run(mesosScenario({ agents, frameworks: frameworks(wait_s, policy) })).tasks.find(
         ({ framework }) => framework === 'Hadoop',
       )
     // Hadoop is offered S1 within the first second.
     const impatient = hadoop(3)
     expect(impatient).toMatchObject({ agent: 'S1', local: false })
     expect(Math.floor((impatient?.started_us as number) / 1e6)).toBe(4)
+    // Without a wait, Hadoop accepts the first offer.
+    expect(hadoop(0)).toEqual(hadoop(0, 'greedy'))
     expect(hadoop(60)).toMatchObject({ agent: 'S2', local: true })
   })
 
