@@ -59,12 +59,6 @@ export const formatQuorumSize = ({ need, votes }: QuorumTarget, noun: string): s
 export const formatOwnLevel = (letter: 'W' | 'R', level: QuorumLevel | undefined): string =>
   level === undefined ? '' : ` with ${letter} = ${level}`
 
-/** Returns a sentence about the replicas that keep the value of an unsuccessful put, as far as the client knows. */
-export function describePartialWrite(acks: readonly Address[]): Sentence {
-  if (acks.length === 0) return say`. Some replicas may still store the value`
-  return say`. The value stays on ${replicasInSentence(acks)}`
-}
-
 const MAX_LABEL_LENGTH = 24
 
 /** Truncates a text to fit in a milestone or message label. */

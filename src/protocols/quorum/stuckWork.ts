@@ -10,11 +10,13 @@ import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { findClientOperation } from './client/operations.ts'
 import type { QuorumConfig } from './config.ts'
 import { didOperationSucceed } from './invariants/checkOperation.ts'
 import {
   formatReplicaValue,
   type HandoffHint,
+  type QuorumClientState,
   type QuorumGetResult,
   type QuorumNodeName,
   type QuorumNodeState,
@@ -73,7 +75,7 @@ function findUnsuccessfulOperations({ operations }: QuorumWorld): UserOperation[
   })
 }
 
-function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: QuorumConfig): StuckWork {
+function suggestRetry(operation: UserOperation, world: QuorumWorld, { read, scheme }: QuorumConfig): StuckWork {
   const { node: client, result } = operation
   const request = operation.description as QuorumRequest
   // A get also writes if it repairs replicas before it returns.
@@ -82,12 +84,16 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: Qu
   const clientObstacles = world.status(client) === 'up' ? [] : [crashObstacle(client)]
   const obstacles = [...clientObstacles, ...request.replicas.flatMap((home) => findObstacles(client, home, world))]
   const text = messageInSentence(request.do === 'put' ? `put(${request.key}, ${request.value})` : `get(${request.key})`)
-  // Look for the cause only among the replicas that did not reply. A replica that replied and crashed afterward did not
-  // make the operation fail.
-  const unresponsive = request.replicas.filter((home) => !hasReplied(operation, home, isWriting))
-  const [first] = [...clientObstacles, ...unresponsive.flatMap((home) => findObstacles(client, home, world))]
-  const why = first?.why ?? (unresponsive.length > 0 ? say`${replicasInSentence(unresponsive)} did not reply` : TOO_FEW)
-  const says = say`The call ${text} by ${clientInSentence(client)} ${result === undefined ? 'never returns' : 'did not succeed'}, because ${why}`
+  const call = say`The call ${text} by ${clientInSentence(client)}`
+  const { why, missing } = explainFailure(operation, world, scheme)
+  // An obstacle at the end of the run may have appeared after the failure, so it is stated but not given as the cause.
+  const [obstacle] = missing.flatMap((home) => findObstacles(client, home, world))
+  const says =
+    result !== undefined
+      ? say`${call} did not succeed, because ${why}${obstacle ? say`. At this point, ${obstacle.why}` : []}`
+      : clientObstacles.length > 0
+        ? say`${call} never returns, because ${nodeInSentence(client)} is down`
+        : say`${call} has not returned`
   const retry: ScenarioAction =
     request.do === 'put'
       ? { do: 'put', client, key: request.key, value: request.value, ...(request.level && { w: request.level }) }
@@ -95,16 +101,34 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: Qu
   return { says, remedy: createRemedy(obstacles, request.do === 'put' ? 'retry the write' : 'retry the read', [retry]) }
 }
 
-const TOO_FEW = say`too few replicas replied`
-
-/**
- * Whether the operation's result includes a successful reply from this replica. For an operation that writes, including
- * a get that repairs, only an ack counts.
- */
-function hasReplied({ result }: UserOperation, home: QuorumNodeName, isWriting: boolean): boolean {
-  const { acks = [], answers = [] } = (result ?? {}) as Partial<QuorumPutResult & QuorumGetResult>
-  return acks.includes(home) || (!isWriting && answers.some(({ from }) => from === home))
+/** Explains a failure only by the replies that the client received. `missing` lists the replicas that did not count. */
+function explainFailure(
+  { id, node, description, result }: UserOperation,
+  world: QuorumWorld,
+  scheme: QuorumConfig['scheme'],
+): { readonly why: Sentence; readonly missing: readonly QuorumNodeName[] } {
+  const { do: verb, replicas } = description as QuorumRequest
+  const { status, acks = [], answers = [] } = (result ?? {}) as Partial<QuorumPutResult & QuorumGetResult>
+  if (scheme === 'leader') {
+    const why = status === 'failed' ? say`the leader refused the write` : say`no reply from a leader arrived in time`
+    return { why, missing: replicas }
+  }
+  // Only the client's own record has the refusals and the repair, and the client keeps only its latest operations.
+  const op = findClientOperation(world.state(node) as QuorumClientState, id)
+  if (op === undefined && verb === 'get') return { why: NO_QUORUM, missing: [] }
+  const repair = op?.do === 'get' ? op.repair : null
+  const refused = (op?.do === 'put' ? op.refused : repair?.refused) ?? []
+  const counted = repair?.acks ?? [...acks, ...answers.map(({ from }) => from)]
+  // Refusals alone end an operation with the status `failed`. The other replies may then still be in flight.
+  const silent = status === 'failed' ? [] : replicas.filter((name) => ![...counted, ...refused].includes(name))
+  const reply = verb === 'put' ? 'acknowledgment' : repair ? 'acknowledgment of the repair' : 'response'
+  const refusal = refused.length > 0 && say`${replicasInSentence(refused)} refused the ${repair ? 'repair' : 'write'}`
+  const silence = silent.length > 0 && say`no ${reply} arrived in time from ${replicasInSentence(silent)}`
+  const why = refusal && silence ? say`${refusal} and ${silence}` : refusal || silence || NO_QUORUM
+  return { why, missing: [...silent, ...refused] }
 }
+
+const NO_QUORUM = say`it did not reach a quorum`
 
 interface HeldHint {
   readonly holder: QuorumNodeName
@@ -167,8 +191,8 @@ function findDivergedReplicas(world: QuorumWorld): StuckWork[] {
     const source = live.find((name) => !outdated.includes(name)) ?? live[0]
     if (outdated.length === 0 || source === undefined) return []
     const others = outdated.filter((name) => name !== source)
-    const has = outdated.length === 1 ? 'has' : 'have'
-    const says = say`${replicasInSentence(outdated)} ${has} not yet received the latest value of ${keyInSentence(key)}, ${messageInSentence(formatReplicaValue(best))}`
+    const lack = outdated.length === 1 ? 'lacks' : 'lack'
+    const says = say`${replicasInSentence(outdated)} ${lack} the latest value of ${keyInSentence(key)}, ${messageInSentence(formatReplicaValue(best))}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
     const comparisons = others.map((name): ScenarioAction => ({ do: 'antiEntropy', node: source, with: name }))
     return [{ says, remedy: createRemedy(obstacles, `run anti-entropy with ${source}`, comparisons) }]

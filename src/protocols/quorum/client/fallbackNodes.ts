@@ -47,6 +47,10 @@ export function startFallbackTimer(
 }
 
 /** Returns a sentence such as "The writer gets no reply from a and b in time". */
-export function describeMissingReplies(self: QuorumNodeName, unresponsive: readonly QuorumNodeName[]): Sentence {
-  return say`${clientAtSentenceStart(self)} gets no reply from ${replicasInSentence(unresponsive)} in time`
+export function describeMissingReplies(
+  self: QuorumNodeName,
+  unresponsive: readonly QuorumNodeName[],
+  reply = 'reply',
+): Sentence {
+  return say`${clientAtSentenceStart(self)} gets no ${reply} from ${replicasInSentence(unresponsive)} in time`
 }

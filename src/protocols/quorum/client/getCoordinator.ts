@@ -385,7 +385,7 @@ export function handleGetTimeout(
     ctx.announce?.({
       line: 'get.local',
       value: formatReplicaValue(best),
-      says: say`${clientAtSentenceStart(ctx.self)} reaches only ${replicasInSentence(op.answers.map(({ from }) => from))}. To stay available, ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(best)}`)} without a quorum`,
+      says: say`${clientAtSentenceStart(ctx.self)} has a response only from ${replicasInSentence(op.answers.map(({ from }) => from))}. To stay available, ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(best)}`)} without a quorum`,
       milestone: quorumMilestones.getOk(...listSiblingValues(best)),
     })
     return

@@ -3,6 +3,7 @@ import {
   errorInSentence,
   messageInSentence,
   nodeInSentence,
+  type Sentence,
   say,
 } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
@@ -19,7 +20,6 @@ import type {
 import { quorumMilestones } from '../milestones.ts'
 import {
   clientAtSentenceStart,
-  describePartialWrite,
   formatOwnLevel,
   formatQuorumProgress,
   formatQuorumSize,
@@ -198,7 +198,7 @@ export function handlePutRefusal(
   }
   finish(client, op, 'failed', ctx)
   ctx.announce?.({
-    says: say`${clientAtSentenceStart(ctx.self)} can no longer get ${formatQuorumSize(op, 'acknowledgment')}, so ${formatCall(op)} ${errorInSentence('fails')}${describePartialWrite(storedAt(op))}`,
+    says: say`${clientAtSentenceStart(ctx.self)} can no longer get ${formatQuorumSize(op, 'acknowledgment')}, so ${formatCall(op)} ${errorInSentence('fails')}${describePartialWrite(op)}`,
     milestone: quorumMilestones.putFailed(op.value),
   })
 }
@@ -254,7 +254,7 @@ export function handlePutTimeout(
     ctx.announce?.({
       line: 'put.local',
       value: progressText,
-      says: say`${clientAtSentenceStart(ctx.self)} reaches only ${replicasInSentence(op.acks)}. To stay available, ${formatCall(op)} ${changedValueInSentence('returns ok')} with only ${progressText}`,
+      says: say`${clientAtSentenceStart(ctx.self)} has an acknowledgment only from ${replicasInSentence(op.acks)}. To stay available, ${formatCall(op)} ${changedValueInSentence('returns ok')} with only ${progressText}`,
       milestone: op.votes
         ? quorumMilestones.putOk(op.value, op.acks.length)
         : quorumMilestones.putOkBelowQuorum(op.value, op.acks.length, op.need),
@@ -265,13 +265,20 @@ export function handlePutTimeout(
   ctx.announce?.({
     line: 'put.timeout',
     value: progressText,
-    says: say`${clientAtSentenceStart(ctx.self)} times out with only ${progressText}, so ${formatCall(op)} ${errorInSentence('is unavailable')}${describePartialWrite(storedAt(op))}`,
+    says: say`${clientAtSentenceStart(ctx.self)} times out with only ${progressText}, so ${formatCall(op)} ${errorInSentence('is unavailable')}${describePartialWrite(op)}`,
     milestone: quorumMilestones.putUnavailable(op.value),
   })
 }
 
-/** Returns the nodes that the client knows to store the value. */
-const storedAt = ({ acks, newerAt = [] }: QuorumPutState) => acks.filter((name) => !newerAt.includes(name))
+/** Says what the client knows about an unsuccessful put. A silent node may have stored it, because acks get lost too. */
+function describePartialWrite({ replicas, standIns, acks, refused, newerAt = [] }: QuorumPutState): Sentence {
+  const stored = acks.filter((name) => !newerAt.includes(name))
+  const asked = [...replicas, ...standIns.map(({ node }) => node)]
+  const silent = asked.filter((name) => !acks.includes(name) && !refused.includes(name))
+  if (stored.length === 0) return silent.length === 0 ? [] : say`. Some replicas may still store the value`
+  const others = silent.length === 0 ? [] : say`, and ${replicasInSentence(silent)} may have stored it too`
+  return say`. Still, ${replicasInSentence(stored)} stored the value${others}`
+}
 
 function explainLateAck(op: QuorumPutState, from: QuorumNodeName, hasNewer: boolean, ctx: QuorumContext): void {
   const outcome = op.status === 'ok' ? 'has already completed' : 'has already reported the failure of'

@@ -31,11 +31,13 @@ export function cancelHintTimerIfAllAcked(op: QuorumPutState, ctx: QuorumContext
 export function sendHintsForMissingReplicas(op: QuorumPutState, ctx: QuorumContext): void {
   delete op.hintTimer
   const unresponsive = getUnresponsiveReplicas(op)
+  // A replica that refused the write also needs a hint, but it did reply.
+  const missing = describeMissingReplies(ctx.self as QuorumNodeName, unresponsive, 'acknowledgment')
   const [hintHolder] = op.acks
   if (hintHolder === undefined) {
     ctx.explain?.({
       line: 'put.hint',
-      says: say`${describeMissingReplies(ctx.self as QuorumNodeName, unresponsive)}, so no replica can store a hint`,
+      says: say`${missing}, so no replica can store a hint`,
     })
     return
   }
@@ -45,7 +47,7 @@ export function sendHintsForMissingReplicas(op: QuorumPutState, ctx: QuorumConte
   ctx.announce?.({
     line: 'put.hint',
     value: `${hintHolder} for ${unresponsive.join(', ')}`,
-    says: describeMissingReplies(ctx.self as QuorumNodeName, unresponsive),
+    says: missing,
     sends: say`asks replica ${nodeInSentence(hintHolder)} to store the value ${messageInSentence(value)} as a hint`,
     milestone: quorumMilestones.putHint(),
   })

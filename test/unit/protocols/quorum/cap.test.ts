@@ -52,7 +52,7 @@ describe('answerLocal', () => {
       { status: 'ok', value: 'V14', outcome: 'fresh' },
     ])
     expect(narrationOf(scenario, { milestone: 'getOk(V14)', line: 'get.local' })).toMatchInlineSnapshot(
-      `"The reader reaches only N1. To stay available, get(K14) returns V14 without a quorum."`,
+      `"The reader has a response only from N1. To stay available, get(K14) returns V14 without a quorum."`,
     )
   })
 

@@ -30,7 +30,7 @@ describe('put', () => {
     expect(run.operations[0]).toMatchObject({ status: 'failed', acks: ['N1'], returned_us: 20_000 })
     expect(replicaValues(run, 'K14')).toEqual({ N1: 'V14', N3: null, N4: null })
     expect(narrationOf(scenario, { milestone: 'putFailed(V14)' })).toMatchInlineSnapshot(
-      `"The writer can no longer get 2 acknowledgments, so put(K14, V14) fails. The value stays on N1."`,
+      `"The writer can no longer get 2 acknowledgments, so put(K14, V14) fails. Still, N1 stored the value."`,
     )
   })
 
@@ -45,7 +45,7 @@ describe('put', () => {
     const run = quorumResult(scenario)
     expect(run.operations[0]).toMatchObject({ status: 'unavailable', acks: ['N1'], returned_us: 250_000 })
     expect(narrationOf(scenario, { milestone: 'putUnavailable(V14)' })).toMatchInlineSnapshot(
-      `"The writer times out with only 1 of 2 acks, so put(K14, V14) is unavailable. The value stays on N1."`,
+      `"The writer times out with only 1 of 2 acks, so put(K14, V14) is unavailable. Still, N1 stored the value, and N3 and N4 may have stored it too."`,
     )
   })
 
@@ -103,7 +103,7 @@ describe('put', () => {
     })
     expect(failure.after.operations[0]).toMatchObject({ acks: ['N1'], newerAt: ['N1'] })
     expect(narrate(failure)).toMatchInlineSnapshot(
-      `"Client bob can no longer get 2 acknowledgments, so put(K14, old) fails. Some replicas may still store the value."`,
+      `"Client bob can no longer get 2 acknowledgments, so put(K14, old) fails."`,
     )
   })
 

@@ -21,7 +21,7 @@ describe('hinted handoff in a strict quorum (Cassandra), where a hint does not c
       narrationOf(scenario, { milestone: 'handoffDone(N3)', node: 'N1' }),
     ]).toMatchInlineSnapshot(`
       [
-        "The writer gets no reply from N3 in time. It asks replica N1 to store the value V14 as a hint.",
+        "The writer gets no acknowledgment from N3 in time. It asks replica N1 to store the value V14 as a hint.",
         "The writer learns that replica N1 stores a hint for N3. The quorum is not sloppy, so a hint does not count toward W.",
         "Node N1 deletes the hint, because replica N3 has acknowledged the value V14. The hinted handoff is complete.",
       ]

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
-import { get, put, quorumResult, quorumScenario } from './support.ts'
+import { get, narrationOf, put, quorumResult, quorumScenario } from './support.ts'
 
 const crash = (node) => ({ do: 'crash', node })
 
@@ -19,7 +19,7 @@ describe('a run reports its unfinished work', () => {
       },
     ])
     expect(stuck[0].says).toMatchInlineSnapshot(
-      `"The call put(K14, V14) by the writer did not succeed, because N3 is down"`,
+      `"The call put(K14, V14) by the writer did not succeed, because no acknowledgment arrived in time from N3 and N4. At this point, N3 is down"`,
     )
   })
 
@@ -36,7 +36,9 @@ describe('a run reports its unfinished work', () => {
         { do: 'get', client: 'reader', key: 'K14' },
       ],
     })
-    expect(stuck[0].says).toMatchInlineSnapshot(`"The call get(K14) by the reader did not succeed, because N3 is down"`)
+    expect(stuck[0].says).toMatchInlineSnapshot(
+      `"The call get(K14) by the reader did not succeed, because no response arrived in time from N3 and N4. At this point, N3 is down"`,
+    )
   })
 
   test('a failed put is blamed on the lost ack, not on a replica that acked and crashed later', () => {
@@ -46,8 +48,42 @@ describe('a run reports its unfinished work', () => {
     expect(stuck[0].says).toContain('N1')
     expect(stuck[0].says).not.toContain('N3')
     expect(stuck[0].says).toMatchInlineSnapshot(
-      `"The call put(K14, V14) by the writer did not succeed, because N1 did not reply"`,
+      `"The call put(K14, V14) by the writer did not succeed, because no acknowledgment arrived in time from N1"`,
     )
+  })
+
+  test('after a refusal and a lost ack, no sentence says that a replica lacks the value or did not reply', () => {
+    const lesson = publicScenario('quorum-put-k14')
+    const scenario = { ...lesson, actions: [...lesson.actions, { do: 'drop', message: 5, at_step: 3 }] }
+    const { operations, replicas, stuck } = quorumResult(scenario)
+    expect(operations[0]).toMatchObject({ status: 'unavailable', acks: ['N4'] })
+    expect(replicas.K14).toMatchObject({ N1: { value: 'V14' }, N3: null })
+    expect(narrationOf(scenario, { line: 'put.timeout' })).toMatchInlineSnapshot(
+      `"The writer times out with only 1 of 2 acks, so put(K14, V14) is unavailable. Still, N4 stored the value, and N1 may have stored it too."`,
+    )
+    expect(stuck[0].says).toMatchInlineSnapshot(
+      `"The call put(K14, V14) by the writer did not succeed, because N3 refused the write and no acknowledgment arrived in time from N1"`,
+    )
+  })
+
+  test('the cause of a failure is what the client saw, not a fault that came later', () => {
+    const refuse = (node) => ({ do: 'refuse', node, count: 1 })
+    const causeOf = (actions, config = {}) => quorumResult(quorumScenario(actions, { config })).stuck[0].says
+    expect({
+      crashAfterRefusals: causeOf([refuse('N1'), refuse('N3'), put('V14'), crash('N4')]),
+      crashAfterLoss: causeOf([put('V14'), { do: 'drop', message: 1, at_step: 1 }, crash('N1')], { w: 3 }),
+      refusedWriteBack: causeOf([put('V14'), refuse('N1'), refuse('N3'), get()], { read: 'writeBack' }),
+      silentWriteBack: causeOf([put('V14'), refuse('N1'), crash('N3'), get()], { read: 'writeBack' }),
+      refusingLeader: causeOf([refuse('N1'), put('V14')], { scheme: 'leader' }),
+    }).toMatchInlineSnapshot(`
+      {
+        "crashAfterLoss": "The call put(K14, V14) by the writer did not succeed, because no acknowledgment arrived in time from N1. At this point, N1 is down",
+        "crashAfterRefusals": "The call put(K14, V14) by the writer did not succeed, because N1 and N3 refused the write",
+        "refusedWriteBack": "The call get(K14) by the reader did not succeed, because N1 and N3 refused the repair",
+        "refusingLeader": "The call put(K14, V14) by the writer did not succeed, because the leader refused the write",
+        "silentWriteBack": "The call get(K14) by the reader did not succeed, because N1 refused the repair and no acknowledgment of the repair arrived in time from N3. At this point, N3 is down",
+      }
+    `)
   })
 
   test('reports a client that crashed while waiting', () => {
