@@ -11,7 +11,7 @@ export const threadsLegend: readonly LegendEntry[] = [
     meaning:
       'The arrow starts at a blocked thread. It points to a thread that could unblock it, such as the thread that holds the lock.',
   },
-  { drawing: arrow(true), name: 'Deadlock', meaning: 'A red arrow shows a wait that can never end.' },
+  { drawing: arrow(true), name: 'Blocked forever', meaning: 'A red arrow shows a wait that can never end.' },
   {
     drawing: <path className={styles.waitsAt} d="M4 16H60" />,
     name: 'Blocked on',

@@ -22,7 +22,7 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       label: 'No deadlock',
       kind: 'always',
       meaning:
-        'Threads never wait in a cycle for each other’s locks. While there is work to do, at least one thread can run.',
+        'Threads never wait in a cycle for each other’s locks. While there is work to do, at least one thread can run. Waiting for a killed thread is not a deadlock.',
       check: ({ deadlocked }) => verdictFromOffenders(deadlocked),
     },
     {

@@ -174,6 +174,7 @@ function result(world: World<ThreadsNodeState>): Record<string, unknown> {
       queue: [...cell.queue],
     })),
     deadlocked: snapshot.deadlocked,
+    ...(snapshot.killed.length > 0 && { blockedByKilled: snapshot.blockedByKilled }),
     outcome: snapshot.outcome?.code ?? null,
   }
 }

@@ -89,12 +89,34 @@ export class ThreadsSnapshot {
     return cycle.some(({ phase }) => phase === 'running') ? [] : cycle.map(({ name }) => name)
   }
 
-  /** The threads that are blocked forever, either in a cycle or because no thread can run. */
-  get deadlocked(): string[] {
+  /** The threads that can never continue, either because they wait in a cycle or because no thread can run. */
+  get blockedForever(): string[] {
     const isQuiescent = this.ready.length === 0 && this.#world.messagesInFlight().length === 0
     return isQuiescent && this.busy.length > 0
       ? this.#names(({ phase }) => phase === 'waiting' || phase === 'running')
       : this.deadlockCycle
+  }
+
+  /** The threads that were killed before they had finished. */
+  get killed(): string[] {
+    return this.#names(({ phase, state }) => phase === 'killed' && state.phase !== 'done')
+  }
+
+  /** The threads that can never continue because they wait for a killed thread, directly or through other threads. */
+  get blockedByKilled(): string[] {
+    const cycle = this.deadlockCycle
+    const causes = new Set(this.killed.filter((name) => !cycle.includes(name)))
+    // Iterating a set also visits the entries that are added meanwhile.
+    for (const cause of causes)
+      for (const name of this.#names((thread) => this.waitsFor(thread).includes(cause))) causes.add(name)
+    return this.blockedForever.filter((name) => causes.has(name))
+  }
+
+  /** The threads that can never continue, although no killed thread is to blame. */
+  get deadlocked(): string[] {
+    const { blockedForever } = this
+    const excused = blockedForever.length === 0 ? [] : this.blockedByKilled
+    return blockedForever.filter((name) => !excused.includes(name))
   }
 
   /**
@@ -119,9 +141,8 @@ export class ThreadsSnapshot {
   /** The outcome of the run. Undefined while the run is still in progress. */
   get outcome(): { readonly code: string; readonly isWrong: boolean } | undefined {
     if (this.deadlocked.length > 0) return { code: THREADS_OUTCOME_CODES.deadlock, isWrong: true }
-    if (this.busy.length > 0) return undefined
-    if (this.threads.some(({ phase, state }) => phase === 'killed' && state.phase !== 'done'))
-      return { code: THREADS_OUTCOME_CODES.threadKilled, isWrong: true }
+    if (this.busy.length > 0 && this.blockedForever.length === 0) return undefined
+    if (this.killed.length > 0) return { code: THREADS_OUTCOME_CODES.threadKilled, isWrong: true }
     const { program } = this.code
     const code = program.outcome(this.memory.cells, this.violationCode)
     const leftoverWork = program.leftoverWork?.(this.memory.cells)

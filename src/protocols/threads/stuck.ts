@@ -15,17 +15,20 @@ export function describeWhatThreadWaitsFor({ memory }: ThreadsSnapshot, { waitsA
 /** Returns why a run ended with work left. A run that is only waiting for the user to pick a thread is not stuck. */
 export function findStuckThreads(world: World<ThreadsNodeState>): StuckWork[] {
   const snapshot = new ThreadsSnapshot(world)
-  const { deadlocked, deadlockCycle, ready } = snapshot
+  const { deadlocked, deadlockCycle, blockedByKilled, killed, ready } = snapshot
   if (deadlockCycle.length > 1)
     return [{ says: say`Deadlock: threads ${formatThreadList(deadlockCycle)} wait for each other in a cycle` }]
-  if (deadlocked.length > 0) {
-    const waits = snapshot.threads
-      .filter(({ name }) => deadlocked.includes(name))
+  const describeWaits = (names: readonly string[]) =>
+    snapshot.threads
+      .filter(({ name }) => names.includes(name))
       .flatMap(
         (thread, i): Sentence =>
           say`${i === 0 ? '' : ', '}${nodeInSentence(thread.name)} ${i === 0 ? 'waits ' : ''}for ${describeWhatThreadWaitsFor(snapshot, thread)}`,
       )
-    return [{ says: say`Deadlock: ${waits}` }]
+  if (deadlocked.length > 0) return [{ says: say`Deadlock: ${describeWaits(deadlocked)}` }]
+  if (blockedByKilled.length > 0) {
+    const subject = killed.length === 1 ? `Thread ${killed[0]} was` : `Threads ${formatThreadList(killed)} were`
+    return [{ says: say`${subject} killed, and no other thread can continue: ${describeWaits(blockedByKilled)}` }]
   }
   return ready.length > 0 && snapshot.memory.scheduler === 'chance' && snapshot.memory.gaveWay.length > 0
     ? [{ says: say`The run stops here, but threads ${formatThreadList(ready)} could keep retrying forever` }]

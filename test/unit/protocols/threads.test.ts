@@ -186,7 +186,7 @@ test('a manual choice overrides the scripted schedule, and the run pauses until 
   ).toBe('holds')
 })
 
-test('a thread that is killed keeps its lock', () => {
+test('a killed thread keeps its lock, which blocks the others but is not a deadlock', () => {
   const scenario = scenarioOf(
     { program: 'counter', variant: 'lock' },
     {
@@ -199,15 +199,43 @@ test('a thread that is killed keeps its lock', () => {
   const run = new ScenarioRun(threadsProtocol, scenario)
   run.toEnd()
   expect(simulate(threadsProtocol, scenario)).toMatchObject({
-    deadlocked: ['B'],
+    deadlocked: [],
+    blockedByKilled: ['B'],
+    outcome: THREADS_OUTCOME_CODES.threadKilled,
+    properties: { NoDeadlock: 'holds', AllFinish: 'violated' },
     threads: [
       { phase: 'killed', holds: ['m'] },
       { waitsAt: 'm', waitsFor: ['A'] },
     ],
   })
   expect(sentenceToText(threadsProtocol.progress?.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
-    `"Deadlock: B waits for m (held by A)"`,
+    `"Thread A was killed, and no other thread can continue: B waits for m (held by A)"`,
   )
+})
+
+test.each(['counter-lock', 'philosophers-right', 'buffer'])(
+  'in threads-%s, which cannot deadlock, killing any thread at any step reports no deadlock',
+  { tags: ['slow'] },
+  (name) => {
+    const scenario = publicScenario(`threads-${name}`)
+    const { steps, threads } = simulate(threadsProtocol, scenario)
+    const results = threads.flatMap(({ name: node }) =>
+      Array.from({ length: steps }, (_, at_step) =>
+        simulate(threadsProtocol, { ...scenario, actions: [...scenario.actions, { do: 'crash', node, at_step }] }),
+      ),
+    )
+    expect(results.filter(({ properties }) => properties.NoDeadlock !== 'holds')).toEqual([])
+    expect(results.some(({ blockedByKilled }) => blockedByKilled?.length > 0)).toBe(true)
+  },
+)
+
+test('a cycle stays a deadlock if one of its threads is killed', () => {
+  const scenario = publicScenario('threads-philosophers')
+  const actions = [...scenario.actions, { do: 'crash', node: 'P1' }]
+  expect(simulate(threadsProtocol, { ...scenario, actions })).toMatchObject({
+    deadlocked: ['P2', 'P3', 'P4', 'P5'],
+    blockedByKilled: [],
+  })
 })
 
 test.each([

@@ -27,7 +27,7 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
    * distance from one seat to the next.
    */
   const arcToSeats = (pixels: number, circle: number) => (pixels / circle / (2 * Math.PI)) * seats
-  const { deadlocked } = survey
+  const { blockedForever } = survey
   return (
     <>
       <circle className={styles.ground} cx={table.x} cy={table.y} r={tableRadius} />
@@ -46,7 +46,7 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
           formatSvgPoint(pointAtDiningSeat(table, i + side * part, radius)),
         )
         const [awaited] = survey.waitsFor(thread)
-        const isDead = deadlocked.includes(name)
+        const isDead = blockedForever.includes(name)
         return (
           <g key={name}>
             <circle

@@ -39,7 +39,7 @@ interface SharedMemoryFigureProps {
 /** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
 export function SharedMemoryFigure({ picture, plan, room, chosen }: SharedMemoryFigureProps) {
   const { survey, actor, lastAccess } = picture
-  const { deadlocked, race } = survey
+  const { blockedForever, race } = survey
   const at = (name: string) => plan.nodes.get(name) as CenteredBox
   const cell = (name: string) => plan.cells.get(name) as CenteredBox
   const band = plan.nodes.get(SHARED_MEMORY_ADDRESS)
@@ -56,7 +56,7 @@ export function SharedMemoryFigure({ picture, plan, room, chosen }: SharedMemory
       )}
       {survey.threads.map((seen) => {
         const { name, holds, waitsAt } = seen
-        const isDead = deadlocked.includes(name)
+        const isDead = blockedForever.includes(name)
         return (
           <g key={name}>
             {survey.waitsFor(seen).map((other) => (

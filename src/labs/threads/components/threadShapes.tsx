@@ -3,7 +3,12 @@ import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import styles from './figure.module.css'
 
 export function threadCssClasses({ survey, actor }: ThreadsViewModel, { name, phase }: ThreadStatus): string {
-  return [styles.thread, styles[phase], name === actor && styles.actor, survey.deadlocked.includes(name) && styles.dead]
+  return [
+    styles.thread,
+    styles[phase],
+    name === actor && styles.actor,
+    survey.blockedForever.includes(name) && styles.dead,
+  ]
     .filter(Boolean)
     .join(' ')
 }

@@ -42,7 +42,7 @@ export function ThreadsStatePane() {
                   <NodeChip address={thread.name} tone={thread.phase === 'killed' ? 'down' : 'plain'} />
                 </th>
                 <td>{thread.holds.join(', ')}</td>
-                <td className={survey.deadlocked.includes(thread.name) ? styles.dead : ''}>
+                <td className={survey.blockedForever.includes(thread.name) ? styles.dead : ''}>
                   {describeThreadStatus(survey, thread)}
                 </td>
               </tr>
