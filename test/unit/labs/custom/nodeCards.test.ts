@@ -81,6 +81,14 @@ test('values look like JavaScript literals', () => {
 
 test('a command gets a readable label that differs from the built-in actions', () => {
   expect(formatCommandLabel('takeSnapshot')).toBe('Take snapshot')
+  expect(['sendToP1', 'sendToA', 'askP1Again', 'sendACKNow', 'propose2', 'p1'].map(formatCommandLabel)).toEqual([
+    'Send to P1',
+    'Send to A',
+    'Ask P1 again',
+    'Send ACK now',
+    'Propose 2',
+    'P1',
+  ])
   expect(formatCommandLabel('crash')).not.toBe('Crash')
 })
 
