@@ -1,7 +1,10 @@
 import { isStateDraftProxy } from './draft.ts'
 
-/** Frozen values are often large and sent many times, so each is searched only once. */
+/** Large frozen values are often sent many times, so each is searched only once. */
 const checkedFrozen = new WeakSet<object>()
+/** Searching a value with fewer parts than this is cheaper than adding it to a WeakSet. */
+const MIN_PARTS_TO_CACHE = 64
+let partsSearched = 0
 
 /** Throws if a message contains, at any depth, a part of its sender's state that could change while it is in flight. */
 export function assertMessageSharesNoState(message: unknown): void {
@@ -12,12 +15,30 @@ export function assertMessageSharesNoState(message: unknown): void {
 }
 
 function findDraft(value: unknown): string[] | undefined {
-  if (typeof value !== 'object' || value === null || checkedFrozen.has(value)) return undefined
+  partsSearched++
+  if (typeof value !== 'object' || value === null) return undefined
   if (isStateDraftProxy(value)) return []
-  for (const field in value) {
-    const path = findDraft((value as Record<string, unknown>)[field])
+  if (checkedFrozen.has(value)) return undefined
+  const partsBefore = partsSearched
+  const path = Array.isArray(value) ? findDraftInList(value) : findDraftInRecord(value as Record<string, unknown>)
+  if (path === undefined && partsSearched - partsBefore >= MIN_PARTS_TO_CACHE && Object.isFrozen(value))
+    checkedFrozen.add(value)
+  return path
+}
+
+/** `for…in` would turn every index into a string, which makes recording a large Chord ring much slower. */
+function findDraftInList(list: readonly unknown[]): string[] | undefined {
+  for (let i = 0; i < list.length; i++) {
+    const path = findDraft(list[i])
+    if (path !== undefined) return [String(i), ...path]
+  }
+  return undefined
+}
+
+function findDraftInRecord(record: Record<string, unknown>): string[] | undefined {
+  for (const field in record) {
+    const path = findDraft(record[field])
     if (path !== undefined) return [field, ...path]
   }
-  if (Object.isFrozen(value)) checkedFrozen.add(value)
   return undefined
 }
