@@ -1,3 +1,4 @@
+#!/usr/bin/env node
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../engine/scenario/validationError.ts'

@@ -1,9 +1,9 @@
-import { execFileSync, spawn } from 'node:child_process'
+import { execFileSync, execSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, request } from 'node:http'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from '@playwright/test'
 import { build } from 'vite'
@@ -24,7 +24,19 @@ const npm = (args, cwd) =>
     shell: process.platform === 'win32',
   })
 const node = (...args) => execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
-const program = 'node_modules/clusterscope/lib/clusterscope.js'
+const program = 'node_modules/.bin/clusterscope'
+
+/** Without the variables that `npm test` adds, and without a display, so that the command opens no browser. */
+const USER_ENV = Object.fromEntries(
+  Object.entries(process.env).filter(
+    ([name]) => !/^(npm_(?!config_)|npm_config_local_prefix$|(WAYLAND_)?DISPLAY$)/.test(name),
+  ),
+)
+/** Runs a line in a shell, as a user types it. */
+const type = (line, cwd) => execSync(line, { cwd, env: USER_ENV, encoding: 'utf8' })
+const [README_INSTALL, README_RUN] = /^(npm install git\+.*)\n(npx .*)$/m
+  .exec(readFileSync(join(root, 'README.md'), 'utf8'))
+  .slice(1)
 
 function compile(file) {
   const options = ['--strict', '--target', 'es2023', '--module', 'nodenext', '--resolveJsonModule']
@@ -49,14 +61,13 @@ test.beforeAll(async () => {
   })
   const [packed] = JSON.parse(npm(['pack', '--json', '--pack-destination', folder], root))
   writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }')
-  npm(['install', join(folder, packed.filename)], folder)
+  type(`npm install ./${packed.filename}`, folder)
 })
 
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-test('the installed command runs join(50), and a scenario that refers to a text file', () => {
-  expect(JSON.parse(node(program, 'run', 'chord-join-50'))).toMatchObject({ steps: 16, hash })
-  expect(JSON.parse(node(program, 'run', 'mapreduce-text-file'))).toMatchObject({ status: 'done' })
+test('the installed command runs a scenario that refers to a text file', () => {
+  expect(JSON.parse(type('npx clusterscope run mapreduce-text-file', folder))).toMatchObject({ status: 'done' })
 })
 
 test('the library runs and records scenarios and checks linearizability, and its types are correct', async () => {
@@ -168,13 +179,47 @@ test('a browser bundle of the library gives the same results as the command line
   }
 })
 
-test('the installed page opens on join(50), and the server serves no files outside the site', async ({ page }) => {
-  const server = spawn(process.execPath, [program, '--port=0', '--no-open'], { cwd: folder })
+/** Types `npx clusterscope` in a folder, opens the page, and stops the server with Ctrl+C. */
+async function expectCommandServesPage(cwd, page) {
+  // A terminal sends Ctrl+C to the whole process group: the shell, npx and the server.
+  const server = spawn('npx clusterscope', { cwd, env: USER_ENV, shell: true, detached: true })
+  const closed = once(server, 'close')
+  try {
+    const [output] = await Promise.race([once(server.stdout, 'data'), closed])
+    const url = /http:\/\/127\.0\.0\.1:\S+/.exec(String(output))?.[0]
+    expect(url, 'the printed URL').toBeDefined()
+    await page.goto(url)
+    await expect(page.locator('main[data-ready="true"]')).toBeVisible()
+    await expect.poll(() => page.title()).toContain((await modelOf('chord-join-50')).scenario.title)
+  } finally {
+    if (server.exitCode === null) process.kill(-server.pid, 'SIGINT')
+    await closed
+  }
+}
+
+test('installed from a packed file, the README’s commands run a scenario and serve the page', async ({ page }) => {
+  expect(JSON.parse(type(README_RUN, folder))).toMatchObject({ steps: 16, hash })
+  await expectCommandServesPage(folder, page)
+})
+
+test('installed from a Git URL, the README’s commands run a scenario and serve the page', async ({ page }) => {
+  // npm installs the development dependencies and builds the site.
+  test.setTimeout(1_200_000)
+  const [clone, project] = ['clone', 'project'].map((name) => join(folder, name))
+  const isSource = (path) => !/^(\.git|node_modules|dist|lib|test-results)$/.test(relative(root, path))
+  cpSync(root, clone, { recursive: true, filter: isSource })
+  type('git init -q && git add -A && git -c user.name=Test -c user.email=test@example.org commit -qm Test', clone)
+  mkdirSync(project)
+  writeFileSync(join(project, 'package.json'), '{ "private": true }')
+  type(README_INSTALL.replace('/path/to/clusterscope', clone), project)
+  expect(JSON.parse(type(README_RUN, project))).toMatchObject({ steps: 16, hash })
+  await expectCommandServesPage(project, page)
+})
+
+test('the server serves no files outside the site, and exits normally on Ctrl+C', async () => {
+  const server = spawn(program, ['--port=0', '--no-open'], { cwd: folder })
   const [output] = await once(server.stdout, 'data')
   const url = /http:\/\/127\.0\.0\.1:\S+/.exec(String(output))?.[0] ?? ''
-  await page.goto(url)
-  await expect(page.locator('main[data-ready="true"]')).toBeVisible()
-  await expect.poll(() => page.title()).toContain((await modelOf('chord-join-50')).scenario.title)
   expect(await statusOf(url, '/index.html')).toBe(200)
   for (const path of ['/../package.json', '/..%2fpackage.json', '/%2e%2e/lib/clusterscope.js']) {
     expect(await statusOf(url, path)).toBe(404)
