@@ -1,5 +1,5 @@
 import type { Address, Sentence, SentenceSegment } from '../engine/kernel/role.ts'
-import { changedValueInSentence, nodeInSentence } from '../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, sentenceToText } from '../engine/kernel/role.ts'
 import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
@@ -34,23 +34,38 @@ export function locateKeySteps(
     .sort((a, b) => a.step - b.step)
 }
 
+/** A character of a word or number. Scripts without spaces are left out, because their markup always touches a word. */
+export const HEADLINE_WORD_CHARACTER = /[\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{N}_]/u
+const WORD = HEADLINE_WORD_CHARACTER.source
+
+/** A highlight starts before a word and ends after one, so the asterisks in `2*f+1` and `2 * f` are text. */
+export const HEADLINE_HIGHLIGHT = new RegExp(
+  String.raw`((?<!${WORD}|[)\]*])\*(?!\s)[^*]+(?<!\s)\*(?!${WORD}|[(*]))`,
+  'gu',
+)
+
+/** Brackets after a name are an index, as in `a[50]` and `a[1][2]`. Brackets with a comma are an interval or a list. */
+const NODE_NAME = new RegExp(String.raw`(?<!${WORD}(?:\[[^[\]]*\])*)\[([^[\](),]+)\]`, 'gu')
+
 /**
  * Parses the claim (headline) of a key step into a sentence: `*text*` is highlighted, and `[name]` refers to a node.
+ *
+ * @param addresses the nodes of the run. If omitted, every name in brackets counts as a node.
  */
-export function parseKeyStepHeadline(claim: string, addresses: readonly Address[]): Sentence {
-  return claim.split(/(\*[^*]+\*|\[[^\]]+\])/).flatMap((part): SentenceSegment[] => {
-    if (part === '') return []
-    const inner = part.slice(1, -1)
-    if (part.startsWith('*') && part.length > 2) return [changedValueInSentence(inner)]
-    const address = part.startsWith('[') ? addresses.find((known) => String(known) === inner) : undefined
-    return [address === undefined ? part : nodeInSentence(address)]
-  })
+export function parseKeyStepHeadline(claim: string, addresses?: readonly Address[]): Sentence {
+  const parseNode = (name: string): SentenceSegment => {
+    const address = addresses === undefined ? name : addresses.find((known) => String(known) === name)
+    return address === undefined ? `[${name}]` : nodeInSentence(address)
+  }
+  const parseText = (text: string) => text.split(NODE_NAME).map((part, i) => (i % 2 === 1 ? parseNode(part) : part))
+  return claim
+    .split(HEADLINE_HIGHLIGHT)
+    .flatMap((part, i) => (i % 2 === 1 ? [changedValueInSentence(part.slice(1, -1))] : parseText(part)))
+    .filter((segment) => segment !== '')
 }
 
-/** Removes the asterisks and the brackets around node names from a claim. An interval such as (12, 17] stays. */
-export function stripHeadlineMarkup(claim: string): string {
-  return claim.replace(/\[([^[\](),]+)\]/g, '$1').replaceAll('*', '')
-}
+/** Removes the asterisks around highlights and the brackets around node names from a claim. */
+export const stripHeadlineMarkup = (claim: string): string => sentenceToText(parseKeyStepHeadline(claim))
 
 /** Returns a short form of a key step's headline (`claim`): the text before the first colon, without markup. */
 export function shortenKeyStepHeadline(claim: string): string {

@@ -90,3 +90,30 @@ test('stripping the markup keeps the brackets of intervals', () => {
     '17 owns (12, 17], not [2, 5) or (5, 9].',
   )
 })
+
+test.each([
+  'With 2*f+1 replicas and 3*f+1 messages, array a[50] is full.',
+  'Both 2 * f and 3 * f are too few.',
+  'It costs (n+1)*2 or n*(m+1)*3, and 2**8 is less than 2**9.',
+  'The cells m[1][50] and row_1[50] are equal.',
+  'A* and D* search differ.',
+])('the asterisks and brackets in “%s” are text', (claim) => {
+  expect(parseKeyStepHeadline(claim, [1, 50])).toEqual([claim])
+  expect(stripHeadlineMarkup(claim)).toBe(claim)
+})
+
+test('markup works beside a formula, and in a script without spaces', () => {
+  expect(parseKeyStepHeadline('[50] needs 2*f+1, *not fewer*.', [50])).toEqual([
+    { node: 50 },
+    ' needs 2*f+1, ',
+    { change: 'not fewer' },
+    '.',
+  ])
+  expect(parseKeyStepHeadline('节点[50]已*加入*环', [50])).toEqual([
+    '节点',
+    { node: 50 },
+    '已',
+    { change: '加入' },
+    '环',
+  ])
+})

@@ -1,5 +1,6 @@
 import { Highlighter } from 'lucide-react'
 import { useId, useRef } from 'react'
+import { HEADLINE_HIGHLIGHT } from '../../../../scene/keyStepClaims.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { editDraft } from '../editorStore.ts'
 import { updateDraftKeyStep } from '../model/draftEdits.ts'
@@ -25,7 +26,7 @@ export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
       <small id={`${id}-hint`}>*asterisks* mark a highlight</small>
       <div className={styles.headline}>
         <p aria-hidden="true">
-          {claim.split(/(\*[^*]+\*)/).map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part))}{' '}
+          {claim.split(HEADLINE_HIGHLIGHT).map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part))}{' '}
         </p>
         <textarea
           ref={input}

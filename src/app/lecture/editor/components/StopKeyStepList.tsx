@@ -1,7 +1,6 @@
 import { TriangleAlert } from 'lucide-react'
-import { sentenceToText } from '../../../../engine/kernel/role.ts'
 import { doAllResultChecksPass } from '../../../../engine/run/runFacts.ts'
-import { parseKeyStepHeadline } from '../../../../scene/keyStepClaims.ts'
+import { stripHeadlineMarkup } from '../../../../scene/keyStepClaims.ts'
 import type { StopAnalysis } from '../analyzeStop.ts'
 import { selectDraftItem } from '../editorStore.ts'
 import type { DraftItemId, DraftKeyStep, DraftStop } from '../model/lectureDraft.ts'
@@ -40,7 +39,7 @@ export function StopKeyStepList({ stop, selected, analysis }: Props) {
                 onClick={() => selectDraftItem(id)}
                 onKeyDown={(event) => selectAdjacentRow(event, ids, id)}
               >
-                <b>{i + 1}</b> <span>{toPlainHeadline(keyStep.claim)}</span>{' '}
+                <b>{i + 1}</b> <span>{stripHeadlineMarkup(keyStep.claim)}</span>{' '}
                 {problem && (
                   <small>
                     <TriangleAlert size={15} aria-hidden="true" />
@@ -56,10 +55,6 @@ export function StopKeyStepList({ stop, selected, analysis }: Props) {
     </>
   )
 }
-
-/** Removes the markup, but keeps the brackets of an interval such as "(80, 96]". */
-const toPlainHeadline = (claim: string) =>
-  sentenceToText(parseKeyStepHeadline(claim, [])).replace(/\[([\w.-]+)\]/g, '$1')
 
 function describeProblem(keyStep: DraftKeyStep, { keySteps }: StopAnalysis): string | undefined {
   const result = keySteps.get(keyStep.at)?.result

@@ -1,4 +1,5 @@
 import { type Sentence, sentenceToText } from '../../../../engine/kernel/role.ts'
+import { HEADLINE_HIGHLIGHT, HEADLINE_WORD_CHARACTER } from '../../../../scene/keyStepClaims.ts'
 
 /** The limit of the lecture format for a headline and for a question. */
 export const MAX_HEADLINE_LENGTH = 200
@@ -18,18 +19,19 @@ export function narrationToHeadline(narration: Sentence): string {
  * highlight instead.
  */
 export function toggleHeadlineHighlight(headline: string, selectionStart: number, selectionEnd: number): string {
-  for (const { 0: marked, index } of headline.matchAll(/\*[^*]+\*/g)) {
+  for (const { 0: marked, index } of headline.matchAll(HEADLINE_HIGHLIGHT)) {
     const end = index + marked.length
     if (selectionStart <= end && selectionEnd >= index) {
       return headline.slice(0, index) + marked.slice(1, -1) + headline.slice(end)
     }
   }
   let [start, end] = [selectionStart, selectionEnd]
-  const isWordAt = (i: number) => /[\p{L}\p{N}]/u.test(headline.charAt(i))
-  if (start === end) {
-    while (isWordAt(start - 1)) start--
-    while (isWordAt(end)) end++
-  }
+  // A highlight cannot start or end inside a word.
+  const isEmpty = start === end
+  const word = isEmpty ? /[\p{L}\p{N}_]/u : HEADLINE_WORD_CHARACTER
+  const isWordAt = (i: number) => word.test(headline.charAt(i))
+  if (isEmpty || isWordAt(start)) while (isWordAt(start - 1)) start--
+  if (isEmpty || isWordAt(end - 1)) while (isWordAt(end)) end++
   const marked = headline.slice(start, end).replace(/\S(?:.*\S)?/s, '*$&*')
   return headline.slice(0, start) + marked + headline.slice(end)
 }
