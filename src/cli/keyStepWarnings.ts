@@ -12,6 +12,12 @@ const MAX_CHECKED_STEPS = 20_000
 /** Reports on standard error each key step that does not occur in a run of `steps` steps. */
 export function warnOfUnreachedKeySteps(scenario: Scenario, steps: number): void {
   if (scenario.beats === undefined) return
+  if (scenario.changed_at_step !== undefined) {
+    console.error(
+      `changed_at_step: the page hides the text of the key steps from step ${scenario.changed_at_step} onward. If that text describes this run, delete the field.`,
+    )
+    return
+  }
   if (steps > MAX_CHECKED_STEPS) {
     console.error(`beats: the key steps were not checked, because the run has more than ${MAX_CHECKED_STEPS} steps.`)
     return

@@ -26,5 +26,6 @@ export function scenarioWithShownKeySteps(opened: LoadedRun): Scenario {
     const check = [{ path: 'event.kind', equals: opened.recording.step(step)?.kind ?? null }]
     return { at: names[step] ?? 'end', claim: truncateClaim(beat.claim), check }
   })
-  return { ...scenario, beats }
+  const { changed_at_step: _, ...rest } = scenario
+  return { ...rest, beats }
 }

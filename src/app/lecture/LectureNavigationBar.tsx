@@ -7,12 +7,15 @@ import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
 export function LectureNavigationBar() {
   const page = usePresentedStop((stop) => stop.page)
   const presenting = useView((view) => view.presenting)
+  const settings = useView(({ page }) => (page?.kind === 'lab' ? page.rest : undefined))
   if (page === undefined && !presenting) return null
+  // A key step's question was written for its own settings of the page.
+  const keyStep = page?.keySteps[page.currentIndex]
   return (
     <PresenterFooter
       aria-label={page ? 'Lecture navigation' : 'Page navigation'}
       isCompact={page === undefined}
-      question={page?.keySteps[page.currentIndex]?.question}
+      question={keyStep?.at === settings ? keyStep?.question : undefined}
       progress={
         page && (
           <KeyStepDotsTrack

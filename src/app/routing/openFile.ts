@@ -15,6 +15,7 @@ import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
 import { openLabPage } from './links.ts'
+import { markSavedBranch } from './markSavedBranch.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
 
 /**
@@ -157,5 +158,5 @@ async function migrate(written: Scenario): Promise<{ scenario: Scenario; lines: 
   if (written.actions.every(({ at_step }) => at_step === undefined)) return undefined
   const { migrateLegacyUserActions, formatMigratedAction } = await import('../../protocols/migrateBranch.ts')
   const { scenario, migrated } = await migrateLegacyUserActions(written)
-  return { scenario, lines: migrated.map(formatMigratedAction) }
+  return { scenario: await markSavedBranch(scenario), lines: migrated.map(formatMigratedAction) }
 }

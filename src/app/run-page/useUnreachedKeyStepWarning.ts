@@ -3,7 +3,6 @@ import { unreachedKeyStepWarnings } from '../../engine/record/keySteps.ts'
 import { hasKeyStepsOfOriginal } from '../../store/loading/builtInScenarios.ts'
 import { SHOW_UNTIL_NAVIGATION, showInfoNotice } from '../../store/notices.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { keyStepsOfEditedRuns } from '../../store/session/userEdits.ts'
 
 /**
  * Warns the author of a scenario if some of its key steps never occur in the run. There is no warning if the user has
@@ -17,7 +16,7 @@ export function useUnreachedKeyStepWarning(opened: LoadedRun | undefined): void 
   useEffect(() => {
     if (recording === undefined || scenario?.beats === undefined || hasKeyStepsOfOriginal(scenario)) return
     // The page stores `at_event` with a user's action, so this also recognizes a changed run in a link.
-    if (keyStepsOfEditedRuns.has(scenario.beats) || scenario.actions.some(({ at_event }) => at_event)) return
+    if (scenario.changed_at_step !== undefined || scenario.actions.some(({ at_event }) => at_event)) return
     if (protocol?.progress?.userCodeFailure?.(recording.frame(recording.length)) !== undefined) return
     const lines = unreachedKeyStepWarnings(recording, scenario.beats)
     if (lines.length === 0) return

@@ -45,7 +45,7 @@ export interface ScenarioKeyStep {
   readonly label?: string
   /** The headline, a statement about the run at this step. `*phrase*` highlights a phrase, and `[N3]` draws node N3. */
   readonly claim: string
-  /** The conditions under which the claim is true. If an edited run does not meet them, the claim is not shown. */
+  /** The conditions under which the claim is true. If the run does not meet them, the claim is not shown. */
   readonly check: readonly ExpectedResultValue[]
   /** A question that the lecturer can ask at this key step. */
   readonly question?: string
@@ -126,6 +126,8 @@ export interface Scenario {
   readonly expect: readonly PropertyExpectation[]
   /** The key steps, in order. */
   readonly beats?: readonly ScenarioKeyStep[]
+  /** The first step that differs from the run for which the key steps were written. */
+  readonly changed_at_step?: number
   /** Turns the scenario into a challenge: the user's actions must reach this goal. */
   readonly goal?: ChallengeGoal
   /** The moves that are allowed in a challenge. By default, all moves are allowed. */
@@ -160,7 +162,14 @@ export function actionsBeforeStep(
 export function toScenarioDocument(scenario: Scenario): Omit<Scenario, 'files'> {
   const document: { -readonly [K in keyof Scenario]: Scenario[K] } = { ...scenario }
   delete document.files
+  if (document.beats === undefined) delete document.changed_at_step
   return document
+}
+
+/** Notes that the text of the scenario's key steps no longer describes the run from `step` onward. */
+export function withChangeAtStep(scenario: Scenario, step: number): Scenario {
+  const isEarlier = step < (scenario.changed_at_step ?? Number.POSITIVE_INFINITY)
+  return scenario.beats !== undefined && isEarlier ? { ...scenario, changed_at_step: step } : scenario
 }
 
 /** Returns the scenario with the contents of the files that it refers to. */

@@ -216,7 +216,7 @@ export const keyStepSchema = strictObjectSchema({
   ),
   label: optionalField('A short name for the key step, shown on the timeline.', textSchema(40)),
   claim: withDescription(
-    'The headline of the key step. Write `*phrase*` to highlight a phrase, and `[N3]` to draw node N3.',
+    'The headline of the key step. Write `*phrase*` to highlight a phrase, and `[N3]` to draw node N3. Asterisks and brackets that touch a word, as in `2*f+1` and `a[50]`, are text.',
     textSchema(200),
   ),
   check: resultChecksSchema(
@@ -391,6 +391,10 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     beats: optionalField(
       'The key steps: the moments at which a lecture stops, in order.',
       v.pipe(v.array(keyStepSchema), v.maxLength(50, 'at most 50 key steps')),
+    ),
+    changed_at_step: optionalField(
+      'The first step that differs from the run for which the key steps were written. From this step onward, their headlines, questions and notes are not shown. The page sets this field when you change a run.',
+      integerSchema(0, Number.MAX_SAFE_INTEGER),
     ),
     ...challengeFields(step),
   })

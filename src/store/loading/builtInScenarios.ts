@@ -24,12 +24,6 @@ export const getCachedBuiltInScenario = (name: string | undefined): Scenario | u
 export const hasKeyStepsOfOriginal = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
   JSON.stringify(beats) === JSON.stringify(getCachedBuiltInScenario(basedOn)?.beats)
 
-/**
- * The names of the built-in scenarios whose lab generates new key steps after certain edits, such as moving a quorum
- * slider.
- */
-export const scenariosWithGeneratedKeySteps = new Set<string | undefined>()
-
 async function load(url: URL): Promise<ScenarioLoadResult> {
   let text: string | undefined
   try {

@@ -6,8 +6,8 @@ import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { deriveKeySteps, stepsShowingEffectOfAction } from '../../scene/derivedKeySteps.ts'
 import { type LocatedKeyStep, locateKeySteps, parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { isEmbedded } from '../embedded.ts'
-import { getCachedBuiltInScenario, hasKeyStepsOfOriginal } from '../loading/builtInScenarios.ts'
-import { producesSameRun } from '../session/editDescription.ts'
+import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
+import { firstChangedStep, NO_CHANGE } from '../session/firstChangedStep.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
 import { type LectureKeySteps, lectureKeyStepsOf } from './lectureKeySteps.ts'
 
@@ -39,6 +39,10 @@ export function hasKeySteps(opened: LoadedRun): boolean {
   return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_SHORT_RUN_STEPS)
 }
 
+/** Returns the step of the user's first change. From there onward, no written headline, question or note is shown. */
+export const firstStepWithoutWrittenText = (opened: LoadedRun): number =>
+  firstChangedStep(opened, lectureKeyStepsOf(opened)?.stop.beats)
+
 /**
  * Returns the key steps in the recorded part of a run. They normally come from the lecture's stop or from the scenario
  * file. If the file has none, or if the user changed the run, they are chosen automatically.
@@ -52,8 +56,13 @@ export function keyStepsOfRun(opened: LoadedRun): readonly LocatedKeyStep[] {
   const listed = lecture?.stop.beats ?? scenario.beats ?? []
   const located = keepEndBeforeAppendedActions(opened, locateKeySteps(recording, listed, !isRecording))
   const written = lecture === undefined ? located : keepOnePerStep(located, lecture.current)
-  const isWritten = lecture === undefined ? isWrittenForRun(opened) : opened.branch === 0
-  const beats = canDerive(opened) && !isWritten ? adaptKeySteps(opened, listed, written) : written
+  const changedAtStep = firstStepWithoutWrittenText(opened)
+  const isAdapted = listed.length === 0 || (changedAtStep !== NO_CHANGE && scenario.goal === undefined)
+  const beats = (isAdapted ? adaptKeySteps(opened, listed, written, changedAtStep === 0) : written).map((keyStep) =>
+    keyStep.step < changedAtStep || keyStep.isDerived
+      ? keyStep
+      : createNarratedKeyStep(opened, keyStep.step, keyStep.beat),
+  )
   cache.set(recording, { length, isRecording, lecture, beats })
   return beats
 }
@@ -78,43 +87,31 @@ function keepOnePerStep(located: readonly LocatedKeyStep[], preferred: ScenarioK
   return [...byStep.values()]
 }
 
-/**
- * Whether the key steps in the scenario file were written for exactly this run. False for a branch, for an edited
- * built-in scenario, and for a file without key steps.
- */
-function isWrittenForRun({ scenario, branch }: LoadedRun): boolean {
-  return branch === 0 && Boolean(scenario.beats?.length) && !hasKeyStepsOfOriginal(scenario)
+/** Creates a key step whose headline is the step's narration. It keeps the name and the view of a written key step. */
+function createNarratedKeyStep(opened: LoadedRun, step: number, written?: ScenarioKeyStep): LocatedKeyStep {
+  const event = opened.recording.step(step)
+  const claim = event === undefined ? opened.scenario.title : narrateStepAsText(event, opened.protocol)
+  const { at = '', show } = written ?? {}
+  return { step, beat: { at, claim, check: [], ...(show && { show }) }, isDerived: true }
 }
 
 /**
- * Chooses key steps for a run that the user has changed. Keeps the key steps from the scenario file whose checks still
- * pass, and adds the user's actions and the run's milestones.
+ * Chooses key steps for a run that has none, or that the user has changed. Keeps the positions of the written key steps
+ * whose checks still pass, and adds the user's actions and the run's milestones.
  *
- * In an edited built-in scenario, the written headlines are replaced by the ordinary narration. A headline could be
- * wrong even if its checks pass.
+ * @param isEdited whether the run differs from its first step onward.
  */
 function adaptKeySteps(
   opened: LoadedRun,
   listed: readonly ScenarioKeyStep[],
   written: readonly LocatedKeyStep[],
+  isEdited: boolean,
 ): readonly LocatedKeyStep[] {
-  const { scenario, protocol, recording, isRecording, length } = opened
+  const { protocol, recording, isRecording, length } = opened
   const actions = userActionSteps(opened)
-  const original = getCachedBuiltInScenario(scenario.basedOn)
-  const isEdited =
-    listed === scenario.beats &&
-    original !== undefined &&
-    hasKeyStepsOfOriginal(scenario) &&
-    !producesSameRun(scenario, original)
-  const derive = (step: number, at = ''): LocatedKeyStep => {
-    const event = recording.step(step)
-    const claim = event === undefined ? scenario.title : narrateStepAsText(event, protocol)
-    return { step, beat: { at, claim, check: [] }, isDerived: true }
-  }
-  const reuse = (located: LocatedKeyStep) => (isEdited ? derive(located.step, located.beat.at) : located)
   // While the run is still being recorded, return only the key steps before the user's first action. Choosing the later
   // ones requires the complete run.
-  if (isRecording) return written.filter(({ step }) => actions.every((action) => step < action)).map(reuse)
+  if (isRecording) return written.filter(({ step }) => actions.every((action) => step < action))
   const outline = isEdited || listed.length === 0 ? protocol.narration?.outline?.(recording.milestones) : undefined
   if (outline !== undefined) {
     const labels = new Map(outline.map(({ step, label }) => [step, label]))
@@ -122,7 +119,7 @@ function adaptKeySteps(
     return [...new Set([...labels.keys(), ...effects])]
       .sort((a, b) => a - b)
       .map((step) => {
-        const derived = derive(step)
+        const derived = createNarratedKeyStep(opened, step)
         const label = labels.get(step)
         return label === undefined ? derived : { ...derived, beat: { ...derived.beat, label } }
       })
@@ -148,8 +145,7 @@ function adaptKeySteps(
     target: Math.max(minimum, listed.length || DEFAULT_KEY_STEPS),
     minimum,
   })
-  const reused = kept.map(reuse)
-  return steps.map((step) => reused.find((item) => item.step === step) ?? derive(step))
+  return steps.map((step) => kept.find((item) => item.step === step) ?? createNarratedKeyStep(opened, step))
 }
 
 /**
@@ -204,5 +200,8 @@ export function currentKeyStepHeadline(opened: LoadedRun): Sentence | undefined 
 export function finalKeyStepHeadline(opened: LoadedRun): Sentence | undefined {
   const last = keyStepsOfRun(opened).at(-1)
   const isAtEnd = opened.recording.complete && opened.cursor === opened.length && !isEmbedded
-  return isAtEnd && last !== undefined ? currentKeyStepHeadline({ ...opened, cursor: last.step }) : undefined
+  const isUnchanged = opened.cursor < firstStepWithoutWrittenText(opened)
+  return isAtEnd && isUnchanged && last !== undefined
+    ? currentKeyStepHeadline({ ...opened, cursor: last.step })
+    : undefined
 }

@@ -1,6 +1,11 @@
 import { Recorder } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { actionsBeforeStep, type Scenario, type ScenarioAction } from '../../engine/scenario/scenario.ts'
+import {
+  actionsBeforeStep,
+  type Scenario,
+  type ScenarioAction,
+  withChangeAtStep,
+} from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 
 /** The index of a branch in its tree. Branch 0 is the original run of the opened scenario. */
@@ -38,6 +43,8 @@ export interface Branch {
   readonly origin: BranchOrigin | undefined
   /** The opened scenario plus all user actions that lead to this branch. */
   readonly scenario: Scenario
+  /** The first step that differs from the original run. Infinite for the original run. */
+  readonly changedAtStep: number
   /**
    * Where this branch can copy its first `steps` steps from: its parent, or its own earlier version from before actions
    * were appended. Undefined if the branch must be recorded from the start.
@@ -78,7 +85,7 @@ export class BranchTree {
 
   /** Creates a tree that contains only the original run. */
   static of(protocol: AnyProtocol, scenario: Scenario): BranchTree {
-    const trunk = { id: 0, origin: undefined, scenario, past: undefined }
+    const trunk = { id: 0, origin: undefined, scenario, changedAtStep: Number.POSITIVE_INFINITY, past: undefined }
     return new BranchTree(protocol, [trunk], new WeakMap())
   }
 
@@ -90,10 +97,13 @@ export class BranchTree {
     const { action, later = [], way } = origin
     const actions = [...actionsForNewBranch(parent.scenario, action, way?.begun), ...later]
     const { choices, until_ms } = way ?? {}
+    const scenario = { ...parent.scenario, actions, ...(choices && { choices }), ...(until_ms && { until_ms }) }
+    const changedAtStep = Math.min(parent.changedAtStep, way === undefined ? (action.at_step ?? 0) + 1 : 0)
     const branch: Branch = {
       id: this.branches.length,
       origin,
-      scenario: { ...parent.scenario, actions, ...(choices && { choices }), ...(until_ms && { until_ms }) },
+      scenario: withChangeAtStep(scenario, changedAtStep),
+      changedAtStep,
       // A counterexample cannot reuse the parent's steps. It omits some of the scenario's actions, and that can change
       // which nodes exist from the start.
       past: way === undefined ? { branch: parent, steps: action.at_step ?? 0 } : undefined,
@@ -107,7 +117,7 @@ export class BranchTree {
     if (before.origin === undefined)
       throw new RangeError('Cannot add actions to the original run (the first branch). Edit the scenario instead.')
     const extended: Branch = {
-      id,
+      ...before,
       origin: { ...before.origin, later: [...(before.origin.later ?? []), ...actions] },
       scenario: { ...before.scenario, actions: [...before.scenario.actions, ...actions] },
       past: { branch: before, steps: actions[0]?.at_step ?? 0 },

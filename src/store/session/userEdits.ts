@@ -6,17 +6,18 @@ import { validateScenario } from '../../engine/scenario/parse.ts'
 import {
   type Scenario,
   type ScenarioAction,
-  type ScenarioKeyStep,
   toScenarioDocument,
+  withChangeAtStep,
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 import { scenarioFormats } from '../../protocols/registry.ts'
-import { getCachedBuiltInScenario, scenariosWithGeneratedKeySteps } from '../loading/builtInScenarios.ts'
+import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'
 import { producesSameRun, serializeRunParameters, withEditDescription } from './editDescription.ts'
+import { areSameKeySteps, firstChangedStep } from './firstChangedStep.ts'
 import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
 
 /**
@@ -59,9 +60,6 @@ function restoreScriptedActions(scenario: Scenario, script: readonly ScenarioAct
   }
   return { ...scenario, actions }
 }
-
-/** The lists of key steps whose run the user has changed on the page since they were written. */
-export const keyStepsOfEditedRuns = new WeakSet<readonly ScenarioKeyStep[]>()
 
 /** The session state that results from a user's action or edit, or the errors that prevent the change. */
 export type SessionChangeResult =
@@ -108,7 +106,8 @@ export function applyUserActions(
   if (isAtEndOfScenario(opened)) {
     if (preconditionErrors.length > 0) return { ok: false, faults: preconditionErrors }
     const added = [scheduleAtEnd(first, opened), ...others]
-    return applyScenarioEdit(opened, (old) => ({ ...old, actions: [...old.actions, ...added] }), cursor + steps)
+    const append = (old: Scenario) => ({ ...old, actions: [...old.actions, ...added] })
+    return applyScenarioEdit(opened, append, cursor + steps, cursor + 1)
   }
   const extendsBranch = isAtEndOfBranch(opened)
   const { scenario } = opened.tree.branch(opened.branch)
@@ -180,11 +179,13 @@ function validateAction(
  * events and messages, even if the step and message numbers change.
  *
  * @param cursor the step to show. Defaults to the current step number.
+ * @param changedAtStep the first step that the change can affect.
  */
 export function applyScenarioEdit(
   opened: LoadedRun,
   change: (scenario: Scenario) => Scenario,
   cursor?: number,
+  changedAtStep = 0,
 ): SessionChangeResult {
   const { protocol, recording, tree, branch, source } = opened
   const shown = tree.branch(branch).scenario
@@ -192,7 +193,8 @@ export function applyScenarioEdit(
     action.at_step === undefined || action.at_event !== undefined ? action : withEventNames(action, recording),
   )
   const script = scriptedActionsOf(protocol, getCachedBuiltInScenario(source.builtIn ?? shown.basedOn))
-  const changed = change(restoreScriptedActions({ ...shown, actions }, script))
+  const before = withChangeAtStep(restoreScriptedActions({ ...shown, actions }, script), firstChangedStep(opened))
+  const changed = noteChangeOfRun(before, change(before), changedAtStep)
   const checked = validateScenario(toScenarioDocument(changed), scenarioFormats)
   if (!checked.ok) return checked
   const { scenario: placed, strays } = remapUserActionsByEventName(
@@ -218,22 +220,24 @@ export function applyScenarioEdit(
     removed.some((item) => actions.some((old) => isEquivalentAction(old, item)))
   const leftOut =
     removed.length > 0 && shouldNotify ? classifyRemovedActions(removed, scenario, script, tree) : undefined
-  if (scenario.beats !== undefined) keyStepsOfEditedRuns.add(scenario.beats)
   const { basedOn } = scenario
   const original = getCachedBuiltInScenario(basedOn)
   if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), removedActions: leftOut }
   // If all values match the original again, restore the original with its title and summary.
   if (producesSameRun(scenario, original)) return { ok: true, next: next(original, { builtIn: basedOn }) }
-  // Key steps that a lab generated fit only the run that they were generated for. If the run has changed, use the
-  // original scenario's key steps, which are adapted to any run.
-  const isOutdated =
-    scenariosWithGeneratedKeySteps.has(basedOn) && changed.beats === shown.beats && !producesSameRun(scenario, shown)
-  const edited = isOutdated ? { ...scenario, beats: original.beats ?? [] } : scenario
   return {
     ok: true,
-    next: next(withEditDescription(protocol, edited, original), { builtIn: undefined }),
+    next: next(withEditDescription(protocol, scenario, original), { builtIn: undefined }),
     removedActions: leftOut,
   }
+}
+
+/** Updates `changed_at_step` after an edit. An edit that brings new key steps has written them for the new run. */
+function noteChangeOfRun(before: Scenario, after: Scenario, step: number): Scenario {
+  const { changed_at_step: _, ...unchanged } = after
+  if (!areSameKeySteps(before.beats, after.beats)) return unchanged
+  const isSameRun = after.actions === before.actions && after.files === before.files && producesSameRun(after, before)
+  return isSameRun ? after : withChangeAtStep(after, step)
 }
 
 /**

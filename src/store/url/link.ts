@@ -304,8 +304,8 @@ function packedScenario(scenario: Scenario): string | undefined {
   const known = packedScenarios.get(scenario)
   if (known !== undefined) return known.name
   // Omit key steps that are inherited from the original scenario, to keep the link short enough for a QR code.
-  const { beats: _, ...rest } = toScenarioDocument(scenario)
-  const document = hasKeyStepsOfOriginal(scenario) ? rest : toScenarioDocument(scenario)
+  const { beats: _, ...withoutKeySteps } = scenario
+  const document = toScenarioDocument(hasKeyStepsOfOriginal(scenario) ? withoutKeySteps : scenario)
   const isLarge = JSON.stringify(document).length > MAX_PACKED_LENGTH
   const name = isLarge ? undefined : `~${compressForUrl({ v: VERSION, scenario: document })}`
   packedScenarios.set(scenario, { name })

@@ -178,14 +178,13 @@ const plainTone = () => 'plain' as const
 
 /** The headline of an upcoming key step. */
 function Headline({ words }: { words: string }) {
-  const nodes = Array.from(words.matchAll(/\[([^\]]+)\]/g), ([, node = '']) => node)
-  return <StaticNarration sentence={parseKeyStepHeadline(words, nodes)} toneOf={plainTone} />
+  return <StaticNarration sentence={parseKeyStepHeadline(words)} toneOf={plainTone} />
 }
 
 function Notes({ shown, lecture }: ShownLectureProps) {
   const screen = shown.position?.screen
   const summary = screen && screen.stop === undefined ? lecture?.sections[screen.section]?.summary : undefined
-  const beat = shown.beats[countReachedKeySteps(shown) - 1]?.beat
+  const beat = shown.isChanged ? undefined : shown.beats[countReachedKeySteps(shown) - 1]?.beat
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
       {beat?.question && <p className={styles.ask}>Ask the class: {beat.question}</p>}

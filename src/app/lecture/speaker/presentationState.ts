@@ -30,6 +30,8 @@ export interface PresentationState {
   readonly beats: readonly SpeakerKeyStep[]
   /** The headline of the key step at the cursor. Undefined between key steps, or if an edit made the headline false. */
   readonly claim: Sentence | undefined
+  /** Whether the lecturer's change affects the screen, so that the written question and notes may be false. */
+  readonly isChanged: boolean
   /** The position in the lecture, if the window shows one of its screens. The lecture itself is sent separately. */
   readonly position: LecturePosition | undefined
 }

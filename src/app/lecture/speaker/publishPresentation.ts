@@ -1,7 +1,7 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
-import { currentKeyStepHeadline, keyStepsOfRun } from '../../../store/player/keySteps.ts'
+import { currentKeyStepHeadline, firstStepWithoutWrittenText, keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
@@ -93,6 +93,7 @@ function getPresentationState(): PresentationState {
     cursor: run?.cursor ?? 0,
     beats: run ? keyStepsOfRun(run) : [],
     claim: run && currentKeyStepHeadline(run),
+    isChanged: run !== undefined && run.cursor >= firstStepWithoutWrittenText(run),
     position: undefined,
   }
   const { id, lecture, screen } = useLecture.getState()
@@ -113,6 +114,7 @@ function getPresentationState(): PresentationState {
     cursor,
     beats: beats.map((beat, step) => ({ step, beat })),
     claim: state.claim ?? (pageKeyStep && parseKeyStepHeadline(pageKeyStep.claim, [])),
+    isChanged: state.isChanged || (page?.kind === 'lab' && pageKeyStep === undefined),
     position: { id, screen, next: findAdjacentScreen(lecture, screen, 1) },
   }
 }

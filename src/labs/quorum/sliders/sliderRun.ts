@@ -1,5 +1,4 @@
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { scenariosWithGeneratedKeySteps } from '../../../store/loading/builtInScenarios.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../../store/player/steppingMode.ts'
 import { producesSameRun } from '../../../store/session/editDescription.ts'
@@ -8,8 +7,6 @@ import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/op
 import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { buildWorstCaseScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO } from './sliderScenario.ts'
 import type { QuorumSizes } from './worstCase.ts'
-
-scenariosWithGeneratedKeySteps.add(QUORUM_SLIDER_SCENARIO)
 
 /**
  * Whether the open run is the one that the N, W and R sliders create: the worst case for those sizes. It is false after

@@ -1,0 +1,203 @@
+import { readFileSync } from 'node:fs'
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
+import { markSavedBranch } from '../../../src/app/routing/markSavedBranch.ts'
+import { renameScenario } from '../../../src/app/routing/newScenario.ts'
+import { serializeScenario } from '../../../src/engine/scenario/parse.ts'
+import { TOPICS } from '../../../src/labs/topics.ts'
+import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
+import { currentKeyStepHeadline, finalKeyStepHeadline, keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
+import { setLectureKeySteps } from '../../../src/store/player/lectureKeySteps.ts'
+import { editScenario } from '../../../src/store/session/editScenario.ts'
+import { scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
+import { useSession } from '../../../src/store/session/session.ts'
+import { applyUserActions } from '../../../src/store/session/userEdits.ts'
+import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
+import { publicScenario, publicScenarioNames, publicText, read } from '../../support/scenarios.ts'
+
+beforeAll(() => {
+  vi.stubGlobal('document', { baseURI: 'http://localhost/' })
+  vi.stubGlobal('cancelAnimationFrame', () => {})
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+  vi.stubGlobal('fetch', async (url) => new Response(readFileSync(`public${new URL(url).pathname}`)))
+})
+afterEach(() => void setLectureKeySteps(undefined))
+afterAll(() => vi.unstubAllGlobals())
+
+const opened = () => useSession.getState().opened
+const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 120_000, interval: 5 })
+const atStep = (run, cursor: number) => ({ ...run, cursor, frame: run.recording.frame(cursor) })
+
+async function open(scenario, builtIn?: string) {
+  await useSession.getState().open(scenario, { builtIn })
+  await recorded()
+}
+
+const openBuiltIn = async (name: string) => open((await loadBuiltInScenario(name)).scenario, name)
+
+async function act(step: number, action) {
+  useSession.getState().goTo(step)
+  expect(useSession.getState().act(action)).toEqual([])
+  await recorded()
+}
+
+/** Returns the steps at which the page would show a headline, a label, a question or a note of these key steps. */
+function stepsWithWrittenText(run, written = run.scenario.beats): number[] {
+  const texts = new Set(written.flatMap(({ claim, label, question, notes }) => [claim, label, question, notes]))
+  texts.delete(undefined)
+  const steps = keyStepsOfRun(run)
+    .filter(
+      ({ step, beat, isDerived }) =>
+        currentKeyStepHeadline(atStep(run, step)) !== undefined ||
+        [beat.question, beat.notes, ...(isDerived ? [] : [beat.claim, beat.label])].some((text) => texts.has(text)),
+    )
+    .map(({ step }) => step)
+  return finalKeyStepHeadline(atStep(run, run.length)) === undefined ? steps : [...steps, run.length]
+}
+
+describe('after a crash at step 9 of join(50)', () => {
+  const CRASH = { do: 'crash', node: 4 }
+  let before: number[]
+  const expectTextOnlyBeforeCrash = () => expect(stepsWithWrittenText(opened())).toEqual(before)
+
+  beforeAll(async () => {
+    await openBuiltIn('chord-join-50')
+    const all = stepsWithWrittenText(opened())
+    before = all.filter((step) => step <= 9)
+    // The later checks still pass after this crash, so they alone would not hide the headlines.
+    expect([before.length > 1, all.length > before.length]).toEqual([true, true])
+  })
+
+  async function crash() {
+    await openBuiltIn('chord-join-50')
+    await act(9, CRASH)
+  }
+
+  test('only the earlier key steps keep their text', async () => {
+    await crash()
+    expectTextOnlyBeforeCrash()
+  })
+
+  test('a second change later in the run does not bring the text back', async () => {
+    await crash()
+    await act(15, { do: 'recover', node: 4 })
+    expectTextOnlyBeforeCrash()
+  })
+
+  test('the saved file does not bring the text back', async () => {
+    await crash()
+    await open(read(JSON.parse(serializeScenario(scenarioOfCurrentBranch(opened())))))
+    expectTextOnlyBeforeCrash()
+  })
+
+  test('a file from a release without changed_at_step is recognized, unless it has its own key steps', async () => {
+    await crash()
+    const { changed_at_step: _, ...saved } = scenarioOfCurrentBranch(opened())
+    await open(await markSavedBranch(saved))
+    expectTextOnlyBeforeCrash()
+    const reworded = { ...saved, beats: saved.beats.map((beat) => ({ ...beat, claim: 'My own words.' })) }
+    expect(await markSavedBranch(reworded)).toBe(reworded)
+  })
+
+  test('Undo brings the text back', async () => {
+    await crash()
+    useSession.getState().undo()
+    await recorded()
+    expect(stepsWithWrittenText(opened()).at(-1)).toBeGreaterThan(9)
+  })
+})
+
+describe('a scenario file with its own key steps', () => {
+  const openOwn = () => open({ ...publicScenario('chord-join-50'), title: 'Mine' })
+  const changeSeed = () => editScenario('seed', (old) => ({ ...old, seed: 7 }))
+
+  test('shows none of their text after an edit, but still contains them', async () => {
+    await openOwn()
+    changeSeed()
+    await recorded()
+    expect(stepsWithWrittenText(opened())).toEqual([])
+    expect(opened().scenario.beats).toEqual(publicScenario('chord-join-50').beats)
+  })
+
+  test('keeps the text before an action at the end, and shows none after it', async () => {
+    await openOwn()
+    const end = opened().length
+    await act(end, { do: 'crash', node: 4 })
+    expect(opened().branch).toBe(0)
+    const steps = stepsWithWrittenText(opened())
+    expect([steps.length > 0, steps.filter((step) => step > end)]).toEqual([true, []])
+  })
+
+  test('keeps the text when it is only renamed', async () => {
+    await openOwn()
+    const steps = stepsWithWrittenText(opened())
+    renameScenario('Another title')
+    await recorded()
+    expect(stepsWithWrittenText(opened())).toEqual(steps)
+  })
+
+  test('does not get the text back when an edited built-in scenario is renamed', async () => {
+    await open({ ...publicScenario('chord-join-50'), seed: 7, basedOn: 'chord-join-50' })
+    renameScenario('Mine')
+    await recorded()
+    expect(stepsWithWrittenText(opened())).toEqual([])
+  })
+})
+
+/** Changing a larger system takes too long to repeat for each node and message, so a sample is spread over them. */
+const MAX_TARGETS = 64
+const SAMPLE_SIZE = 8
+const sample = (items) =>
+  items.length <= MAX_TARGETS ? items : items.filter((_, i) => i % Math.ceil(items.length / SAMPLE_SIZE) === 0)
+
+/** Crashes each node and drops each message in flight, at every key step of the open run. */
+function expectNoTextAfterAnyChange(written) {
+  const original = opened()
+  const faults = []
+  let changes = 0
+  for (const { step } of keyStepsOfRun(original)) {
+    const run = atStep(original, step)
+    const actions = [
+      ...sample(run.frame.addresses).map((node) => ({ do: 'crash', node })),
+      ...sample(run.frame.inFlight).map(({ id }) => ({ do: 'drop', message: id })),
+    ]
+    for (const action of actions) {
+      // The page refuses some changes too, such as crashing a node that is already down.
+      const { ok, next } = applyUserActions(run, [action], 1)
+      if (!ok) continue
+      changes++
+      const recorder = next.tree.recorder(next.branch)
+      recorder.advance(200_000)
+      const { recording } = recorder
+      const changed = { ...original, ...next, recording, length: recording.length }
+      const steps = stepsWithWrittenText(changed, written).filter((shown) => shown >= next.cursor)
+      if (steps.length > 0) faults.push({ step, action, steps })
+    }
+  }
+  expect(faults).toEqual([])
+  expect(changes).toBeGreaterThan(0)
+}
+
+describe('no written text follows any crash or dropped message', { tags: ['slow'] }, async () => {
+  const coreLabs = TOPICS.filter(({ isCore }) => isCore).map(({ lab }) => lab)
+  const lessons = publicScenarioNames.filter((name) => {
+    const { lab, beats } = JSON.parse(publicText(name))
+    return coreLabs.includes(lab) && beats !== undefined
+  })
+
+  test.each(lessons)('in the lesson %s', async (name) => {
+    await openBuiltIn(name)
+    expectNoTextAfterAnyChange(opened().scenario.beats)
+  })
+
+  const lectures = await Promise.all(LECTURE_IDS.map(publicLecture))
+  const stops = lectures
+    .flatMap(({ sections }) => sections.flatMap((section) => section.stops))
+    .filter(({ scenario }) => scenario !== undefined)
+
+  test.each(stops)('in the lecture’s stop $title', async (stop) => {
+    await (typeof stop.scenario === 'string' ? openBuiltIn(stop.scenario) : open(stop.scenario))
+    setLectureKeySteps({ stop, current: stop.beats[0], onSelect() {} })
+    expect(stepsWithWrittenText(opened(), stop.beats)).not.toEqual([])
+    expectNoTextAfterAnyChange(stop.beats)
+  })
+})
