@@ -5,7 +5,7 @@ import { writeJsonLine, writeStdout } from '../output.ts'
 import { checkAppIsBuilt, serveAppWithScenario } from '../page.ts'
 import { InputError } from '../portable/inputError.ts'
 import { CliProgressReporter } from '../progress.ts'
-import { formatHadoopCommandParts } from './hadoopCommand.ts'
+import { describeFilesThatHadoopRefuses, formatHadoopCommandParts } from './hadoopCommand.ts'
 import { parseStreamingJob } from './parseStreamingJob.ts'
 import { runStreamingJob } from './runStreamingJob.ts'
 import { checkScenarioPath, SCENARIO_RECORDING_LIMITS, saveRecordedScenario } from './scenario/saveScenario.ts'
@@ -45,6 +45,7 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
 
   const { mapTasks, reduceTasks, counters, userCounters, unshippedFiles, recording } = result
   printWarnings([...result.warnings, ...unshippedFiles.map(describeUnshippedFile)])
+  printWarnings(describeFilesThatHadoopRefuses(job, unshippedFiles))
   const commandParts = formatHadoopCommandParts(job, jar, unshippedFiles)
   console.error(`The output is in the folder ${job.output}. To run the same job on a Hadoop cluster:\n`)
   console.error(`${commandParts.join(' \\\n  ')}\n`)
@@ -70,6 +71,7 @@ async function runWithProgress(job: StreamingJob, isRecorded: boolean): Promise<
   try {
     return await runStreamingJob(job, {
       record: isRecorded ? SCENARIO_RECORDING_LIMITS : undefined,
+      onFileWarnings: printWarnings,
       onProgress: ({ map, reduce }) => progress.report(() => `map ${percent(map)} reduce ${percent(reduce)}`),
     })
   } finally {

@@ -1,5 +1,7 @@
-import { basename, normalize } from 'node:path'
+import { basename, normalize, resolve, sep } from 'node:path'
+import { invocationFolder } from '../installation.ts'
 import { findHadoopPropertyId, SUPPORTED_HADOOP_PROPERTIES } from './hadoopProperties.ts'
+import { findShippedFile } from './run/workspace.ts'
 import type { ShippedFile, StreamingCommand, StreamingJob } from './streamingJob.ts'
 
 /** The shell expands the variable and the version number, so this path is not quoted. */
@@ -36,10 +38,28 @@ function withUnshippedFiles(shipped: readonly ShippedFile[], paths: readonly str
   return files
 }
 
+/** Hadoop makes each path of `-files` absolute, joins the paths with commas, and parses them as URIs. */
+const INVALID_IN_FILE_URI = /[\s"#%,<>?[\\\]^`{|}]/
+
+/** Warns about the files that the printed command cannot ship. Neither a relative path nor `%20` would help. */
+export function describeFilesThatHadoopRefuses(job: StreamingJob, unshippedPaths: readonly string[]): string[] {
+  const warnings = withUnshippedFiles(job.files, unshippedPaths).flatMap(({ path, name }) => {
+    const parts = [...resolve(invocationFolder(), path).split(sep), name]
+    return parts.flatMap((part, i) => {
+      const [character] = INVALID_IN_FILE_URI.exec(part) ?? []
+      if (character === undefined) return []
+      const advice =
+        i < parts.length - 2 ? 'Rename this folder, or copy the files to another folder.' : 'Choose another name.'
+      return `Hadoop will refuse the command below, because -files takes URIs, and the name "${part}" contains ${character === ' ' ? 'a space' : `the character ${character}`}. ${advice}`
+    })
+  })
+  return [...new Set(warnings)]
+}
+
 /** Replaces paths such as `src/mapper.py`, because a task on a cluster finds each file in its working directory. */
 function withTaskFileNames(command: StreamingCommand | undefined, files: readonly ShippedFile[]): string | undefined {
   return command?.text.replace(/[^\s;|&<=()'"]*[/\\][^\s;|&<=()'"]*/g, (word) => {
-    const file = files.find(({ path }) => normalize(path) === normalize(word))
+    const file = findShippedFile(files, word, invocationFolder())
     return file === undefined || normalize(word) === file.name ? word : `./${file.name}`
   })
 }

@@ -40,6 +40,7 @@ const CLUSTER_SETTINGS: readonly RegExp[] = [
   /^mapred(uce)?\.(compress\.map\.output$|map\.output\.compress)/,
   /^(mapreduce\.task\.)?io\.sort\./,
   /^(yarn\.|dfs\.replication$)/,
+  /^(stream\.tmpdir|hadoop\.tmp\.dir|mapred(uce\.cluster)?\.(local|temp)\.dir)$/,
 ]
 
 /** Streaming reads text with Hadoop's older API, which has no maximum split size and passes no key to the mapper. */
@@ -51,6 +52,9 @@ const IGNORED_BY_STREAMING: readonly string[] = [
 
 const OUTPUT_COMPRESSION: readonly string[] = ['mapreduce.output.fileoutputformat.compress', 'mapred.output.compress']
 const HADOOP_PREFIX = /^(mapred|mapreduce|stream|dfs|fs|io|hadoop|map\.output|num\.key|textinputformat)\./
+/** Hadoop's settings for formats, Java classes, files and the environment, which can change the output. */
+const CHANGES_OUTPUT =
+  /^(stream|textinputformat|fs\.default|map\.output|num\.key)|[._](class|env|cache|skip|fieldsel|failures)(\.|$)|compress|(in|out)put|separator|partition|comparator|record|line/i
 
 /** Explains a property that is not in `SUPPORTED_HADOOP_PROPERTIES`. It is an error if it could change the output. */
 export function describeOtherProperty(name: string, value: string): { isError: boolean; text: string } {
@@ -63,8 +67,11 @@ export function describeOtherProperty(name: string, value: string): { isError: b
     return { isError: false, text: 'this property has no effect, because Hadoop Streaming ignores it for text input' }
   const question = formatDidYouMean(name, Object.values(SUPPORTED_HADOOP_PROPERTIES).flat())
   const suggestion = question === undefined ? '' : `. ${question}`
-  if (HADOOP_PREFIX.test(name))
-    return { isError: true, text: `Clusterscope does not support this property${suggestion}` }
+  if (HADOOP_PREFIX.test(name)) {
+    return question !== undefined || CHANGES_OUTPUT.test(name)
+      ? { isError: true, text: `Clusterscope does not support this property${suggestion}` }
+      : { isError: false, text: 'Clusterscope does not know this property and ignores it. A cluster may use it.' }
+  }
   const variable = name.replace(/[^A-Za-z0-9]/g, '_')
   return { isError: false, text: `this property only sets the environment variable ${variable}${suggestion}` }
 }

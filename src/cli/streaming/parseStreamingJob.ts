@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { InputError } from '../portable/inputError.ts'
 import { parseAssignments, parseJobSettings, type StreamingDiagnostics } from './jobSettings.ts'
 import type { StreamingFlag, StreamingFlagValues } from './streamingFlags.ts'
@@ -13,6 +14,10 @@ export function parseStreamingJob(flags: StreamingFlagValues): {
   const { errors, warnings } = diagnostics
   for (const path of ['-input', '-output'] as const) {
     if (!flags.has(path)) errors.push({ path, text: 'this option is required' })
+  }
+  for (const path of ['-verbose', '-debug', '-background', '-mapdebug', '-reducedebug'] as const) {
+    if (flags.has(path))
+      warnings.push({ path, text: 'Clusterscope ignores this option. It does not change the output.' })
   }
   requireDefaultClass(flags, '-inputformat', 'TextInputFormat', diagnostics)
   requireDefaultClass(flags, '-outputformat', 'TextOutputFormat', diagnostics)
@@ -40,8 +45,22 @@ export function parseStreamingJob(flags: StreamingFlagValues): {
     if (value.includes(' '))
       warnings.push({ path: `-cmdenv ${name}`, text: 'on a cluster, Hadoop drops everything after the first space' })
   }
+  if (job.combiner !== undefined) warnings.push(...checkCombinerKeys(job))
   if (errors.length > 0) throw new InputError(errors)
   return { job, warnings }
+}
+
+/** Hadoop divides a combiner's output with the settings of the reducer, so a line can get another key than it had. */
+function checkCombinerKeys({ mapOutput, reduceInputSeparator, reduceOutput }: StreamingJob): ValidationError[] {
+  const keyFields = mapOutput.separator === reduceInputSeparator ? mapOutput.keyFields : 1
+  const settings = [
+    reduceOutput.separator !== reduceInputSeparator &&
+      'stream.reduce.output.field.separator to the value of stream.reduce.input.field.separator',
+    reduceOutput.keyFields !== keyFields && `stream.num.reduce.output.key.fields to ${keyFields}`,
+  ].filter((setting) => setting !== false)
+  if (settings.length === 0) return []
+  const text = `Hadoop divides the combiner’s output into key and value with the reducer’s settings. The keys can change, so equal keys may not arrive together at the reducer. To keep the keys, set ${settings.join(', and set ')}.`
+  return [{ path: '-combiner', text }]
 }
 
 function requireDefaultClass(

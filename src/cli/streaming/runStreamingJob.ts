@@ -4,6 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import { invocationFolder } from '../installation.ts'
 import { InputError } from '../portable/inputError.ts'
+import { findInputWarnings, findScriptWarnings } from './run/fileWarnings.ts'
 import { listStreamingInputFiles, type StreamingInputFile } from './run/inputPaths.ts'
 import type { StreamingJobContext } from './run/jobContext.ts'
 import { JobReport } from './run/jobReport.ts'
@@ -14,7 +15,7 @@ import { runStreamingMapTask } from './run/streamingMapTask.ts'
 import { runStreamingReduceTask } from './run/streamingReduceTask.ts'
 import { cleanUpOnTermination, runTasksInSlots } from './run/taskPool.ts'
 import { TaskRecorder } from './run/taskRecorder.ts'
-import { findUnshippedFiles, StreamingWorkspace } from './run/workspace.ts'
+import { findUnshippedFiles, StreamingWorkspace, withShippedPrograms } from './run/workspace.ts'
 import type { StreamingJob } from './streamingJob.ts'
 import type { StreamingRecording, StreamingResources, StreamingResult, StreamingRunOptions } from './streamingResult.ts'
 
@@ -37,14 +38,20 @@ const PROGRESS_INTERVAL_ms = 250
  * Hadoop leaves the order of equal keys open. Here, pairs with the same key keep the order of the input, and different
  * keys that the comparator considers equal are ordered by their bytes.
  */
-export async function runStreamingJob(job: StreamingJob, options: StreamingRunOptions = {}): Promise<StreamingResult> {
+export async function runStreamingJob(
+  given: StreamingJob,
+  options: StreamingRunOptions = {},
+): Promise<StreamingResult> {
   const { folder = invocationFolder() } = options
+  const job = withShippedPrograms(given, folder)
   const resources = { ...DEFAULT_RESOURCES, ...options.resources }
   const isRecursive = job.properties['mapreduce.input.fileinputformat.input.dir.recursive'] === 'true'
   const files = listStreamingInputFiles(job.inputs, folder, isRecursive)
   const splitBytes = chooseSplitBytes(job, files)
   const splits = splitInputFiles(files, splitBytes)
   const unshipped = findUnshippedFiles(job, folder)
+  const shipped = [...job.files, ...unshipped]
+  options.onFileWarnings?.([...(await findInputWarnings(files, folder)), ...findScriptWarnings(job, shipped, folder)])
 
   const controller = new AbortController()
   let workspace: StreamingWorkspace | undefined
@@ -58,7 +65,7 @@ export async function runStreamingJob(job: StreamingJob, options: StreamingRunOp
   try {
     uncommittedOutput = new StreamingOutputFolder(resolve(folder, job.output), job.output)
     workspace = new StreamingWorkspace()
-    workspace.ship([...job.files, ...unshipped], folder)
+    workspace.ship(shipped, folder)
     const { signal } = controller
     const context: StreamingJobContext = {
       job,
@@ -79,15 +86,15 @@ export async function runStreamingJob(job: StreamingJob, options: StreamingRunOp
     context.output.commit(partFiles)
     uncommittedOutput = undefined
     const recording = context.recorder.isActive ? { files: recordedFiles, splitBytes, ...tasks } : 'tooLarge'
-    // Hadoop accepts `-file src/mapper.py -mapper src/mapper.py`, although the task's copy is named `mapper.py`.
-    const isShippedProgram = (path: string) =>
+    // The printed command refers to such a file by the name of the task's copy.
+    const isShipped = (path: string) =>
       job.files.some((file) => resolve(folder, file.path) === resolve(folder, path) && file.name === basename(path))
     return {
       mapTasks: splits.length,
       reduceTasks: job.reducers,
       partFiles,
       ...context.report.summarize(splits.length, job.reducers),
-      unshippedFiles: unshipped.map(({ path }) => path).filter((path) => !isShippedProgram(path)),
+      unshippedFiles: unshipped.map(({ path }) => path).filter((path) => !isShipped(path)),
       ...(options.record === undefined ? {} : { recording }),
     }
   } finally {

@@ -25,6 +25,11 @@ export const STREAMING_FLAGS = {
   '-cmdenv': { value: 'NAME=VALUE', isList: true, description: 'an environment variable for the commands' },
   '-partitioner': { value: 'CLASS', description: 'KeyFieldBasedPartitioner or HashPartitioner (the default)' },
   '-D': { value: 'NAME=VALUE', isList: true, description: 'a property from the list below; -jobconf is the same' },
+  '-verbose': {},
+  '-debug': {},
+  '-background': {},
+  '-mapdebug': { value: 'COMMAND' },
+  '-reducedebug': { value: 'COMMAND' },
   '-inputformat': { value: 'CLASS' },
   '-outputformat': { value: 'CLASS' },
   '--scenario': { value: 'FILE', description: 'save the job as a scenario that the app can replay' },
@@ -41,13 +46,13 @@ const FLAG_NAMES = Object.keys(STREAMING_FLAGS) as StreamingFlag[]
 
 const ALIASES: ReadonlyMap<string, StreamingFlag> = new Map([
   ['jobconf', '-D'],
+  ['cacheFile', '-files'],
   ['h', '--help'],
   ['info', '--help'],
 ])
 
 const UNSUPPORTED_HADOOP_FLAGS: readonly string[] =
-  `archives background cacheArchive cacheFile conf fs inputreader io jt
-  lazyOutput libjars mapdebug reducedebug tokenCacheFile verbose`.split(/\s+/)
+  'archives cacheArchive conf fs inputreader io jt lazyOutput libjars tokenCacheFile'.split(' ')
 
 const withoutDashes = (word: string): string => word.replace(/^--?/, '')
 

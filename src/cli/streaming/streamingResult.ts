@@ -3,6 +3,8 @@ import type { ByteString } from '../../engine/input/utf8.ts'
 export interface StreamingRunOptions {
   /** Called a few times per second, and when the last task has finished. */
   readonly onProgress?: (progress: StreamingProgress) => void
+  /** Called before the first task starts, with the probable mistakes in the input files and scripts. */
+  readonly onFileWarnings?: (warnings: readonly string[]) => void
   /** Records the input and output of every task, unless the job exceeds one of these limits. */
   readonly record?: StreamingRecordingLimits
   /** The folder at which relative paths start. By default, the folder in which the user typed the command. */

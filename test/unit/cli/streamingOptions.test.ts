@@ -70,6 +70,7 @@ describe('the options of streaming', () => {
     ['-numReduceTasks 3 -reducer NONE', { reducer: undefined, reducers: 0 }],
     ['-numReduceTasks 3 -D mapreduce.job.reduces=5', { reducers: 3 }],
     ['-Dmapreduce.job.reduces=5 -jobconf mapred.reduce.tasks=0', { reducers: 0 }],
+    ['-combiner cat -D stream.map.output.field.separator=. -D stream.num.map.output.key.fields=2', { reducers: 1 }],
     ['-cmdenv A=b=c -cmdenv B=', { environment: { A: 'b=c', B: '' } }],
     ['-D dfs.blocksize=2k -D mapred.task.timeout=0', { splits: { blockBytes: 2048 }, taskTimeout_ms: 0 }],
     ['-D stream.map.output.field.separator=§', { mapOutput: { separator: '\xc2\xa7' } }],
@@ -104,6 +105,10 @@ describe('the options of streaming', () => {
       '-D mapreduce.job.reduce=2 -D mapred.output.compress=true',
       ['-D mapreduce.job.reduce', '-D mapred.output.compress'],
     ],
+    [
+      '-D textinputformat.record.delimiter=, -D stream.map.input.ignoreKey=false -D mapred.mapper.class=M',
+      ['-D textinputformat.record.delimiter', '-D stream.map.input.ignoreKey', '-D mapred.mapper.class'],
+    ],
     ['-D novalue -D stream.map.output.field.separator=', ['-D novalue', '-D stream.map.output.field.separator']],
     [
       '-inputformat NLineInputFormat -partitioner Mine -reducer aggregate',
@@ -120,6 +125,10 @@ describe('the options of streaming', () => {
 
   test.each([
     ['-D mapreduce.map.memory.mb=2048', '-D mapreduce.map.memory.mb'],
+    ['-D mapreduce.framework.name=local', '-D mapreduce.framework.name'],
+    ['-mapdebug debug.sh', '-mapdebug'],
+    ['-combiner cat -D stream.num.reduce.output.key.fields=2', '-combiner'],
+    ['-combiner cat -D stream.reduce.output.field.separator=,', '-combiner'],
     ['-D my.threshold=5', '-D my.threshold'],
     ['-D mapred.text.key.comparator.options=-n', '-D mapred.text.key.comparator.options'],
     ['-D mapred.text.key.partitioner.options=-k1,1', '-D mapred.text.key.partitioner.options'],

@@ -2,8 +2,8 @@ import { accessSync, closeSync, constants, openSync, readSync, statSync } from '
 import { basename, delimiter, resolve } from 'node:path'
 
 const EXECUTABLE_SUFFIXES = process.platform === 'win32' ? ['.exe', '.com', ''] : ['']
-/** Linux reads at most this many bytes of a `#!` line. */
-const MAX_INTERPRETER_LINE_BYTES = 256
+/** Enough for a whole script. A shipped file can also be a large table. */
+const MAX_SCRIPT_BYTES = 65_536
 
 export function isRegularFile(path: string): boolean {
   try {
@@ -40,7 +40,7 @@ const suggestPython3 = (name: string): string => (/^python2?$/.test(basename(nam
 /** Explains a failure that the first line of a script causes. The system's own messages for these are misleading. */
 export function explainScriptFailure(program: string, folder: string, searchPath?: string): string | undefined {
   const name = basename(program)
-  const [line = ''] = readStartOfFile(program).split('\n')
+  const [line = ''] = readStartOfFile(program).toString().split('\n')
   if (line.startsWith('\ufeff#!')) {
     return `${name} starts with a byte order mark, which hides its #! line. Save the file as UTF-8 without BOM.`
   }
@@ -57,15 +57,15 @@ export function explainScriptFailure(program: string, folder: string, searchPath
   return `The #! line of ${name} names the interpreter "${interpreter}", which was not found.${suggestPython3(interpreter)}`
 }
 
-function readStartOfFile(path: string): string {
-  const bytes = Buffer.alloc(MAX_INTERPRETER_LINE_BYTES)
+export function readStartOfFile(path: string): Buffer {
+  const bytes = Buffer.alloc(MAX_SCRIPT_BYTES)
   try {
     const file = openSync(path, 'r')
     const length = readSync(file, bytes)
     closeSync(file)
-    return bytes.toString('utf8', 0, length)
+    return bytes.subarray(0, length)
   } catch {
     // A compiled program can be executable without being readable.
-    return ''
+    return Buffer.alloc(0)
   }
 }

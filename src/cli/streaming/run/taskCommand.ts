@@ -1,16 +1,27 @@
-import { relative } from 'node:path'
+import { relative, resolve } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
+import type { StreamingCommand } from '../streamingJob.ts'
 import { StreamingTaskError } from '../streamingResult.ts'
 import { type ProcessOutcome, type ProcessRequest, runCommandProcess } from './commandProcess.ts'
-import { explainMissingProgram, explainScriptFailure, findTaskProgram } from './findProgram.ts'
+import {
+  explainMissingProgram,
+  explainScriptFailure,
+  findTaskProgram,
+  isRegularFile,
+  readStartOfFile,
+} from './findProgram.ts'
 import type { StreamingJobContext } from './jobContext.ts'
 import { type LineHandler, LineSplitter, LineTooLongError } from './lineSplitter.ts'
+import { explainPython2Script } from './python2.ts'
 import { createTaskEnvironment, type StreamingTask } from './taskEnvironment.ts'
+import { wordsOfCommand } from './workspace.ts'
 
 type CommandRole = 'mapper' | 'combiner' | 'reducer'
 
 const MAX_ERROR_LINES = 20
 const MAX_ERROR_LINE_BYTES = 500
+/** A shell's exit status for a program that does not exist. */
+const STATUS_NOT_FOUND = 127
 const COUNTER_PREFIX = 'reporter:counter:'
 const STATUS_PREFIX = 'reporter:status:'
 const SHELL_OPERATORS: readonly string[] = ['|', '||', '&&', ';', '<', '>', '>>']
@@ -29,10 +40,10 @@ export async function runTaskCommand(
   const output = new LineSplitter(onOutputLine)
   const errorLines: string[] = []
   const taskName = formatTask(task, context.folder)
-  const failure = (event: string, hint?: string) => {
+  const failure = (event: string, ...hints: (string | undefined)[]) => {
     const subject = command === undefined ? `the ${role}` : `the ${role} "${command.text}"`
     const lines = [`The job failed in ${taskName}: ${subject} ${event}.`, ...formatErrorOutput(errorLines)]
-    return new StreamingTaskError([...lines, ...(hint === undefined ? [] : [hint])].join('\n'))
+    return new StreamingTaskError([...lines, ...hints.filter((hint) => hint !== undefined)].join('\n'))
   }
   try {
     if (command === undefined) {
@@ -47,14 +58,18 @@ export async function runTaskCommand(
       const searchPath = environment.PATH ?? process.env.PATH
       const [name, ...args] = command.argv
       const program = findTaskProgram(name, folder, searchPath)
-      if (program === undefined) throw failure('could not start', explainMissingProgram(name, folder))
+      if (program === undefined)
+        throw failure('could not start', explainMissingProgram(name, folder), explainPython2(command, folder))
       const errorOutput = new LineSplitter(createErrorLineHandler(context, task, errorLines))
       const request = { argv: [program, ...args], folder, environment, input, output, errorOutput, signal }
       const outcome = await runCommandProcess({ ...request, timeout_ms: job.taskTimeout_ms })
       const problem = describeOutcome(outcome, context)
       if (problem === undefined) return
-      const hint = problem.hint ?? explainScriptFailure(program, folder, searchPath) ?? explainCommand(args, errorLines)
-      throw failure(problem.event, hint)
+      if (problem.hint !== undefined) throw failure(problem.event, problem.hint)
+      const cause = explainScriptFailure(program, folder, searchPath)
+      const hasStarted = cause === undefined && outcome.status !== STATUS_NOT_FOUND
+      const python2 = explainPython2(command, folder, hasStarted ? errorLines.join('\n') : undefined)
+      throw failure(problem.event, cause, python2, (cause ?? python2) ? undefined : explainCommand(args, errorLines))
     })
   } catch (error) {
     throw error instanceof LineTooLongError ? failure(`was stopped, because ${error.message}`) : error
@@ -109,6 +124,15 @@ function describeOutcome(
     event: `exited with status ${status} before it had read all of its input`,
     hint: 'Hadoop fails such a task with "Broken pipe". Make the program read its input to the end.',
   }
+}
+
+/** Looks at the scripts that the command names, and at the shipped modules that a traceback names. */
+function explainPython2(command: StreamingCommand, folder: string, errorOutput?: string): string | undefined {
+  const modules = errorOutput?.match(/(?<=File ".*)[^/\\"]+(?=", line)/g) ?? []
+  return [...modules.reverse(), ...wordsOfCommand(command)]
+    .filter((name) => isRegularFile(resolve(folder, name)))
+    .map((name) => explainPython2Script(name, readStartOfFile(resolve(folder, name)).toString(), errorOutput))
+    .find((explanation) => explanation !== undefined)
 }
 
 function explainCommand(args: readonly string[], errorLines: readonly string[]): string | undefined {

@@ -6,6 +6,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  realpathSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -97,6 +98,26 @@ function copyAsExecutable(source: string, copy: string): void {
   chmodSync(copy, 0o700)
 }
 
+/** Returns the shipped file that a path in a command leads to. */
+export function findShippedFile(files: readonly ShippedFile[], word: string, folder: string): ShippedFile | undefined {
+  const locate = (path: string) => (existsSync(path) ? realpathSync(path) : path)
+  return (
+    files.find(({ name }) => name === normalize(word)) ??
+    files.find(({ path }) => locate(resolve(folder, path)) === locate(resolve(folder, word)))
+  )
+}
+
+/** Like Hadoop, runs the task's copy of a shipped program, even if the command gives the path of the original. */
+export function withShippedPrograms(job: StreamingJob, folder: string): StreamingJob {
+  const [mapper, combiner, reducer] = [job.mapper, job.combiner, job.reducer].map((command) => {
+    if (command === undefined) return undefined
+    const [program, ...args] = command.argv
+    const file = program === basename(program) ? undefined : findShippedFile(job.files, program, folder)
+    return file === undefined ? command : { ...command, argv: [`./${file.name}`, ...args] as const }
+  })
+  return { ...job, mapper, combiner, reducer }
+}
+
 /** Returns the local files that the commands name by a relative path, but that are not shipped under that path. */
 export function findUnshippedFiles(job: StreamingJob, folder: string): ShippedFile[] {
   const searchPath = job.environment.PATH ?? process.env.PATH
@@ -111,6 +132,6 @@ export function findUnshippedFiles(job: StreamingJob, folder: string): ShippedFi
 }
 
 /** Includes the words inside an argument, such as the script in `bash -c "python3 mapper.py | sort"`. */
-function wordsOfCommand(command: StreamingCommand | undefined): string[] {
+export function wordsOfCommand(command: StreamingCommand | undefined): string[] {
   return (command?.argv ?? []).flatMap((argument) => [argument, ...argument.split(/[\s;|&<=()'"]+/)])
 }

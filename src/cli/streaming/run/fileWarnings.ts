@@ -1,0 +1,100 @@
+// Finds mistakes in a job's files before the job starts, because they can make it fail with a misleading message.
+
+import { basename, join, normalize, relative, resolve } from 'node:path'
+import { decodeTextFile } from '../../../engine/text/decode.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { ShippedFile, StreamingJob } from '../streamingJob.ts'
+import { isRegularFile, readStartOfFile } from './findProgram.ts'
+import type { StreamingInputFile } from './inputPaths.ts'
+import { isPythonScript, linesOfPythonCode } from './python2.ts'
+import { readBytesOfSplit } from './splitReader.ts'
+import { wordsOfCommand } from './workspace.ts'
+
+/** Returns one warning for each kind of input file that is not UTF-8 text. Reads only the start of each file. */
+export async function findInputWarnings(files: readonly StreamingInputFile[], folder: string): Promise<string[]> {
+  const problems = new Map<string, { name: string; others: number }>()
+  for (const [file, { path, size }] of files.entries()) {
+    for await (const start of readBytesOfSplit({ path, file, offset: 0, length: size }, () => {})) {
+      const problem = describeEncoding(start)
+      if (problem === undefined) break
+      const first = problems.get(problem)
+      if (first === undefined) problems.set(problem, { name: relative(folder, path), others: 0 })
+      else first.others++
+      break
+    }
+  }
+  return [...problems].map(([problem, { name, others }]) => {
+    const more = others === 0 ? '' : ` The same applies to ${formatCount(others, 'other input file')}.`
+    return `The input file ${name} ${problem}. Hadoop expects UTF-8 and converts nothing, so the job can give wrong results. Save the data as UTF-8 text.${more}`
+  })
+}
+
+/** Returns undefined for UTF-8. */
+function describeEncoding(start: Buffer): string | undefined {
+  // The sample can end in the middle of a UTF-8 character. A sample with NUL bytes may be UTF-16, and stays whole.
+  const end = start.includes(0) ? start.length : start.findLastIndex((byte) => byte < 0x80) + 1
+  const decoded = decodeTextFile(start.subarray(0, end))
+  if (!decoded.ok) return decoded.why
+  if (decoded.encoding === 'UTF-16') return 'is encoded in UTF-16'
+  return decoded.note === undefined ? undefined : 'is not valid UTF-8'
+}
+
+const SHELL = /^(ba|da|k|z)?sh$/
+
+/** Checks the files that the tasks receive in their working directory. */
+export function findScriptWarnings(job: StreamingJob, files: readonly ShippedFile[], folder: string): string[] {
+  const commands = [job.mapper, job.combiner, job.reducer].map((command) =>
+    wordsOfCommand(command).map((word) => normalize(word)),
+  )
+  // A command can also name a script inside a shipped folder.
+  const scriptsInFolders = files.flatMap(({ path, name }) =>
+    [...new Set(commands.flat())]
+      .filter((word) => word.startsWith(join(name, '/')))
+      .map((word) => ({ path: join(path, relative(name, word)), name: word })),
+  )
+  return [...files, ...scriptsInFolders].flatMap(({ path, name }) => {
+    if (!isRegularFile(resolve(folder, path))) return []
+    const bytes = readStartOfFile(resolve(folder, path))
+    const source = bytes.toString()
+    const command = commands.find((words) => words.includes(name))
+    const decoded = decodeTextFile(bytes)
+    if (decoded.ok && decoded.encoding === 'UTF-16' && (command !== undefined || bytes[0] === 0xff))
+      return `${path} is encoded in UTF-16, which most programs cannot read. Save the file as UTF-8.`
+    const interpreter = command?.slice(0, command.indexOf(name)).findLast((word) => !word.startsWith('-'))
+    const isShellScript =
+      /\.(ba)?sh$/.test(name) || /^#!.*\b(ba|da|k|z)?sh\b/.test(source) || SHELL.test(basename(interpreter ?? ''))
+    if (isShellScript && source.includes('\r\n'))
+      return `${path} has Windows line endings (CRLF), so the shell reads a carriage return as part of each line. Save the file with LF line endings.`
+    if (command === undefined || name !== basename(name)) return []
+    const hasSearchPath = 'PYTHONPATH' in job.environment || command.includes('PYTHONPATH')
+    const others = files.map((file) => file.name).filter((other) => other !== name)
+    return describeImport(name, source, others, hasSearchPath) ?? []
+  })
+}
+
+/**
+ * A cluster stores each shipped file in a folder of its own, and links it into the task's working directory. Python and
+ * Node.js follow the link before they look for modules beside a script.
+ */
+function describeImport(name: string, source: string, others: string[], hasSearchPath: boolean): string | undefined {
+  const explain = (module: string | undefined, advice: string) =>
+    module &&
+    `${name} imports ${module}. On a cluster, this import fails, because Hadoop stores each file in a different folder. ${advice}`
+  const findShipped = (modules: readonly string[]) =>
+    others.find((other) => modules.includes(other) || modules.includes(other.replace(/\.(py|js|json)$/, '')))
+  if (/\.[cm]?js$/.test(name)) {
+    const modules = [...source.matchAll(/^(?!\s*\/\/).*?(?:require\(|from )['"]\.\/([^'"/]+)/gm)].map(
+      ([, id = '']) => id,
+    )
+    return explain(findShipped(modules), 'Load the module from the working directory, process.cwd().')
+  }
+  if (hasSearchPath || !isPythonScript(name, source)) return undefined
+  const lines = linesOfPythonCode(source)
+  // Only the imports before the first change of the search path can fail. A resolved path leads to the wrong folder.
+  const change = lines.findIndex((line) => /\bsys\.path\b/.test(line) && !/realpath|resolve\(/.test(line))
+  const modules = lines.slice(0, change < 0 ? undefined : change).flatMap((line) => {
+    const [, from, list = ''] = /^\s*(?:from\s+(\w+)|import\s+(.*))/.exec(line) ?? []
+    return from ?? list.split(',').map((item) => /\w+/.exec(item)?.[0] ?? '')
+  })
+  return explain(findShipped(modules), "Add sys.path.append('.') before the import.")
+}
