@@ -31,7 +31,12 @@ export function withExportedJob<T>(scenario: Scenario, action: (folder: JobFolde
       for (const [path, data] of Object.entries(input)) folder.write(path, Buffer.from(data, 'latin1'))
     },
     run: (command) =>
-      spawnSync('sh', ['-c', command], { cwd: root, env: { PATH }, encoding: 'utf8', maxBuffer: 2 ** 26 }),
+      spawnSync('sh', ['-c', command], {
+        cwd: root,
+        env: { PATH, HADOOP_HOME: root },
+        encoding: 'utf8',
+        maxBuffer: 2 ** 26,
+      }),
   }
   try {
     folder.unpack(scenario)
@@ -41,21 +46,21 @@ export function withExportedJob<T>(scenario: Scenario, action: (folder: JobFolde
   }
 }
 
-/** The folder that stands for the user's home folder in HDFS. */
-const FIND_HDFS_HOME = 'home=$(dirname "$0")/../dfs'
+/** The folder that stands for the user's home folder in HDFS. Without HDFS, Hadoop uses the current folder. */
+const FIND_HDFS_HOME = 'if [ -n "$WITHOUT_HDFS" ]; then home=$PWD; else home=$(dirname "$0")/../dfs; fi'
 
 const HDFS_STAND_IN = `#!/bin/sh
 ${FIND_HDFS_HOME}
 command=$2; shift 2
 case $command in
   -mkdir) mkdir -p "$home" && cd "$home" && mkdir "$@" ;;
-  -put) for last; do :; done; while [ $# -gt 1 ]; do cp "$1" "$home/$last"; shift; done ;;
+  -put) for last; do :; done; while [ $# -gt 1 ]; do cp -RL "$1" "$home/$last"; shift; done ;;
   -cat) cd "$home" && cat $1 ;;
 esac`
 
 /**
  * Provides the commands `hdfs` and `hadoop`. `hadoop jar JAR …` passes its flags to `clusterscope streaming`, and
- * changes only the HDFS paths to local paths.
+ * changes only the HDFS paths to local paths. Like Hadoop 3.4.2, it refuses `-files` unless each absolute path is a URI.
  */
 export function installHadoopStandIn({ write }: JobFolder): void {
   write('bin/hdfs', HDFS_STAND_IN)
@@ -66,6 +71,12 @@ ${FIND_HDFS_HOME}
 shift 2
 for word; do
   shift
+  if [ "$flag" = -files ]; then
+    for file in $(echo "$word" | tr ' ,' '%\\n'); do
+      case $file in /*) ;; *) file=$PWD/$file ;; esac
+      case $file in *[' %']*) echo "Argument must be a valid URI: $file" >&2; exit 1 ;; esac
+    done
+  fi
   case $flag in -input | -output) word=$home/$word ;; esac
   set -- "$@" "$word"
   flag=$word

@@ -71,6 +71,9 @@ A MapReduce job from Clusterscope, for Hadoop Streaming. It needs Node.js 20 or 
 | \`sh pipe.sh\` | Runs the job on this machine, with the same splits and partitions as on the page. |
 | \`sh hadoop.sh\` | Runs the job on a Hadoop cluster, in a new HDFS folder. Every node needs Node.js. |
 
+\`hadoop.sh\` needs the variable \`HADOOP_HOME\`, which names the folder in which Hadoop is installed. The commands
+\`hadoop\` and \`hdfs\` must be on the \`PATH\`. Without HDFS, the output goes to \`clusterscope/\` in this folder.
+
 Both commands read this job's files in \`input/\`. To read other files, name them: \`sh pipe.sh book.txt\`.
 
 ## The scripts

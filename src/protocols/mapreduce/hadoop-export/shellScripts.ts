@@ -7,6 +7,9 @@ const quote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''
 
 const FIND_FOLDER = 'here=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd)'
 
+const formatPathsInFolder = (paths: readonly string[]): string =>
+  paths.map((path) => `"$here"/${quote(path)}`).join(' ')
+
 const COMBINER_OPTION = "-combiner 'node combiner.cjs'"
 
 /** Whether only some jobs have a combiner. The scripts then check for the file `combiner.cjs` in each job's folder. */
@@ -57,7 +60,7 @@ trap 'exit 1' HUP INT TERM PIPE
 split_bytes=
 if [ $# -eq 0 ]; then
   split_bytes=${config.split_bytes ?? config.block_bytes}
-  set -- ${inputPaths.map((path) => `"$here"/${quote(path)}`).join(' ')}
+  set -- ${formatPathsInFolder(inputPaths)}
 fi
 
 # A stable sort by the bytes of the key. With several reducers, the key follows a prefix that names its reducer.
@@ -126,7 +129,9 @@ export function hadoopStreamingScript(
   const suffix = isChain ? '-$job_number' : ''
   const isMixed = hasMixedCombiners(jobs)
   const combinerOption = isMixed ? `\${has_combiner:+${COMBINER_OPTION}}` : COMBINER_OPTION
-  const findCombiner = isMixed ? '\n  if [ -f combiner.cjs ]; then has_combiner=yes; else has_combiner=; fi' : ''
+  const findCombiner = isMixed
+    ? '\n  if [ -f "$here/$1/combiner.cjs" ]; then has_combiner=yes; else has_combiner=; fi'
+    : ''
   // The prefix ends with a colon, not a tab. A key of two tab-separated fields would not survive the combiner, because
   // Hadoop parses the output of the combiner and of the reducer with the same setting.
   const options = [
@@ -134,7 +139,7 @@ export function hadoopStreamingScript(
     '-D mapreduce.job.reduces="$2"',
     '-D mapreduce.map.output.key.field.separator=:',
     '-D mapreduce.partition.keypartitioner.options=-k1,1',
-    '-files "$3"',
+    '-files "$files"',
     '-partitioner org.apache.hadoop.mapred.lib.KeyFieldBasedPartitioner',
     '-cmdenv JOB_NUMBER="$job_number"',
     '-input "$input"',
@@ -145,20 +150,35 @@ export function hadoopStreamingScript(
   ]
   return `#!/bin/sh
 # Runs the job on a Hadoop cluster whose nodes have Node.js.
+# HADOOP_HOME must name the folder in which Hadoop is installed, and hadoop and hdfs must be on the PATH.
 # Usage: sh hadoop.sh [FILE...]
 set -e
+: "\${HADOOP_HOME:?set this variable to the folder in which Hadoop is installed}"
 ${FIND_FOLDER}
 if [ $# -eq 0 ]; then
-  cd "$here"
-  set -- ${inputPaths.map(quote).join(' ')}
+  set -- ${formatPathsInFolder(inputPaths)}
 fi
+
+# Hadoop reads local paths as URIs, which cannot contain spaces. So it gets all files from a folder with a plain name.
+work=$(mktemp -d /tmp/clusterscope.XXXXXX)
+trap 'rm -rf "$work"' EXIT
+trap 'exit 1' HUP INT TERM PIPE
+mkdir "$work/input"
+for file; do
+  case $file in /*) ;; *) file=$PWD/$file ;; esac
+  [ -e "$file" ] || { echo "The input file $file does not exist." >&2; exit 1; }
+  ln -s "$file" "$work/input"
+done
+
+# Without HDFS, Hadoop's paths start at the current folder, so the script must stay in one folder from here on.
+cd "$here"
 
 # Each run has a new folder in HDFS, so it never reads the input of another run.
 folder=clusterscope/${name}-$(date +%Y%m%d-%H%M%S)-$$
 input=$folder/input
 hdfs dfs -mkdir -p clusterscope
-hdfs dfs -mkdir "$folder" "$input"
-hdfs dfs -put "$@" "$input"
+hdfs dfs -mkdir "$folder"
+hdfs dfs -put "$work/input" "$folder"
 
 # Usage: run_job FOLDER REDUCERS TASK_FILES
 # The mapper chooses each key's reducer and writes a prefix such as "01-AB:". The partitioner hashes only this prefix.
@@ -166,14 +186,19 @@ job_number=0
 run_job() {
   job_number=$((job_number + 1))
   output=$folder/output${suffix}
-  cd "$here/$1"${findCombiner}
+  mkdir "$work/$job_number"
+  files=
+  for file in $3; do
+    cp "$here/$1/$file" "$work/$job_number"
+    files=\${files:+$files,}$work/$job_number/$file
+  done${findCombiner}
   hadoop jar "$HADOOP_HOME"/share/hadoop/tools/lib/hadoop-streaming-*.jar \\
     ${options.join(' \\\n    ')} >&2
   input=$output
 }
 
-${formatJobCalls(jobs, ({ files }) => Object.keys(files).join(','))}
-echo "The output is in the HDFS folder $output." >&2
+${formatJobCalls(jobs, ({ files }) => quote(Object.keys(files).join(' ')))}
+echo "The output is in the folder $output, in HDFS. Without HDFS, it is in $here/$output." >&2
 hdfs dfs -cat "$output/part-*"
 `
 }

@@ -248,6 +248,25 @@ test('pipe.sh divides the input of a later job into the same splits as the run',
   expect(expectSameOutput(job({ job: chain, combiner: true, split_bytes: 10 }))).toBe('lines\t[2,2]\n')
 })
 
+test('hadoop.sh runs a chain without HDFS, on a file whose path has spaces', { tags: ['slow'] }, () => {
+  const names = { map: '(file, line) => emit(file, line.length)', reduce: sum }
+  const firstFields = { map: "(file, line) => emit('key', line.split('\\t')[0])", reduce: '(key, [name]) => name' }
+  withExportedJob(job({ job: [names, firstFields] }), (folder) => {
+    installHadoopStandIn(folder)
+    folder.write('other (1)/my book.txt', 'text\n')
+    const run = folder.run("cd other* && WITHOUT_HDFS=yes sh ../hadoop.sh 'my book.txt'")
+    expect(run).toMatchObject({ status: 0, stdout: 'key\tmy book.txt\n' })
+  })
+})
+
+test('hadoop.sh and its README name HADOOP_HOME, which must be set', () => {
+  withExportedJob(job(), ({ run }) => {
+    const { status, stderr } = run('unset HADOOP_HOME; sh hadoop.sh')
+    expect([status === 0, stderr]).toEqual([false, expect.stringContaining('HADOOP_HOME')])
+    expect(run('cat README.md').stdout).toContain('HADOOP_HOME')
+  })
+})
+
 test('a chain stops at the job that fails', { tags: ['slow'] }, () => {
   const failing = { map: "() => { throw new Error('E42') }", reduce: sum }
   withExportedJob(job({ job: [{ map: words, reduce: sum }, failing] }), (folder) => {
