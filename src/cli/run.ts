@@ -3,7 +3,7 @@ import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
 import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { printRunResult } from './output.ts'
-import { loadScenarioFromText } from './portable/loadScenario.ts'
+import { loadScenarioFromText, warnOfUserCode } from './portable/loadScenario.ts'
 import { CliProgressReporter, formatRunProgress, withNodeCreationProgress } from './progress.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 
@@ -21,5 +21,6 @@ export async function runScenarioCommand(source: string, options: ViolationTrack
   })
   progress.end()
   warnOfUnreachedKeySteps(scenario, result.steps)
+  warnOfUserCode(scenario)
   return printRunResult(result)
 }

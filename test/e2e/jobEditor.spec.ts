@@ -36,6 +36,21 @@ async function runAndReadOutput(page: Page): Promise<string[][]> {
   )
 }
 
+test('a job that sums text gets a warning, whose button converts the text', async ({ page }) => {
+  await jobEditor.code(page, 'map').fill("(file, line) => [line.split(' ')]")
+  await jobEditor.code(page, 'reduce').fill('(key, values) => values.reduce((a, b) => a + b, 0)')
+  await enterOneFile(page, 'a 3\na 4')
+  await job.runFunctions(page).click()
+  await expect(common.infoNotices(page)).toContainText('a 034')
+  await jobEditor.convertTextValuesInNotice(page).click()
+  await expect(common.infoNotices(page)).toBeHidden()
+  await page.reload()
+  await waitUntilReady(page)
+  await openFunctions(page)
+  await expect(jobEditor.convertsTextValues(page)).toBeChecked()
+  expect(await runAndReadOutput(page)).toEqual([['a', '7']])
+})
+
 test('the word count from the lecture, with emit, counts the words', async ({ page }) => {
   await jobEditor
     .code(page, 'map')

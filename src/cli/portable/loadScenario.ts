@@ -19,6 +19,12 @@ function printScenarioWarnings(warnings: readonly ScenarioLintWarning[]): void {
     console.error(`Only the first ${MAX_PRINTED_WARNINGS} of ${warnings.length} warnings are shown.`)
 }
 
+/** Call it after the run, so that the checks cannot use up the time limit of the user's functions. */
+export function warnOfUserCode(scenario: Scenario): void {
+  const { userCode } = getLoadedProtocol(scenario.lab).format
+  for (const text of userCode?.warningsAfterRun?.(scenario) ?? []) console.error(`Warning: ${text}`)
+}
+
 /**
  * The clock for the time limit of user functions. It measures CPU time, so a correct function does not time out just
  * because the machine is busy.

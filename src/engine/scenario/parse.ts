@@ -39,6 +39,8 @@ export interface UserCodeRunner {
    * if the worker produced no results.
    */
   adopt(scenario: Scenario, results: unknown): void
+  /** Describes the probable mistakes that show only after the functions have run. */
+  warningsAfterRun?(scenario: Scenario): string[]
 }
 
 /** Describes how to parse and validate a lab's scenarios. */

@@ -50,6 +50,10 @@ const userJob = strictObjectSchema({
     'The sort order of the keys: `(a, b) → number`. The result is negative if key a comes first. Keys for which it returns 0 form one group.',
     source,
   ),
+  parseTextValues: optionalField(
+    'If true, reduce receives a text value such as "3" as a number, and JSON text as a list or an object. If false, text stays text. If omitted, text stays text, and a warning appears if true would give another output.',
+    v.boolean(),
+  ),
   reducers: optionalField(
     'The number of reducers of this job. Defaults to the field "reducers" of the scenario.',
     integerSchema(1, JOB_LIMITS.reducers),

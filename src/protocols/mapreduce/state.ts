@@ -57,6 +57,8 @@ export interface UserJobFunctions {
   readonly partition?: string
   /** If omitted, the keys have the default sort order. */
   readonly compare?: string
+  /** If true, values get no `STRING_TYPE_PREFIX`, so the text "3" reaches reduce as a number. */
+  readonly parseTextValues?: boolean
 }
 
 /** One job that the client submits. A job with `repeat: 3` gives three of these. */

@@ -2,12 +2,14 @@ import { useSession } from '../../../store/session/session.ts'
 import { HdfsStage } from '../../hdfs/components/HdfsStage.tsx'
 import { useMapReduceLayers } from '../controls/useMapReduceLayers.ts'
 import { RequestedJobEditor } from '../functions/RequestedJobEditor.tsx'
+import { useTextValueWarning } from '../functions/useTextValueWarning.ts'
 import { JobStage } from './JobStage.tsx'
 
 /** Shows either the job's columns or the HDFS machines, depending on the scenario and the View menu. */
 export function MapReduceStage() {
   const opened = useSession((session) => session.opened)
   const { showsMachines } = useMapReduceLayers()
+  useTextValueWarning()
   if (opened === undefined) return null
   return (
     <>

@@ -144,6 +144,14 @@ export function JobChainEditor({
           Use the combine function
         </label>
       )}
+      <label className={styles.labeled}>
+        <input
+          type="checkbox"
+          checked={job.parseTextValues === true}
+          onChange={({ target }) => setFields({ parseTextValues: target.checked })}
+        />
+        Convert text values before reduce: "3" becomes 3, and "[1]" becomes a list
+      </label>
       <div className={styles.settings}>
         <NumberStepper
           label="Reducers"

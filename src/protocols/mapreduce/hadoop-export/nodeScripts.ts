@@ -72,7 +72,7 @@ export function combinerScript(functions: UserJobFunctions): string {
 ${loadComparator(functions)}
 const pairs = []
 await forEachGroup(comparator, () => {}, ({ prefix, key, values }) => {
-  for (const [outputKey, value] of reduce(key, values)) pairs.push([prefix + outputKey, value])
+  for (const [outputKey, value] of reduce(key, ${functions.parseTextValues ? 'values.map(unmarked)' : 'values'})) pairs.push([prefix + outputKey, value])
 })
 // The function may emit any key, but Hadoop's merge requires a combiner's output to be sorted.
 for (const [key, value] of pairs.sort((a, b) => compareBytes(a[0], b[0]))) {
@@ -80,20 +80,29 @@ for (const [key, value] of pairs.sort((a, b) => compareBytes(a[0], b[0]))) {
   if (output.length > 65536) await flush()
 }
 await flush()`,
+    ...(functions.parseTextValues ? [VALUE_ORDER_SOURCE] : []),
     GROUPING_SOURCE,
     ...TASK_HELPERS,
   )
 }
 
+const PARSE_TEXT_VALUES_SOURCE = String.raw`// The job converts text values: without its mark, "3" is read as a number, and "[1]" as a list.
+function parseTextValues(values) {
+  for (const [i, value] of values.entries()) values[i] = parsePair('\t' + unmarked(value))[1]
+  return values
+}`
+
 export function reducerScript(functions: UserJobFunctions): string {
+  const values = functions.parseTextValues ? 'parseTextValues(values)' : 'values'
   return script(
     '// Applies reduce.js to "key<tab>value" lines that are sorted by key, and writes the lines of one output file.',
     String.raw`const { reduce } = load('reduce')
 ${loadComparator(functions)}
-await forEachGroup(comparator, (values) => values.sort(compareValues), ({ key, values }) => {
+await forEachGroup(comparator, (values) => ${values}.sort(compareValues), ({ key, values }) => {
   for (const [outputKey, value] of reduce(key, values)) output += keyInOutputFile(outputKey) + '\t' + unmarked(value) + '\n'
 })
 await flush()`,
+    ...(functions.parseTextValues ? [PARSE_TEXT_VALUES_SOURCE] : []),
     VALUE_ORDER_SOURCE,
     GROUPING_SOURCE,
     ...TASK_HELPERS,

@@ -3,6 +3,7 @@
 
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { STRING_TYPE_PREFIX, withoutStringTypePrefix } from '../data/byteStrings.ts'
 import { decodeUserKey, encodeUserKey, type UserKey } from '../data/keys.ts'
 import { type KeyWithValues, parsePair } from '../data/pairs.ts'
 import type { KeyValuePair, MapInputMode, UserJobFunctions, ValueOfPair } from '../state.ts'
@@ -10,11 +11,22 @@ import { runFunctionInSandboxCached } from './resultCache.ts'
 
 type UserPair = readonly [UserKey, ValueOfPair]
 
-// Both conversions keep a value's `STRING_TYPE_PREFIX`, which only the sandbox removes.
-const textOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : decodeUtf8(value))
-const bytesOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : encodeUtf8(value))
+/** The map functions of the jobs that have emitted text which looks like a number or JSON. */
+const mapsWithAmbiguousText = new Set<string>()
 
-const encodePair = ([key, value]: UserPair): KeyValuePair => [encodeUserKey(key), bytesOf(value)]
+export const hasEmittedAmbiguousText = ({ map }: UserJobFunctions): boolean => mapsWithAmbiguousText.has(map)
+
+/** Keeps a value's `STRING_TYPE_PREFIX`, which the sandbox removes. */
+const textOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : decodeUtf8(value))
+
+function bytesOf(job: UserJobFunctions, value: ValueOfPair): ValueOfPair {
+  if (typeof value === 'number') return value
+  if (value.startsWith(STRING_TYPE_PREFIX)) mapsWithAmbiguousText.add(job.map)
+  return encodeUtf8(job.parseTextValues ? withoutStringTypePrefix(value) : value)
+}
+
+const encodePairs = (job: UserJobFunctions, pairs: readonly UserPair[]): KeyValuePair[] =>
+  pairs.map(([key, value]) => [encodeUserKey(key), bytesOf(job, value)])
 
 /**
  * Returns the pairs that the user's map function emits for each record. It is called as `map(fileName, line)` for text,
@@ -32,7 +44,7 @@ export function applyUserMap(
     return [decodeUtf8(key), value]
   })
   const pairs = runFunctionInSandboxCached('map', job.map, inputs) as UserPair[][]
-  return pairs.map((emitted) => emitted.map(encodePair))
+  return pairs.map((emitted) => encodePairs(job, emitted))
 }
 
 /** Returns the pairs that the user's `combine` or `reduce` function produces for each group. */
@@ -47,7 +59,7 @@ export function applyUserReduce(
   return groups.map(([key], i) => {
     const result = results[i] as ValueOfPair | UserPair[] | null
     if (result === null) return []
-    return Array.isArray(result) ? result.map(encodePair) : [[key, bytesOf(result)]]
+    return Array.isArray(result) ? encodePairs(job, result) : [[key, bytesOf(job, result)]]
   })
 }
 

@@ -13,6 +13,7 @@ import type { JobInputFile } from '../state.ts'
 import { cachedFunctionOutcomes, isJobCached, markJobCached, type UserFunctionOutcomes } from './resultCache.ts'
 import { runTasksDirectly } from './runTasks.ts'
 import { catchUserFunctionError, finishesWithinWorkLimit } from './sandbox.ts'
+import { compareWithParsedTextValues } from './textValues.ts'
 
 /** Small jobs are first tried on the main thread. A job with more input than this always runs in a Web Worker. */
 const MAX_QUICK_INPUT_BYTES = 50_000
@@ -20,6 +21,28 @@ const MAX_QUICK_INPUT_BYTES = 50_000
 const configOf = (scenario: Scenario) => scenario.config as MapReduceConfig
 const filesOf = (scenario: Scenario) => jobInputFiles(configOf(scenario), scenario.files)
 const keyOf = ({ config, without, instead }: Scenario) => JSON.stringify([config, without, instead])
+
+interface PrecomputedJob {
+  readonly outcomes: UserFunctionOutcomes
+  readonly textValueDifference: string | undefined
+}
+
+/** The recent comparisons by job, so that the page does not repeat the work of the worker. */
+const differences = new Map<string, string | undefined>()
+const MAX_STORED_DIFFERENCES = 10
+
+function storeDifference(key: string, difference: string | undefined): void {
+  if (differences.size >= MAX_STORED_DIFFERENCES) differences.clear()
+  differences.set(key, difference)
+}
+
+/** `compareWithParsedTextValues` with a cache. */
+export function findTextValueDifference(scenario: Scenario): string | undefined {
+  if (userJobsOf(configOf(scenario)).length === 0) return undefined
+  const key = keyOf(scenario)
+  if (!differences.has(key)) storeDifference(key, compareWithParsedTextValues(scenario))
+  return differences.get(key)
+}
 
 /**
  * Calls the job's functions in advance to fill the result cache. It passes the same inputs that the simulation, the
@@ -39,6 +62,7 @@ function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void
   const { shape, chain } = jobs[0] as MapReduceSettings
   const planned = chain && { jobs: jobsOf(config), partitioner: config.partitioner, job: 1 }
   sequentialJobResult({ input, map: shape.map, own: shape.own, chain: planned })
+  findTextValueDifference(scenario)
 }
 
 /** Precomputes and caches the results of a scenario's functions. */
@@ -54,9 +78,19 @@ export const mapReduceUserCodeRunner: UserCodeRunner = {
     if (isQuick) markJobCached(key)
     return isQuick
   },
-  precompute(scenario) {
+  precompute(scenario): PrecomputedJob {
     callFunctions(scenario, filesOf(scenario))
-    return cachedFunctionOutcomes()
+    return { outcomes: cachedFunctionOutcomes(), textValueDifference: findTextValueDifference(scenario) }
   },
-  adopt: (scenario, results) => markJobCached(keyOf(scenario), results as UserFunctionOutcomes | undefined),
+  adopt(scenario, results) {
+    const job = results as PrecomputedJob | undefined
+    const key = keyOf(scenario)
+    markJobCached(key, job?.outcomes)
+    if (job !== undefined) storeDifference(key, job.textValueDifference)
+  },
+  warningsAfterRun(scenario) {
+    const difference = compareWithParsedTextValues(scenario)
+    const advice = 'Add "parseTextValues": true to the job to convert the values, or false to keep them as text.'
+    return difference === undefined ? [] : [`${difference} ${advice}`]
+  },
 }

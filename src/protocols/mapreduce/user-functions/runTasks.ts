@@ -22,16 +22,17 @@ export interface DirectTaskOutcome {
 /**
  * Runs the tasks of a chain of jobs one after the other, with the same inputs as in the simulation. As in the
  * simulation, the other tasks of a phase still run after a task has failed, but the next phase does not start.
+ * Returns the output files of the last job, or undefined after a failure.
  */
 export function* runTasksDirectly(
   jobs: readonly MapReduceSettings[],
   input: readonly JobInputFile[],
-): Generator<DirectTaskOutcome> {
+): Generator<DirectTaskOutcome, readonly JobInputFile[] | undefined> {
   let files = input
   for (const [job, settings] of jobs.entries()) {
     const { shape, splitBytes, chain } = settings
     const sizes = files.map(({ data }) => data.length)
-    if (chain && findExceededChainLimit(sizes, { ...settings, ...chain, reducers: shape.reducers })) return
+    if (chain && findExceededChainLimit(sizes, { ...settings, ...chain, reducers: shape.reducers })) return undefined
     let hasFailed = false
     const mapOutputs: MapOutputPartition[][] = []
     for (const file of files) {
@@ -51,7 +52,7 @@ export function* runTasksDirectly(
         }
       }
     }
-    if (hasFailed) return
+    if (hasFailed) return undefined
     const outputFiles: JobInputFile[] = []
     for (let reducer = 0; reducer < shape.reducers; reducer++) {
       const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])
@@ -62,7 +63,8 @@ export function* runTasksDirectly(
       else outputFiles.push({ name: nameOfOutputFile(reducer, chain), data: formatOutputFile(result.output) })
       yield { job, settings, ...(result instanceof UserFunctionError && { error: result }) }
     }
-    if (hasFailed) return
+    if (hasFailed) return undefined
     files = outputFiles
   }
+  return files
 }

@@ -222,7 +222,7 @@ describe('the limits of a chain', () => {
       repeat: 30,
     }
     const scenario = job({ job: grow, input: { text: 'k\tx\n' } })
-    expect(mapReduceUserCodeRunner.precompute(scenario).size).toBeGreaterThan(0)
+    expect(mapReduceUserCodeRunner.precompute(scenario).outcomes.size).toBeGreaterThan(0)
     expect(failureOf(scenario)).toMatchObject({ job: 7, cause: { kind: 'chainLimit', unit: 'bytes', limit: 266_666 } })
     expect(resultOf(scenario).why).toMatchInlineSnapshot(
       `"in job 7 of 30, the input is too large to simulate. Each job of this chain may have at most 266666 input bytes, but this job has 1000003"`,

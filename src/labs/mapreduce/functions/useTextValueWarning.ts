@@ -1,0 +1,20 @@
+import { useEffect } from 'react'
+import { findTextValueDifference } from '../../../protocols/mapreduce/user-functions/precompute.ts'
+import { withParsedTextValues } from '../../../protocols/mapreduce/user-functions/textValues.ts'
+import { showInfoNotice, useNotices } from '../../../store/notices.ts'
+import { editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { useSession } from '../../../store/session/session.ts'
+
+/** Warns while the open job's output depends on whether text values are converted, and offers the conversion. */
+export function useTextValueWarning(): void {
+  const scenario = useSession((session) => session.opened?.scenario)
+  useEffect(() => {
+    const difference = scenario?.lab === 'mapreduce' ? findTextValueDifference(scenario) : undefined
+    if (difference === undefined) return
+    const id = showInfoNotice('This job’s output depends on text values', [difference], {
+      isPersistent: true,
+      action: { label: 'Convert text values', run: () => editScenarioConfig('functions', withParsedTextValues) },
+    })
+    return () => useNotices.getState().dismiss(id)
+  }, [scenario])
+}

@@ -1,0 +1,56 @@
+// Release c050a76 turned the text "3" into the number 3 on its way to reduce. A stored job can depend on that rule, and
+// its file does not say which release wrote it. So a job that has not chosen a rule is run with both.
+
+import { decodeUtf8 } from '../../../engine/input/utf8.ts'
+import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { userJobsOf } from '../chain/jobs.ts'
+import type { MapReduceConfig } from '../config.ts'
+import { jobInputFiles } from '../data/inputFiles.ts'
+import type { UserJob } from '../jobSchema.ts'
+import { settingsOfEachJob } from '../settings.ts'
+import { hasEmittedAmbiguousText } from './functionCalls.ts'
+import { runTasksDirectly } from './runTasks.ts'
+
+const MAX_SHOWN_LINE_LENGTH = 60
+
+/** Turns on `parseTextValues` in each job that does not set it. */
+export function withParsedTextValues(config: MapReduceConfig): MapReduceConfig {
+  const jobs = userJobsOf(config).map((job): UserJob => ({ ...job, parseTextValues: job.parseTextValues ?? true }))
+  return { ...config, job: Array.isArray(config.job) ? jobs : (jobs[0] ?? config.job) }
+}
+
+/**
+ * Says how `parseTextValues` would change the output, or returns undefined if it would not. Call it after the job has
+ * run, because a job that has emitted no ambiguous text is not run again.
+ */
+export function compareWithParsedTextValues(scenario: Scenario): string | undefined {
+  const config = scenario.config as MapReduceConfig
+  if (!userJobsOf(config).some((job) => job.parseTextValues === undefined && hasEmittedAmbiguousText(job)))
+    return undefined
+  const parsed = computeOutputLines(scenario, withParsedTextValues(config))
+  if (parsed === undefined) return undefined
+  const lines = computeOutputLines(scenario, config)
+  const rule = 'An earlier release converted text values such as "3" to numbers, and JSON text to lists and objects.'
+  if (lines === undefined) return `${rule} Text now stays text, so the job fails. With the conversion, it succeeds.`
+  const at = (lines.length > parsed.length ? lines : parsed).findIndex((_, i) => lines[i] !== parsed[i])
+  if (at < 0) return undefined
+  return `${rule} Text now stays text, so line ${at + 1} of the output is ${formatLine(lines[at])}. With the conversion, it is ${formatLine(parsed[at])}.`
+}
+
+/** Returns undefined if the job fails. */
+function computeOutputLines(scenario: Scenario, config: MapReduceConfig): string[] | undefined {
+  const tasks = runTasksDirectly(
+    settingsOfEachJob(config, codeVariantOf(scenario)),
+    jobInputFiles(config, scenario.files),
+  )
+  let next = tasks.next()
+  while (!next.done) next = tasks.next()
+  return next.value?.flatMap(({ data }) => data.split('\n').slice(0, -1))
+}
+
+function formatLine(line: string | undefined): string {
+  if (line === undefined) return 'missing'
+  const text = decodeUtf8(line).replace('\t', ' ')
+  return `“${text.length > MAX_SHOWN_LINE_LENGTH ? `${text.slice(0, MAX_SHOWN_LINE_LENGTH).toWellFormed()}…` : text}”`
+}
