@@ -145,7 +145,7 @@ describe('a scenario file with its own key steps', () => {
 
 /** Changing a larger system takes too long to repeat for each node and message, so a sample is spread over them. */
 const MAX_TARGETS = 64
-const SAMPLE_SIZE = 8
+const SAMPLE_SIZE = 3
 const sample = (items) =>
   items.length <= MAX_TARGETS ? items : items.filter((_, i) => i % Math.ceil(items.length / SAMPLE_SIZE) === 0)
 
