@@ -94,6 +94,8 @@ export interface CheckResult {
   readonly limit?: string
   /** Set if the outcome is `holds`, but a timer of your own protocol was still set after the last allowed timeout. */
   readonly reachedTimeoutLimit?: true
+  /** Set if the outcome for your own protocol may prove less than it seems to, for example if no state ever changes. */
+  readonly warnings?: readonly string[]
   /** Sentences that describe which runs the search covers. */
   readonly rules: readonly string[]
   /** A scenario that reproduces the violation when you pass it to `run` or `record`. */

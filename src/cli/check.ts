@@ -41,6 +41,7 @@ export async function runModelCheckCommand(source: string, options: CliOptionVal
     progress.report(() => `${states.toLocaleString('en')} states checked, search depth ${depth}`),
   )
   progress.end()
+  for (const warning of found.warnings ?? []) console.error(`Warning: ${warning}`)
   await writeJsonLine(found)
   return found.outcome === 'violated' ? 1 : 0
 }

@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+import { ReplayableCodeError } from '../engine/checker/codeError.ts'
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../engine/scenario/validationError.ts'
@@ -100,17 +101,35 @@ function reportInvalidInput(text: string): number {
   return EXIT_INVALID_INPUT
 }
 
+/** Describes the run in which the model checker has reached an error, if the error has such a run. */
+function formatRunToError(error: Error): string[] {
+  const found = error.cause ?? error
+  if (!(found instanceof ReplayableCodeError)) return []
+  return [
+    found.steps.length === 0
+      ? 'The error happens when the nodes start.'
+      : 'After the nodes have started, these steps lead to the error:',
+    ...found.steps.map((step, i) => `  ${i + 1}. ${step}`),
+    'To replay them, save the next line as a .json file. Pass the file to the verb trace, or drop it on the page.',
+    JSON.stringify(found.counterexample),
+  ]
+}
+
 /** Describes an error on standard error and returns the matching exit status. */
 function reportError(error: unknown): number {
   if (error instanceof InputError) {
     const lines = formatErrorLines(error.faults)
     const more = lines.length - MAX_PRINTED_ERRORS
     return reportInvalidInput(
-      [...lines.slice(0, MAX_PRINTED_ERRORS), ...(more > 0 ? [`… and ${more} more`] : [])].join('\n'),
+      [
+        ...lines.slice(0, MAX_PRINTED_ERRORS),
+        ...(more > 0 ? [`… and ${more} more`] : []),
+        ...formatRunToError(error),
+      ].join('\n'),
     )
   }
   if (error instanceof PendingEventLimitError || error instanceof UserCodeError)
-    return reportInvalidInput(error.message)
+    return reportInvalidInput([error.message, ...formatRunToError(error)].join('\n'))
   if (error instanceof OutputError) {
     // The reading process, such as `head`, closed the pipe. This is not an error.
     if (error.code === 'EPIPE') return 0

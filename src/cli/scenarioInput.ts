@@ -35,7 +35,9 @@ export async function runVerbOnScenario(
     return await runVerb(scenarioText, verbOptions)
   } catch (error) {
     if (!(error instanceof UserCodeError)) throw error
-    throw new InputError([{ path: error.line === null ? name : `${name}:${error.line}`, text: error.reason }])
+    throw new InputError([{ path: error.line === null ? name : `${name}:${error.line}`, text: error.reason }], {
+      cause: error,
+    })
   }
 }
 

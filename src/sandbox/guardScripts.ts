@@ -28,24 +28,23 @@ const formatThrown = (error) => {
 
 /**
  * JavaScript source that defines `deny`, which replaces globals with an explanation, and `freezeDeeply`. Freezing does
- * not protect the items of a Map or Set, so `freezeDeeply` passes those to `lockCollection`. It needs `refuse`.
+ * not protect everything, such as the items of a Map, so `freezeDeeply` first passes each object to `inspect`, which
+ * may return further values to freeze. It skips the objects in `visited`, and needs `refuse`.
  */
 export const SANDBOX_FREEZE_SCRIPT = `
 const deny = (holder, names, advice, prefix = '') => {
   for (const name of names)
     Object.defineProperty(holder, name, { configurable: true, get: () => refuse(prefix + name + ' is not available', advice) })
 }
-const freezeDeeply = (roots, lockCollection) => {
-  // A Set also iterates over the items that are added during the loop.
-  const found = new Set(roots)
-  for (const value of found) {
+const freezeDeeply = (roots, inspect, visited = new Set()) => {
+  // The loop also visits the items that it adds.
+  for (const value of roots) {
+    if (Object(value) !== value || visited.has(value)) continue
+    visited.add(value)
+    for (const inner of inspect?.(value) ?? []) roots.push(inner)
     // Matching writes to a regular expression, and a typed array cannot be frozen.
-    if (Object(value) !== value || value instanceof RegExp || ArrayBuffer.isView(value)) continue
-    for (const key of Reflect.ownKeys(value)) found.add(Object.getOwnPropertyDescriptor(value, key).value)
-    if ((value instanceof Map || value instanceof Set) && Object.isExtensible(value)) {
-      for (const item of value.values()) found.add(item)
-      lockCollection(value)
-    }
+    if (value instanceof RegExp || ArrayBuffer.isView(value)) continue
+    for (const key of Reflect.ownKeys(value)) roots.push(Object.getOwnPropertyDescriptor(value, key).value)
     // A subclass of Error could not assign this.name if the inherited property were read-only.
     if (value === Error.prototype || value instanceof Error) Object.seal(value)
     else Object.freeze(value)

@@ -3,9 +3,13 @@ import { formatErrorLines, type ValidationError } from '../../engine/scenario/va
 /** Thrown for invalid input, before anything has been written to standard output. */
 export class InputError extends Error {
   readonly faults: readonly ValidationError[]
+  /** If the model checker has reached an error in a protocol: a scenario that leads to the error. */
+  declare readonly counterexample?: object
 
-  constructor(faults: readonly ValidationError[]) {
-    super(formatErrorLines(faults).join('\n'))
+  constructor(faults: readonly ValidationError[], options?: ErrorOptions) {
+    super(formatErrorLines(faults).join('\n'), options)
     this.faults = faults.map(({ path, text }) => ({ path, text }))
+    const cause = options?.cause
+    if (cause instanceof Error && 'counterexample' in cause) this.counterexample = cause.counterexample as object
   }
 }

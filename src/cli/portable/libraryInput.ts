@@ -19,7 +19,7 @@ export async function withScenarioText<Result>(
     if (!(error instanceof UserCodeError)) throw error
     // The lines of a copied object differ from the lines of the user's file.
     const text = isProtocolDefinition(input) ? explainErrorInCopy(error.reason) : error.message
-    throw new InputError([{ path: isProtocol(input) ? 'protocol' : 'config.source', text }])
+    throw new InputError([{ path: isProtocol(input) ? 'protocol' : 'config.source', text }], { cause: error })
   }
 }
 

@@ -5,7 +5,7 @@ import type { ProtocolModule } from '../../protocols/custom/runtime/types.ts'
 import { InputError } from './inputError.ts'
 
 /** Whether a text is a JavaScript module, as opposed to the JSON of a scenario. */
-export const isProtocolSource = (text: string): boolean => !/^\s*[{[]/.test(text) && /\bexport\b/.test(text)
+export const isProtocolSource = (text: string): boolean => !/^\s*[{[]/.test(text) && /\bexports?\b/.test(text)
 
 /**
  * Returns the JSON of a scenario that runs a protocol. The source is evaluated only in the sandbox. Throws a
@@ -22,6 +22,9 @@ export async function createProtocolScenarioText(
   const source = text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
   const sandbox = await import('../../protocols/custom/runtime/protocolSandbox.ts')
   await sandbox.loadProtocolSandbox()
+  const module = sandbox.loadProtocolModule(source)
+  // The validation of the scenario would report this error without its line in the file.
+  sandbox.validateProtocolInvariants(module)
   return JSON.stringify({
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'custom',
@@ -29,7 +32,7 @@ export async function createProtocolScenarioText(
     seed,
     network: { fifo },
     config: { source },
-    actions: toCommandActions(commands, sandbox.loadProtocolModule(source), `${optionPrefix}commands`),
+    actions: toCommandActions(commands, module, `${optionPrefix}commands`),
   })
 }
 

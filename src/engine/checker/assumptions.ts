@@ -40,6 +40,9 @@ export function describeModelCheckAssumptions<S, M, T, C>(query: Omit<ModelCheck
     faultLimits.length === 0
       ? 'No message is lost and no node crashes, unless the scenario says so.'
       : `At most ${faultLimits.join(', ')}.${isFullyAsynchronous ? '' : ' Messages in flight to a crashed node are lost.'}`,
+    ...(losses + duplicates > 0 && !isFullyAsynchronous
+      ? ['A message that a node sends to itself is never lost or duplicated.']
+      : []),
     ...(settles === true ? ['If an action cannot finish, the search continues without waiting for it.'] : []),
     isFullyAsynchronous
       ? 'A crashed node may recover at any time. A message to that node may be lost, or may arrive after the recovery.'

@@ -99,8 +99,12 @@ export class EnabledTransitions<S, M, T, C> {
     if (this.budgetLeft(row, 'rounds') > 0) for (const timer of timers.periodic) add('fire', timer)
   }
 
-  /** Omits the messages that a node sends to itself, because the network cannot lose or duplicate them. */
+  /**
+   * Omits the messages that a node sends to itself, because the network never loses or duplicates them. An action of a
+   * run can, so a fully asynchronous search keeps them.
+   */
   #onNetwork(messages: readonly number[]): readonly number[] {
+    if (this.#space.spec.isFullyAsynchronous) return messages
     return messages.filter((number) => {
       const { from, to } = this.#space.stateCodec.message(number)
       return from !== to

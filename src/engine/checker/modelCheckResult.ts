@@ -36,6 +36,8 @@ export interface ModelCheckResult {
   readonly temporarilyFalse?: true
   /** Set if the search for a shortest counterexample was too large, so a shorter counterexample may exist. */
   readonly mayNotBeShortest?: true
+  /** The reasons why the outcome may prove less than it seems to, such as a state that never changes. */
+  readonly warnings?: readonly string[]
 }
 
 /** A sequence of transitions that starts at the initial state of a search. */

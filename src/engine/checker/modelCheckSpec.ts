@@ -36,7 +36,7 @@ export interface ModelCheckSpec<S, M, T> {
    * - Any timeout may fire at any time, and each one counts against the bound `timeouts`.
    * - A crashed node may recover at any time.
    * - A message in flight can outlast a crash of its receiver or a network partition.
-   * - A message that a node sends to itself can be delayed like any other.
+   * - A message that a node sends to itself can be delayed, lost and duplicated like any other.
    * - Each remaining user action (one with `at_step`) may happen once, at any time.
    * - A scripted action may be skipped while its preconditions are false.
    */
@@ -124,8 +124,18 @@ export interface ModelCheckSpec<S, M, T> {
   readonly restrictions?: readonly string[]
   /** Further rules about which runs the search covers or omits, one sentence each. */
   readonly rules?: readonly string[]
+  /** Returns the reasons to distrust a verdict, one or two sentences each. */
+  findWarnings?(coverage: ModelCheckCoverage<S>): readonly string[]
   /** Rules that make the search smaller without changing its verdict. The plain search ignores them. */
   readonly reduction?: ModelCheckReduction<S, M, T>
+}
+
+/** The part of the state space that a search has seen. */
+export interface ModelCheckCoverage<S> {
+  /** Whether the search has finished without a violation. */
+  readonly holds: boolean
+  /** The different states of each node, in the order of the nodes. It is empty unless `holds` is true. */
+  readonly statesByNode: readonly (readonly S[])[]
 }
 
 /** A lab's rules for a smaller search. Property tests compare each rule with the plain search. */

@@ -1,6 +1,8 @@
 import type { World } from '../kernel/world.ts'
 import { propertySuiteOf } from '../run/protocol.ts'
+import { UserCodeError } from '../scenario/userCodeError.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
+import { SearchCodeError } from './codeError.ts'
 import { EnabledTransitions, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
@@ -14,7 +16,14 @@ import { removeTransitions } from './reduction/removeTransitions.ts'
 import { SleepSetReducer } from './reduction/sleepSets.ts'
 import { StateKeyHasher } from './reduction/stateKeyHasher.ts'
 import { createStateSpace, type ModelCheckQuery, reductionMethodOf, type StateSpace } from './stateSpace.ts'
-import { decodeTransition, encodeTransition, FIRST_SCRIPT_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
+import {
+  decodeTransition,
+  encodeTransition,
+  FIRST_SCRIPT_SLOT,
+  HISTORY_SLOT,
+  type StateVector,
+  type TransitionKind,
+} from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { StateQueue } from './storage/stateQueue.ts'
 import type { SuccessorStateGenerator } from './successorGenerator.ts'
@@ -33,6 +42,8 @@ interface Expansion extends TransitionList {
   readonly isReduced: boolean
   tried: number
   isEnd: boolean
+  /** The outcome of the last tried transition that is being checked. */
+  successor?: SuccessorState
 }
 
 /**
@@ -140,15 +151,17 @@ export class ModelChecker<S, M, T, C> {
 
   /**
    * Searches until there is an outcome, or until `shouldPause` returns true. `shouldPause` is called after each
-   * transition.
+   * transition. Throws a `SearchCodeError` if the user's code fails before a violation is found.
    */
   search(shouldPause?: () => boolean): ModelCheckResult {
     if (this.#isOutOfMemory) return this.#result('bounded', 'memory')
     try {
       return this.#search(shouldPause)
     } catch (error) {
-      if (!(error instanceof MemoryLimitError)) throw error
+      if (!(error instanceof MemoryLimitError || error instanceof UserCodeError)) throw error
+      // Only the search for a shorter counterexample has failed.
       if (this.#counterexample !== undefined) return this.#result('violated')
+      if (error instanceof UserCodeError) throw this.#withTrace(error)
       this.#isOutOfMemory = true
       return this.#result('bounded', 'memory')
     }
@@ -183,6 +196,23 @@ export class ModelChecker<S, M, T, C> {
     this.#shortening ??= this.#shorten(this.#violation.place, this.#violation.property)
     while (!this.#shortening.next().done) if (shouldPause?.()) return this.#result('unfinished')
     return this.#result('violated')
+  }
+
+  /** Adds the path on which the breadth-first search or a random run has reached the error. */
+  #withTrace(error: UserCodeError): SearchCodeError<M, T> {
+    const expansion = this.#expansion
+    const path = expansion ? this.#pathTo(expansion.stateIndex) : [...(this.#probe?.path ?? [])]
+    const attempt = expansion
+      ? {
+          row: expansion.row,
+          kind: expansion.kinds[expansion.tried - 1] as TransitionKind,
+          target: expansion.targets[expansion.tried - 1] as number,
+        }
+      : this.#probe?.attempt
+    // A handler that throws has no successor state, but an invariant that throws has one.
+    const choices = expansion?.successor?.choices ?? this.#stateCodec.nodeTransitions.latestChoices
+    if (attempt !== undefined) path.push({ ...attempt, next: { row: attempt.row, choices } })
+    return new SearchCodeError(error, createCounterexample(this.#space, path, '', false).trace)
   }
 
   /** Sets the counterexample, and makes it as short as a limited amount of work allows. Yields to allow a pause. */
@@ -262,7 +292,10 @@ export class ModelChecker<S, M, T, C> {
 
   #result(outcome: ModelCheckResult['outcome'], limit?: ModelCheckLimitKind): ModelCheckResult {
     const { states } = this.progress
-    if (outcome === 'violated' && this.#counterexample) return { outcome, states, ...this.#counterexample.details }
+    const found = outcome === 'unfinished' ? [] : this.#findWarnings(outcome === 'holds')
+    const warnings = found.length > 0 && { warnings: found }
+    if (outcome === 'violated' && this.#counterexample)
+      return { outcome, states, ...this.#counterexample.details, ...warnings }
     const { property } = this.#query
     const isComplete = outcome === 'holds' || limit === 'timers'
     return {
@@ -273,7 +306,16 @@ export class ModelChecker<S, M, T, C> {
       ...(isComplete && this.#hasReachedTimeoutLimit && { reachedTimeoutLimit: true }),
       ...(limit !== undefined && { limit }),
       ...(this.#wasFalse && { temporarilyFalse: true }),
+      ...warnings,
     }
+  }
+
+  #findWarnings(holds: boolean): readonly string[] {
+    const { nodeTransitions, start, nodesAt } = this.#stateCodec
+    const statesByNode = (holds ? nodeTransitions.snapshotsByNode : []).map((snapshots, node) =>
+      [start[nodesAt + node] as number, ...snapshots].map((id) => nodeTransitions.snapshots.get(id).state as S),
+    )
+    return this.#space.spec.findWarnings?.({ holds, statesByNode }) ?? []
   }
 
   /** Returns the property that one state shows to be violated. For a liveness property, the run must end there. */
@@ -341,10 +383,12 @@ export class ModelChecker<S, M, T, C> {
     const kind = kinds[expansion.tried]
     if (kind === undefined) return this.#endExpansion(expansion)
     const target = targets[expansion.tried++] as number
+    expansion.successor = undefined
     this.#sleep?.beginTransition(row, kind, target)
     const successors = this.#successors.after(row, kind, target)
     for (let branch = 0; branch < successors.length; branch++) {
-      const successor = (successors[branch] as SuccessorState).row
+      expansion.successor = successors[branch] as SuccessorState
+      const successor = expansion.successor.row
       const chainEnd = this.#ample?.runChain(successor) ?? successor
       const next = this.#add(chainEnd, stateIndex, encodeTransition(kind, branch, target))
       // The loss or duplication of a message does not count, because other faults can use up its bound.

@@ -106,6 +106,10 @@ export class NodeTransitionCache<S, M, T, C> {
   #count = 0
   /** Whether some handler call had too many combinations of random choices to try them all. */
   hasUntriedChoices = false
+  /** The random choices of the latest handler call. If a handler throws, they are needed to repeat the error. */
+  latestChoices: readonly number[] = []
+  /** The snapshots that each node has had after a transition. They are collected only for `spec.findWarnings`. */
+  readonly snapshotsByNode: readonly Set<number>[]
 
   constructor(
     behavior: Behavior<S, M, T, C>,
@@ -121,6 +125,7 @@ export class NodeTransitionCache<S, M, T, C> {
     this.addresses = addresses
     this.#nodeIndices = new Map(addresses.map((address, index) => [address, index]))
     this.#spec = spec
+    this.snapshotsByNode = spec.findWarnings === undefined ? [] : addresses.map(() => new Set())
   }
 
   /** Returns the node's index in a state vector, or undefined for an unknown address. */
@@ -142,7 +147,9 @@ export class NodeTransitionCache<S, M, T, C> {
     const role = this.#behavior.role(self)
     const state = role.onCrash === undefined ? snapshot.state : copyData(snapshot.state)
     role.onCrash?.(state as S, { self })
-    return this.numberOf({ ...snapshot, state, status: 'crashed', timers: [] })
+    const crashed = this.numberOf({ ...snapshot, state, status: 'crashed', timers: [] })
+    this.snapshotsByNode[index]?.add(crashed)
+    return crashed
   }
 
   #neverFires(timer: number): boolean {
@@ -180,6 +187,7 @@ export class NodeTransitionCache<S, M, T, C> {
       const tried = this.#run(snapshot, input, number, choices)
       if (tried === undefined) return []
       const { step, counts } = tried
+      this.snapshotsByNode[input.to]?.add(step.snapshot)
       if (!steps.some((known) => hasSameOutcome(known, step))) steps.push(step)
       choices = nextChoices(step.choices, counts)
     }
@@ -202,6 +210,7 @@ export class NodeTransitionCache<S, M, T, C> {
     const effects: OperationEffect[] = []
     const { ignoresOperations, isFullyAsynchronous } = this.#spec
     const choices: number[] = []
+    this.latestChoices = choices
     const counts: number[] = []
     let stops = false
     const context: HandlerContext<M, T> = {

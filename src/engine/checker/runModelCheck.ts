@@ -1,8 +1,10 @@
 import { propertySuiteOf } from '../run/protocol.ts'
 import { ScenarioRun } from '../run/run.ts'
 import { type Scenario, toScenarioDocument } from '../scenario/scenario.ts'
+import { UserCodeError } from '../scenario/userCodeError.ts'
 import { formatCountWithSeparators } from '../text/plural.ts'
 import { describeModelCheckAssumptions } from './assumptions.ts'
+import { describeTransition, ReplayableCodeError, SearchCodeError } from './codeError.ts'
 import { formatNoViolationMessage, MAY_NOT_BE_SHORTEST_TEXT } from './formatResult.ts'
 import { MemoryLimitError } from './memoryBudget.ts'
 import { ModelChecker } from './modelChecker.ts'
@@ -25,7 +27,10 @@ export interface ModelCheckReport extends ModelCheckResult {
 /** Called often during a search. It may throw a MemoryLimitError to end the search with `bounded`. */
 export type ModelCheckProgressListener = (progress: Pick<ModelCheckResult, 'states' | 'depth'>) => void
 
-/** Searches all orders of events until it finds a violation, covers every reachable state, or reaches a limit. */
+/**
+ * Searches all orders of events until it finds a violation, covers every reachable state, or reaches a limit. Throws a
+ * `ReplayableCodeError` if the user's code fails.
+ */
 export function runModelCheck<S, M, T, C>(
   query: ModelCheckQuery<S, M, T, C>,
   onProgress?: ModelCheckProgressListener,
@@ -39,7 +44,7 @@ export function runModelCheck<S, M, T, C>(
       : formatNoViolationMessage(explored)
   return {
     outcome,
-    summary: `${finding} ${bounds.text}`,
+    summary: [finding, bounds.text, ...(explored.warnings ?? []).map((warning) => `Warning: ${warning}`)].join(' '),
     bounds: bounds.values,
     ...details,
     rules: describeModelCheckAssumptions(query),
@@ -64,9 +69,23 @@ function search<S, M, T, C>(
     const { property } = query
     return { explored: { outcome: 'bounded', ...start, ...(property && { property }), limit: 'memory' } }
   }
-  const result = checker.search(report)
+  let result: ModelCheckResult
+  try {
+    result = checker.search(report)
+  } catch (error) {
+    throw error instanceof SearchCodeError ? makeReplayable(query, error) : error
+  }
   if (result.outcome !== 'violated') return { explored: result }
   return { explored: result, counterexample: toScenarioDocument(buildCounterexample(query, checker, result)) }
+}
+
+function makeReplayable<S, M, T, C>(query: ModelCheckQuery<S, M, T, C>, error: SearchCodeError<M, T>) {
+  const { may: _may, beats: _beats, ...scenario } = convertTraceToScenario(query, error.trace).scenario
+  const steps = error.trace.transitions
+    .filter((transition) => transition.do !== 'start')
+    .map((transition) => describeTransition(transition, query.protocol.label))
+  const summary = `This run of “${scenario.title}” ends with an error in the code.`
+  return new ReplayableCodeError(error, steps, toScenarioDocument({ ...scenario, summary, expect: [] }))
 }
 
 /**
@@ -82,7 +101,8 @@ function buildCounterexample<S, M, T, C>(
   // Events without a delay still happen after the last transition, and they may repair the violation. An expectation
   // refers to the end of the run, so it would then fail.
   const endsWithViolation =
-    !resolveModelCheckSpec(query).isFullyAsynchronous || isViolatedAtEnd(query, scenario, property as string)
+    !resolveModelCheckSpec(query).isFullyAsynchronous ||
+    isViolatedAtEnd(query, scenario, replay.steps, property as string)
   const found = propertySuiteOf(query.protocol, query.scenario).properties.find(({ name }) => name === property)
   const method = query.settles
     ? 'ran the operations one at a time, in every possible order'
@@ -97,13 +117,22 @@ function buildCounterexample<S, M, T, C>(
   }
 }
 
-const MAX_REPLAY_STEPS = 20_000
+/** Events without a delay may never stop. */
+const MAX_STEPS_AFTER_VIOLATION = 1000
 
 function isViolatedAtEnd<S, M, T, C>(
   { protocol }: ModelCheckQuery<S, M, T, C>,
   scenario: Scenario,
+  violationStep: number,
   property: string,
 ): boolean {
   const run = new ScenarioRun(protocol, scenario)
-  return run.toEnd(MAX_REPLAY_STEPS) && !propertySuiteOf(protocol, scenario).checkProperty(run.kernel, property).holds
+  try {
+    const hasEnded = run.toEnd(violationStep + MAX_STEPS_AFTER_VIOLATION)
+    return hasEnded && !propertySuiteOf(protocol, scenario).checkProperty(run.kernel, property).holds
+  } catch (error) {
+    // An error after the violation does not change the verdict.
+    if (error instanceof UserCodeError) return false
+    throw error
+  }
 }

@@ -4,6 +4,7 @@ import type { Address, OperationId } from '../kernel/role.ts'
 import { areSeparatedByPartition } from '../network/partition.ts'
 import { ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
+import { UserCodeError } from '../scenario/userCodeError.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
 import type { ModelCheckTrace } from './modelCheckResult.ts'
 import { isModelCheckerOperationId, modelCheckerOperationId } from './nodeTransitions.ts'
@@ -13,7 +14,7 @@ import type { ModelCheckTransition } from './successorGenerator.ts'
 /**
  * Converts a model checker trace into a scenario. The scenario repeats the original run up to the step where the search
  * started. Then it performs each transition of the trace as a user action. It ends after the last transition, so that
- * no later event can repair the violation.
+ * no later event can repair the violation. The trace of a `SearchCodeError` gives a scenario that ends with that error.
  */
 export function convertTraceToScenario<S, M, T, C>(
   query: ModelCheckQuery<S, M, T, C>,
@@ -42,18 +43,28 @@ export function convertTraceToScenario<S, M, T, C>(
     kernel.execute({ do: 'steady' })
     actions.push({ do: 'steady', at_step: steps })
   }
+  let hasFailed = false
+  const stepUserAction = () => {
+    try {
+      return run.stepUserAction()
+    } catch (error) {
+      if (!(error instanceof UserCodeError)) throw error
+      hasFailed = true
+      return true
+    }
+  }
   /** An action that has no effect here produces no step, so it is omitted. */
   const perform = (wanted: ScenarioAction) => {
     const action: ScenarioAction = { ...wanted, at_step: kernel.steps }
     run.add(action, actions.length)
-    if (!run.stepUserAction()) return
+    if (!stepUserAction()) return
     actions.push(action)
-    while (run.stepUserAction());
+    while (!hasFailed && stepUserAction());
     while (settles === true && !run.isSettled && run.step());
   }
   for (const transition of trace.transitions) {
     if (transition.do === 'start') {
-      run.stepUserAction()
+      stepUserAction()
       continue
     }
     perform(translator.actionOf(transition))

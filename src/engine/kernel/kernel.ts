@@ -27,6 +27,8 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
   now_us: Microseconds = 0
   /** Number of steps executed. */
   steps = 0
+  /** Set by the run if it has ended at its limit on work. */
+  isCutOff = false
   readonly addresses: Address[] = []
   config: unknown
   readonly #behavior: Behavior<S, M, T, C>

@@ -11,6 +11,8 @@ export interface FrameDataSource<S> {
   /** The state fields that views omit when they show a step's changes. */
   readonly bookkeeping: readonly string[]
   readonly config?: unknown
+  /** Whether the run has ended at its limit on work. */
+  readonly isCutOff?: boolean
   readonly initialVerdicts: readonly PropertyVerdict[]
   /**
    * Checks all properties on a whole state. Some protocols record only whether a property holds; a frame then calls

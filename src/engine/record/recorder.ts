@@ -116,6 +116,7 @@ export class Recorder<S, M, T, C> {
       this.#failure = error
       throw error
     }
+    this.recording.isCutOff = this.#run.kernel.isCutOff
     return this.recording.complete
   }
 

@@ -50,6 +50,7 @@ export class Recording<S> implements FrameDataSource<S> {
   check?(world: World<S>): readonly PropertyVerdict[]
   /** Whether the recording reaches the end of the run. */
   complete = false
+  isCutOff = false
   readonly #nodes: NodeHistory<S>[] = []
   readonly #indexOf = new Map<Address, number>()
   readonly #operations: MutableOperationRecord[] = []

@@ -54,7 +54,7 @@ export interface Protocol<S, M, T, C> {
    */
   readonly suite: PropertySuite<S> | ((config: unknown) => PropertySuite<S>)
   /** Returns the code that the nodes run. */
-  behavior(scenario: Scenario): Behavior<S, M, T, C>
+  behavior(scenario: Scenario): Behavior<S, M, T, C> & RunWorkLimit<S>
   /** Returns the nodes that exist at the start, in creation order. */
   initialNodes(scenario: Scenario, workload: RandomStream): Iterable<readonly [Address, S]>
   /**
@@ -80,6 +80,12 @@ export interface Protocol<S, M, T, C> {
    * it, and reading all its entries is slower.
    */
   readonly tableFields?: readonly string[]
+}
+
+/** A limit on the total work of the run that uses a behavior. */
+export interface RunWorkLimit<S> {
+  /** Called before each step. Returns true to end the run. */
+  mustCutOff?(world: World<S>, pendingEvents: number): boolean
 }
 
 /** Returns the properties that a protocol has in a scenario. A world or a recording can take the scenario's place. */

@@ -6,7 +6,7 @@ import { fromMilliseconds, fromSeconds, type Microseconds } from '../kernel/time
 import type { World } from '../kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { commonActionToInstruction } from './commonActions.ts'
-import type { Protocol } from './protocol.ts'
+import type { Protocol, RunWorkLimit } from './protocol.ts'
 import type { SkippedAction } from './skippedActions.ts'
 
 /** Identifies the action that an instruction came from. */
@@ -61,6 +61,7 @@ export class ScenarioRun<S, M, T, C> {
   readonly #userActionsByStep: Map<number, IndexedAction[]>
   readonly #until_us: Microseconds
   readonly #maxSteps: number
+  readonly #workLimit: RunWorkLimit<S>
   /** The milestone of the action whose first step is being executed. */
   mark: Milestone | undefined
   /**
@@ -87,8 +88,10 @@ export class ScenarioRun<S, M, T, C> {
     this.#protocol = protocol
     this.#scenario = scenario
     this.#maxSteps = protocol.progress?.maxSteps ?? Number.POSITIVE_INFINITY
+    const behavior = protocol.behavior(scenario)
+    this.#workLimit = behavior
     this.kernel = new Kernel(
-      protocol.behavior(scenario),
+      behavior,
       scenario.network,
       scenario.seed,
       (operation, world) => protocol.checking?.evaluateResult?.(operation, world),
@@ -167,7 +170,12 @@ export class ScenarioRun<S, M, T, C> {
 
   /** Executes one step. Returns false if the run has ended. */
   step(): boolean {
-    if (this.kernel.steps >= this.#maxSteps) return false
+    const { kernel } = this
+    if (kernel.steps >= this.#maxSteps) return false
+    if (this.#workLimit.mustCutOff?.(kernel, kernel.pending)) {
+      kernel.isCutOff = true
+      return false
+    }
     return this.#runUserActions() || this.#startOnDemand() || this.#runScriptedActions() || this.#continue()
   }
 

@@ -12,7 +12,7 @@ import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import { useNodeChipStyle } from '../../ui/narration/useNodeChipStyle.ts'
 import type { ModelCheckProgress, NarratedCounterexample } from './counterexampleSearch.ts'
 import styles from './ModelCheckPanel.module.css'
-import { type FaultBudget, useModelCheckStore } from './modelCheckStore.ts'
+import { counterexampleOfReport, type FaultBudget, useModelCheckStore } from './modelCheckStore.ts'
 import { formatModelCheckAnswer, formatModelCheckProgress } from './resultText.ts'
 
 interface FaultControl {
@@ -74,6 +74,7 @@ export function ModelCheckPanel() {
     opened && propertySuiteOf(opened.protocol, opened.scenario).properties.find(({ name }) => name === target?.property)
   if (opened === undefined || target === undefined || property === undefined) return null
   const found = report?.kind === 'failed' ? undefined : report?.found
+  const counterexample = counterexampleOfReport(report)
   const isWorking = report === undefined || report.kind === 'working'
   const canContinue = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
   const { settles, isFullyAsynchronous } = defaultModelCheckSettings(opened.protocol, opened.scenario, property.name)
@@ -91,18 +92,21 @@ export function ModelCheckPanel() {
         <p role="status">
           Can this break?{' '}
           {report?.kind === 'failed' ? (
-            <b className={styles.yes}>{report.why}</b>
+            <b className={styles.yes}>
+              {counterexample && 'The search stopped at an error in the code. '}
+              {report.why}
+            </b>
           ) : (
             !isWorking && found && <ResultSummary found={found} property={property} />
           )}
         </p>
         {isWorking && <Button onClick={stop}>Stop</Button>}
         {!isWorking && canContinue && <Button onClick={continueSearch}>Continue search</Button>}
-        {found?.counterexample && <CounterexampleButton counterexample={found.counterexample} />}
+        {counterexample && <CounterexampleButton counterexample={counterexample} />}
       </div>
       {isWorking && <p className={styles.small}>{formatModelCheckProgress(found)}</p>}
-      {found?.counterexample ? (
-        <CounterexampleSteps counterexample={found.counterexample} />
+      {counterexample ? (
+        <CounterexampleSteps counterexample={counterexample} />
       ) : (
         <p className={styles.small}>
           The model checker explores the states that the system can reach from step {numberOf(target.step)}. A state is
@@ -135,6 +139,11 @@ function ResultSummary({ found, property }: { found: ModelCheckProgress; propert
   return (
     <>
       <b className={found.outcome === 'violated' ? styles.yes : undefined}>{formatModelCheckAnswer(found, property)}</b>{' '}
+      {found.warnings?.map((warning) => (
+        <span key={warning} className={styles.warning} data-verdict-warning>
+          Warning: {warning}{' '}
+        </span>
+      ))}
       <span className={styles.bounds}>{found.bounds.text}</span>
     </>
   )
@@ -161,7 +170,7 @@ function CounterexampleButton({ counterexample }: { counterexample: NarratedCoun
     <Button
       weight="solid"
       onClick={() => (goal ? usePlayer.getState().seek(goal.step) : useModelCheckStore.getState().showCounterexample())}
-      title="Show the run that violates the invariant. It opens as a new branch, and you can step through it with the → key."
+      title="Show the run that the model checker has found. It opens as a new branch, and you can step through it with the → key."
     >
       <Play size={14} fill="currentColor" aria-hidden="true" />{' '}
       {cursor === undefined
@@ -194,9 +203,18 @@ function CounterexampleSteps({ counterexample }: { counterexample: NarratedCount
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>
           <span>{number}</span>
           <StaticNarration sentence={says} toneOf={toneOf} />
-          {i === counterexample.steps.length - 1 && <b className={styles.yes}>The counterexample ends here.</b>}
+          {i === counterexample.steps.length - 1 && !counterexample.error && (
+            <b className={styles.yes}>The counterexample ends here.</b>
+          )}
         </li>
       ))}
+      {counterexample.error && (
+        <li>
+          <span />
+          <p>{counterexample.error.event}</p>
+          <b className={styles.yes}>This step causes the error.</b>
+        </li>
+      )}
     </ol>
   )
 }

@@ -1,7 +1,8 @@
 import { describeModelCheckAssumptions } from '../../engine/checker/assumptions.ts'
+import { describeTransition, type SearchCodeError } from '../../engine/checker/codeError.ts'
 import { createModelCheckQuery, defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import { ModelChecker } from '../../engine/checker/modelChecker.ts'
-import type { ModelCheckResult } from '../../engine/checker/modelCheckResult.ts'
+import type { ModelCheckResult, ModelCheckTrace } from '../../engine/checker/modelCheckResult.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
 import { describeModelCheckBounds, type ReportedModelCheckBounds } from '../../engine/checker/reportedBounds.ts'
 import type { ModelCheckQuery } from '../../engine/checker/stateSpace.ts'
@@ -11,6 +12,7 @@ import { narrateStep, narrateStepDecision } from '../../engine/record/narrate.ts
 import { Recorder } from '../../engine/record/recorder.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { UserCodeError, type UserCodePosition } from '../../engine/scenario/userCodeError.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { BranchOrigin } from '../../store/session/branchTree.ts'
@@ -44,6 +46,11 @@ export interface NarratedCounterexample {
   readonly move: string | undefined
   /** The steps that playback shows, ending with the violation. `number` is the number on the timeline's step counter. */
   readonly steps: readonly { readonly step: number; readonly number: string; readonly says: Sentence }[]
+  /**
+   * Set if the run leads to an error in the user's code instead of a violation. `event` describes the step that fails,
+   * which comes after `steps`.
+   */
+  readonly error?: UserCodePosition & { readonly reason: string; readonly event: string }
 }
 
 /**
@@ -77,7 +84,7 @@ export class CounterexampleSearch {
     const bounds = describeModelCheckBounds({ ...this.#query, bounds: this.#bounds })
     const found = { ...result, bounds, rules: this.#rules }
     return result.outcome === 'violated' && result.depth > 0
-      ? { ...found, counterexample: this.#buildCounterexample() }
+      ? { ...found, counterexample: this.#buildCounterexample(this.#checker.counterexampleTrace()) }
       : found
   }
 
@@ -88,9 +95,15 @@ export class CounterexampleSearch {
     this.#checker.raiseLimits(this.#bounds)
   }
 
-  #buildCounterexample(): NarratedCounterexample {
+  /** Returns the run that leads to an error that `runFor` has thrown. */
+  runToError({ trace, reason, line, column }: SearchCodeError): NarratedCounterexample {
+    const event = describeTransition(trace.transitions.at(-1) ?? { do: 'start' }, this.#query.protocol.label)
+    return { ...this.#buildCounterexample(trace), error: { reason, line, column, event } }
+  }
+
+  #buildCounterexample(trace: ModelCheckTrace<unknown, unknown>): NarratedCounterexample {
     const { protocol, run, scenario: original } = this.#query
-    const { scenario, steps } = convertTraceToScenario(this.#query, this.#checker.counterexampleTrace())
+    const { scenario, steps } = convertTraceToScenario(this.#query, trace)
     const from = run.kernel.steps
     // A branch needs an action, but the random choices of the startup steps alone can cause a violation.
     const noOpAction: ScenarioAction = { do: 'steady', at_step: steps }
@@ -103,7 +116,12 @@ export class CounterexampleSearch {
       ...(until_ms > (original.until_ms ?? until_ms) && { until_ms: Math.ceil(until_ms) }),
     }
     const recorder = new Recorder(protocol, scenario)
-    while (recorder.recording.length < steps && !recorder.advance(1));
+    try {
+      while (recorder.recording.length < steps && !recorder.advance(1));
+    } catch (error) {
+      // A step after which an invariant throws cannot be recorded.
+      if (!(error instanceof UserCodeError)) throw error
+    }
     const { recording } = recorder
     return {
       origin: { action, ...(later.length > 0 && { later }), way },

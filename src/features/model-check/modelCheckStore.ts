@@ -7,6 +7,7 @@ import { useSession } from '../../store/session/session.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
 import { listenToWorker } from '../../store/worker/runWorkerTask.ts'
+import type { NarratedCounterexample } from './counterexampleSearch.ts'
 import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from './modelCheckWorker.ts'
 
 /** The maximum number of each kind of fault that the user allows the model checker to inject. */
@@ -46,6 +47,12 @@ interface ModelCheckState {
   showCounterexample: () => void
   close: () => void
 }
+
+/** Returns the run that leads to a violation or to an error in the user's code, if the search has found one. */
+export const counterexampleOfReport = (
+  report: ModelCheckWorkerReport | undefined,
+): NarratedCounterexample | undefined =>
+  report?.kind === 'failed' ? report.counterexample : report?.found.counterexample
 
 /** The state of "Can this break?", which runs the model checker on the current run. */
 export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
@@ -109,7 +116,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
 
     showCounterexample() {
       const { target, report } = get()
-      const counterexample = report?.kind === 'resting' ? report.found.counterexample : undefined
+      const counterexample = counterexampleOfReport(report)
       const { opened, addBranch, switchTo } = useSession.getState()
       if (target === undefined || counterexample === undefined || opened === undefined) return
       // Reuse the existing branch if this counterexample was opened before.
@@ -149,7 +156,7 @@ function watchOpenCheck(): () => void {
   // The run continues after the violation, so playback pauses there.
   const stopCursor = useSession.subscribe(({ opened }, before) => {
     const { report } = useModelCheckStore.getState()
-    const counterexample = report?.kind === 'resting' ? report.found.counterexample : undefined
+    const counterexample = counterexampleOfReport(report)
     if (counterexample === undefined || opened === undefined || opened.cursor === before.opened?.cursor) return
     const isShown = opened.tree.branch(opened.branch).origin?.action === counterexample.origin.action
     if (isShown && opened.cursor === counterexample.steps.at(-1)?.step) usePlayer.setState({ playing: false })

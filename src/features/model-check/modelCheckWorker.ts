@@ -1,6 +1,13 @@
+import { SearchCodeError } from '../../engine/checker/codeError.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
-import { CounterexampleSearch, type ModelCheckProgress, type ModelCheckRequest } from './counterexampleSearch.ts'
+import {
+  CounterexampleSearch,
+  type ModelCheckProgress,
+  type ModelCheckRequest,
+  type NarratedCounterexample,
+} from './counterexampleSearch.ts'
 
 /** A message to the model checker's worker: first a request, then commands to stop or continue the search. */
 export type ModelCheckWorkerCommand = ModelCheckRequest | 'stop' | 'further'
@@ -8,7 +15,7 @@ export type ModelCheckWorkerCommand = ModelCheckRequest | 'stop' | 'further'
 /** A message from the model checker's worker. `working` means that more reports will follow. */
 export type ModelCheckWorkerReport =
   | { readonly kind: 'working' | 'resting'; readonly found: ModelCheckProgress }
-  | { readonly kind: 'failed'; readonly why: string }
+  | { readonly kind: 'failed'; readonly why: string; readonly counterexample?: NarratedCounterexample }
 
 /** The time between two progress reports. */
 const SLICE_ms = 120
@@ -53,7 +60,8 @@ async function handleCommand(command: ModelCheckWorkerCommand): Promise<void> {
 
 /** Each worker runs one search. */
 self.addEventListener('message', ({ data }: MessageEvent<ModelCheckWorkerCommand>) => {
-  handleCommand(data).catch((error: unknown) =>
-    postReport({ kind: 'failed', why: error instanceof Error ? error.message : String(error) }),
-  )
+  handleCommand(data).catch((error: unknown) => {
+    const counterexample = error instanceof SearchCodeError ? search?.runToError(error) : undefined
+    postReport({ kind: 'failed', why: thrownErrorMessage(error), counterexample })
+  })
 })

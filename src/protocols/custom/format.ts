@@ -13,7 +13,7 @@ import {
 import { actionsAcceptedBySchema } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { PROTOCOL_LIMITS } from './runtime/limits.ts'
-import { checkProtocolInvariants, loadProtocolModule } from './runtime/protocolSandbox.ts'
+import { loadProtocolModule, validateProtocolInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
 
 const nodeSchema = textSchema(PROTOCOL_LIMITS.nodeNameCharacters)
@@ -45,7 +45,7 @@ export const customScenarioFormat: ScenarioFormat = {
     try {
       const module = loadProtocolModule(document.config.source as string)
       // If an invariant throws for the initial states, the page would have no first frame to show.
-      checkProtocolInvariants(module, module.initialStates)
+      validateProtocolInvariants(module)
       return [
         ...actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution']).flatMap(({ action, path }) =>
           validateAction(module, action, path),

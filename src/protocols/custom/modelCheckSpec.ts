@@ -2,6 +2,7 @@ import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/mode
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { loadProtocolModule } from './runtime/protocolSandbox.ts'
 import type { CustomConfig, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
+import { findCustomVerdictWarnings } from './verdictWarnings.ts'
 
 const DEFAULT_BOUNDS: Partial<ModelCheckBounds> = { timeouts: 2 }
 
@@ -10,10 +11,15 @@ const ORDERING_ACTIONS = ['advance', 'deliver', 'delay', 'drop', 'duplicate', 'f
 
 const isCommand = (action: ScenarioAction): boolean => action.do === 'command'
 
-function customModelCheckSpec(scenario: Scenario): ModelCheckSpec<CustomNodeState, CustomMessage, CustomTimer> {
+function customModelCheckSpec(
+  scenario: Scenario,
+  property: string | undefined,
+  bounds: ModelCheckBounds,
+): ModelCheckSpec<CustomNodeState, CustomMessage, CustomTimer> {
   const isFifo = scenario.network.fifo === true
   const scripted = scenario.actions.filter(({ at_step }) => at_step === undefined)
-  const { commands } = loadProtocolModule((scenario.config as unknown as CustomConfig).source)
+  const module = loadProtocolModule((scenario.config as unknown as CustomConfig).source)
+  const { commands } = module
   // Without this default, a protocol that only reacts to commands would hold because nothing ever happens.
   const triesAllCommands = scenario.may === undefined && !scripted.some(isCommand)
   const hasClicks = scenario.actions.some((action) => isCommand(action) && action.at_step !== undefined)
@@ -44,8 +50,29 @@ function customModelCheckSpec(scenario: Scenario): ModelCheckSpec<CustomNodeStat
         ? ['Each remaining crash, recovery, partition and heal in the scenario’s actions may happen once, at any time.']
         : []),
     ],
+    findWarnings: (coverage) => [
+      ...findCustomVerdictWarnings(module, property, coverage),
+      ...(coverage.holds ? warnOfUnsearchedFaults(scenario, bounds) : []),
+    ],
     reduction: { postponesIgnoredMessages: !isFifo, triesRandomRuns: true },
   }
+}
+
+/** The search ignores the scenario's faults of single messages, so its bounds must allow as many. */
+function warnOfUnsearchedFaults({ actions, network }: Scenario, { losses, duplicates }: ModelCheckBounds): string[] {
+  const faults = [
+    { verb: 'drop', probability: network.loss, bound: losses, does: 'loses', noun: 'lost' },
+    { verb: 'duplicate', probability: network.duplication, bound: duplicates, does: 'duplicates', noun: 'duplicated' },
+  ]
+  return faults
+    .filter(
+      ({ verb, probability, bound }) =>
+        bound < Math.max(Math.ceil(probability), actions.filter((action) => action.do === verb).length),
+    )
+    .map(
+      ({ does, noun }) =>
+        `The scenario ${does} more messages than the search allows. Raise the bound on ${noun} messages.`,
+    )
 }
 
 /** The model checker settings of a user's protocol. */

@@ -5,7 +5,7 @@ import { createCustomListing } from './listing.ts'
 import { formatCustomMessageLabel } from './messages.ts'
 import { customModelChecking } from './modelCheckSpec.ts'
 import { describeCustomEvent } from './narration.ts'
-import { customProgress } from './progress.ts'
+import { createCustomRunLimit, customProgress } from './progress.ts'
 import { customPropertySuite } from './properties.ts'
 import { createCustomRole } from './role.ts'
 import { loadProtocolModule, loadProtocolSandbox } from './runtime/protocolSandbox.ts'
@@ -27,8 +27,10 @@ const customProtocol: CustomProtocol = {
   format: customScenarioFormat,
   suite: (config) => customPropertySuite(moduleOf(config)),
   behavior({ config }) {
-    const role = createCustomRole(moduleOf(config))
-    return { role: () => role, spawn: () => undefined }
+    const module = moduleOf(config)
+    const { addHandlerWork, mustCutOff } = createCustomRunLimit(module)
+    const role = createCustomRole(module, addHandlerWork)
+    return { role: () => role, spawn: () => undefined, mustCutOff }
   },
   initialNodes({ config }) {
     const { nodes, initialStates } = moduleOf(config)

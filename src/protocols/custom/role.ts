@@ -1,32 +1,37 @@
-import { KernelContext } from '../../engine/kernel/context.ts'
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import { wrapCustomMessage } from './messages.ts'
 import { explainCustomCrash, explainCustomHandler } from './narration.ts'
-import { createProtocolWorkBudget, runProtocolHandler } from './runtime/protocolSandbox.ts'
+import { runProtocolHandler } from './runtime/protocolSandbox.ts'
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolModule } from './runtime/types.ts'
 import type { CustomCommand, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
 
 type Context = HandlerContext<CustomMessage, CustomTimer>
 
-/** Returns the role of every node. It runs the user's handlers in the sandbox and applies their effects. */
+/**
+ * Returns the role of every node. It runs the user's handlers in the sandbox and applies their effects.
+ *
+ * @param onWork receives the units of work of each handler call.
+ */
 export function createCustomRole(
   module: ProtocolModule,
+  onWork: (work: number) => void,
 ): Role<CustomNodeState, CustomMessage, CustomTimer, CustomCommand> {
-  const runBudget = createProtocolWorkBudget()
-
   function handle(state: CustomNodeState, input: ProtocolHandlerInput, ctx: Context): void {
     const node = String(ctx.self)
     const before = { ...state }
-    const { state: after, effects } = runProtocolHandler(module, {
+    const {
+      state: after,
+      effects,
+      work,
+    } = runProtocolHandler(module, {
       node,
       state: before,
       input,
       choose: (options) => ctx.choose(options.length),
-      // The narration and the model checker repeat handlers any number of times, so only a real run has a total limit.
-      ...(ctx instanceof KernelContext && { budget: runBudget }),
     })
+    onWork(work)
     const isChanged = overwriteState(state, after)
     for (const effect of effects) applyEffect(effect, ctx)
     if (input.handler === 'onStart' && !isChanged && effects.length === 0) ctx.announce?.({ routine: true })

@@ -37,6 +37,15 @@ describe('an error in a user’s protocol is invalid input', { timeout: 0, tags:
     expect([status, stderr]).toEqual([2, expect.stringContaining('line 3')])
   })
 
+  test('check prints the run that leads to an error', () => {
+    const members = `${START}\nonMessage(s) { s.no.field = 1 }, invariants: { Safe: () => true }`
+    const { stdout, stderr } = cli('check', members)
+    const [error, ...lines] = stderr.trimEnd().split('\n')
+    const replay = spawnSync(process.execPath, [inject('cli'), 'run', '-'], { input: lines.pop(), encoding: 'utf8' })
+    expect([stdout, replay.stderr.trimEnd()]).toEqual(['', error])
+    expect(lines).toMatchSnapshot()
+  })
+
   test('an unmet expectation is a failure, not invalid input', () => {
     const fields = { expect: [{ property: 'Safe', outcome: 'holds' }] }
     expect(cli('run', 'invariants: { Safe: () => false }', fields).status).toBe(1)

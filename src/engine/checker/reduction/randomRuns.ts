@@ -21,6 +21,9 @@ export class RandomRunProbe<S, M, T, C> {
   /** The seed is fixed, so that a search always gives the same result. */
   readonly #random = new RandomStream(1, 'choices')
   #runs = 0
+  /** The latest run. While the successors of a transition are computed, `attempt` is that transition. */
+  path: TakenTransition[] = []
+  attempt: Omit<TakenTransition, 'next'> | undefined
 
   constructor(
     space: StateSpace<S, M, T, C>,
@@ -46,7 +49,8 @@ export class RandomRunProbe<S, M, T, C> {
     findViolation: (row: StateVector, isEnd: boolean) => string | null,
   ): { readonly path: readonly TakenTransition[]; readonly property: string } | undefined {
     this.#runs++
-    const path: TakenTransition[] = []
+    this.path = []
+    const { path } = this
     let row = this.#space.stateCodec.start
     for (let choices = 0; choices < MAX_CHOICES_PER_RUN; choices++) {
       const transition = this.#chooseTransition(row)
@@ -65,7 +69,9 @@ export class RandomRunProbe<S, M, T, C> {
     while (untried.length > 0) {
       const index = untried.splice(this.#random.below(untried.length), 1)[0] as number
       const [kind, target] = [kinds[index] as TransitionKind, targets[index] as number]
+      this.attempt = { row, kind, target }
       const successors = this.#space.successors.after(row, kind, target)
+      this.attempt = undefined
       const next = successors[this.#random.below(Math.max(successors.length, 1))]
       if (next !== undefined) return { row, kind, target, next }
     }

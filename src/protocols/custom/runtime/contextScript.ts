@@ -11,6 +11,20 @@ const currentLine = () => {
   return start < 0 ? null : parseInt(stack.slice(start + FILE.length + 1)) >>> 0 || null
 }
 
+const CONTEXT_MEMBERS = ['self', 'nodes', 'peers', 'send', 'broadcast', 'setTimer', 'clearTimer', 'choose', 'say']
+// Otherwise a test such as ctx.id === 'A' would just be false.
+const CONTEXT_PROTOTYPE = new Proxy(freeze({}), {
+  get: (target, key) => typeof key === 'symbol' || key in target || key === 'toJSON'
+    ? target[key]
+    : refuse('ctx has no member ' + key.slice(0, LIMITS.nameCharacters), 'The members are ' + CONTEXT_MEMBERS.join(', ') + '.'),
+})
+const refuseExtraArguments = (given, count, usage) => {
+  if (given[count] === undefined) return
+  // As in messages.forEach(ctx.broadcast).
+  if (isArray(given[2]) && typeof given[1] === 'number' && given[2][given[1]] === given[0]) return
+  refuse('ctx.' + usage.split('(')[0] + ' takes ' + count + (count === 1 ? ' argument' : ' arguments') + ', but it got ' + given.length, 'Write ctx.' + usage + '.')
+}
+
 const createContext = (self, nodes, choices, effects) => {
   const peers = nodes.filter((node) => node !== self)
   let [characters, choiceCount] = [0, 0]
@@ -33,24 +47,29 @@ const createContext = (self, nodes, choices, effects) => {
     refuse('The name of a timer cannot be ' + formatArgument(name), 'Use a string of 1 to ' + LIMITS.nameCharacters + ' characters, such as "timeout".')
   }
   return Object.freeze({
+    __proto__: CONTEXT_PROTOTYPE,
     self,
     nodes: [...nodes],
     peers: [...peers],
     send(to, message) {
+      refuseExtraArguments(arguments, 2, "send(to, { type: 'vote', term: 1 })")
       if (!nodes.includes(to))
         refuse('ctx.send cannot send to ' + formatArgument(to) + ', which is not a node', 'The nodes are ' + nodes.join(', ') + '.')
       sendTo([to], message)
     },
     broadcast(message) {
+      refuseExtraArguments(arguments, 1, "broadcast({ type: 'vote', term: 1 })")
       sendTo(peers, message)
     },
     setTimer(name, ms) {
+      refuseExtraArguments(arguments, 2, 'setTimer(name, ms), and handle the timer in onTimer')
       const field = timerName(name)
       if (typeof ms !== 'number' || !(ms >= 0 && ms <= LIMITS.timerMs))
         refuse('A timer cannot have the delay ' + formatArgument(ms), 'Use ctx.setTimer(name, ms) with 0 to ' + LIMITS.timerMs + ' ms.')
       record('setTimer', field + ',"ms":' + ms)
     },
     clearTimer(name) {
+      refuseExtraArguments(arguments, 1, 'clearTimer(name) for each timer')
       record('clearTimer', timerName(name))
     },
     say(text) {
@@ -58,6 +77,7 @@ const createContext = (self, nodes, choices, effects) => {
       record('say', '"text":' + stringify(sentence.slice(0, LIMITS.sayCharacters)))
     },
     choose(list) {
+      refuseExtraArguments(arguments, 1, 'choose([first, second])')
       if (!isArray(list) || list.length === 0 || list.length > LIMITS.optionsPerChoice)
         refuse('ctx.choose needs an array of 1 to ' + LIMITS.optionsPerChoice + ' options')
       if (choiceCount >= LIMITS.choicesPerCall) refuse('One call uses ctx.choose more than ' + LIMITS.choicesPerCall + ' times')

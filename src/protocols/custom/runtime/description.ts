@@ -12,7 +12,7 @@ export type SandboxValueOutline =
   | { readonly type: 'other' }
 
 type Outline = SandboxValueOutline | undefined
-type Description = Omit<ProtocolModule, 'initialStates' | 'fieldOrders'>
+type Description = Omit<ProtocolModule, 'initialStates' | 'fieldOrders' | 'warnings'>
 
 const HANDLER_NAMES = ['init', 'onStart', 'onMessage', 'onTimer', 'onRecover'] as const
 const PROTOCOL_KEYS = ['nodes', 'durable', ...HANDLER_NAMES, 'commands', 'invariants']
@@ -48,7 +48,10 @@ export function assertDurableFieldsExist({ source, durable, fieldOrders }: Proto
 
 function parseDefaultExport(outline: SandboxValueOutline): Omit<Description, 'source'> {
   if (outline.type !== 'object')
-    throw new DescriptionError('default', 'The module must export an object: export default { nodes, init, … }')
+    throw new DescriptionError(
+      'default',
+      'The module must export an object, not a class or its instance: export default { nodes, init, … }',
+    )
   const fields = parseFields(outline.entries, PROTOCOL_KEYS, 'The protocol')
   const nodes = parseNodes(fields.get('nodes'))
   const defined = HANDLER_NAMES.filter((name) => name === 'init' || fields.has(name))

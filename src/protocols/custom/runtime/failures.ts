@@ -1,26 +1,45 @@
 import type { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { type SandboxFailure, toUserCodeError } from '../../../sandbox/failures.ts'
-import { PROTOCOL_FILE_NAME } from './setupScript.ts'
+import { findPositionInStack, type SandboxFailure, toUserCodeError } from '../../../sandbox/failures.ts'
+
+/** The name of the user's module in stack traces. */
+export const PROTOCOL_FILE_NAME = 'protocol.js'
 
 export interface ProtocolCallFailure extends SandboxFailure {
   /** The index of the invariant that was running. */
   readonly invariant?: number
+  /** The variables outside the handlers that hold objects. */
+  readonly constants?: readonly string[]
 }
 
-export const PROTOCOL_RUN_WORK_FAILURE: SandboxFailure = {
-  problem: 'The handlers of this run do too much computation in total',
-  advice: 'Use fewer messages, fewer timers or a smaller state.',
-  stack: '',
-}
+/** The interpreter's errors for a change to a frozen object. */
+export const READ_ONLY_ERROR = /^TypeError: .*(read-only|not extensible|could not delete)/
 
-const READ_ONLY = /^TypeError: .*(read-only|not extensible|could not delete)/
+/** Matches an expression that changes an object, such as `log.push(` or `config.count++`, and captures its variable. */
+const OBJECT_CHANGE =
+  /(?<![\w$.])(?:this\.(?=#))?(#?[\w$]+)(?:(?:\.[\w$]+|\[[^\]]*\])+\s*(?:\+\+|--|[-+*/|&?]*=(?!=))|(?:\.[\w$]+|\[[^\]]*\])*\.(?:push|pop|shift|unshift|splice|sort|reverse|fill)\()/g
+const MAX_SEARCHED_LINE_LENGTH = 500
+
+/** The interpreter's error for a frozen object does not say which variable holds the object. */
+export function nameChangedConstant(failure: ProtocolCallFailure, source: string): ProtocolCallFailure {
+  if (!READ_ONLY_ERROR.test(failure.problem)) return failure
+  const { line = 0 } = findPositionInStack(failure.stack, PROTOCOL_FILE_NAME)
+  const changes = source.split('\n')[line - 1]?.slice(0, MAX_SEARCHED_LINE_LENGTH).matchAll(OBJECT_CHANGE) ?? []
+  const name = [...changes].find(
+    ([, variable = '']) => variable !== 'this' && failure.constants?.includes(variable),
+  )?.[1]
+  if (name === undefined) return failure
+  const advice = 'Keep everything that changes in the state of a node.'
+  return { ...failure, problem: `The object in ${name} is outside the state, so it cannot change`, advice }
+}
 
 /** Rewords the messages of the interpreter that a user could not act on. */
 function explain(failure: ProtocolCallFailure): Omit<ProtocolCallFailure, 'stack'> {
   const { problem, invariant } = failure
   if (/^\w+Error: (could not load module|Could not find export)/.test(problem))
     return { problem, advice: "The only possible import is: import { defineProtocol } from 'clusterscope'" }
-  if (!READ_ONLY.test(problem)) return failure
+  if (/^ReferenceError: '?(module|exports)'? is not defined/.test(problem))
+    return { problem: 'A protocol cannot use module.exports', advice: 'Write export default { … } instead.' }
+  if (!READ_ONLY_ERROR.test(problem)) return failure
   const advice =
     invariant === undefined
       ? 'Constants, globals and built-in objects cannot change. Keep everything that changes in the state of a node.'

@@ -1,12 +1,12 @@
 import { SANDBOX_FREEZE_SCRIPT } from '../../../sandbox/guardScripts.ts'
+import { PROTOCOL_HIDDEN_STATE_SCRIPT } from './hiddenStateScript.ts'
 
 /**
- * JavaScript source that removes the globals that are not deterministic and freezes all others. It needs `refuse`, and
- * defines `freezeDeeply`. A reset of the memory after each call already discards all changes. Freezing turns such a
+ * JavaScript source that removes the globals that are not deterministic and freezes all others. It needs `refuse` and
+ * `onUnknownStringField`. A reset of the memory after each call already discards all changes. Freezing turns such a
  * change into an error that the user can understand, and it protects the built-in functions that our scripts call.
  */
-export const PROTOCOL_ISOLATION_SCRIPT = `${SANDBOX_FREEZE_SCRIPT}
-const KEEP_IN_STATE = 'Keep everything that changes in the state of a node.'
+export const PROTOCOL_ISOLATION_SCRIPT = `${SANDBOX_FREEZE_SCRIPT}${PROTOCOL_HIDDEN_STATE_SCRIPT}
 deny(Math, ['random'], 'Use ctx.choose([…]), so that a run can be repeated and the model checker can try every choice.', 'Math.')
 deny(globalThis, ['Date', 'performance'], 'A run must be repeatable: use ctx.setTimer for time and ctx.choose for random values.')
 deny(globalThis, ['setTimeout', 'setInterval', 'queueMicrotask', 'Promise'], 'Use ctx.setTimer to do something later.')
@@ -14,9 +14,9 @@ deny(globalThis, ['fetch', 'XMLHttpRequest', 'WebSocket', 'EventSource', 'import
   'A protocol has no access to the network, to files or to the page. Use ctx.send to reach another node.')
 deny(globalThis, ['console'], 'Use ctx.say(text) to show a text.')
 
-const lockCollection = (collection) => {
-  const change = () => refuse('A ' + collection.constructor.name + ' outside the handlers cannot change', KEEP_IN_STATE)
-  for (const name of ['add', 'set', 'delete', 'clear']) Object.defineProperty(collection, name, { value: change })
-}
-freezeDeeply([globalThis, getPrototypeOf([].values()), getPrototypeOf(Int8Array)], lockCollection)
+// Only the reading of a field that strings do not have reaches this proxy.
+Object.setPrototypeOf(String.prototype, new Proxy(freeze({}), {
+  get: (target, key, text) => target[key] ?? onUnknownStringField(text, key),
+}))
+freezeDeeply([globalThis, getPrototypeOf([].values()), getPrototypeOf(Int8Array)], undefined, frozen)
 `

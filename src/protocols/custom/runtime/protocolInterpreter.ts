@@ -2,10 +2,14 @@ import type { QuickJSHandle } from 'quickjs-emscripten-core'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { parseSandboxReply, runWithinSandboxLimits, type SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
+import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
 import { assertDurableFieldsExist, parseProtocolDescription, type SandboxValueOutline } from './description.ts'
-import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
+import { nameChangedConstant, PROTOCOL_FILE_NAME, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
+import { type InstrumentedModule, instrumentProtocol } from './instrument.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
-import { PROTOCOL_FILE_NAME, PROTOCOL_MODULE_SUFFIX, PROTOCOL_SETUP_SCRIPT } from './setupScript.ts'
+import { PROTOCOL_SETUP_SCRIPT } from './setupScript.ts'
+import { findSourceWarnings } from './sourceWarnings.ts'
+import { listSyntaxNodes, type SyntaxNode } from './syntaxTree.ts'
 import type { ProtocolModule, ProtocolNodeState } from './types.ts'
 
 /** The same rate as for the interpreter's own copying: see sandbox/metering.ts. */
@@ -18,15 +22,23 @@ const MAX_OUTLINE_CHARACTERS = 100_000
 export interface EvaluatedProtocol {
   readonly module: ProtocolModule
   readonly snapshot: SandboxSnapshot
+  /** Makes a failure refer to the user's text instead of the instrumented code. */
+  locate(failure: ProtocolCallFailure): ProtocolCallFailure
 }
 
 interface SandboxCall {
-  readonly operation: 'init' | 'handle' | 'check'
+  readonly operation: 'init' | 'handle' | 'check' | 'trace'
   readonly json: string
   /** The work that the call may do. The work that it did is subtracted. */
   readonly budget: SandboxWorkBudget
   toError(failure: ProtocolCallFailure): UserCodeError
 }
+
+const restoreColumns = (stack: string, { originalColumn }: InstrumentedModule): string =>
+  stack.replace(
+    new RegExp(`(${PROTOCOL_FILE_NAME}:(\\d{1,6}):)(\\d{1,7})`),
+    (_, start: string, line: string, column: string) => start + originalColumn(Number(line), Number(column)),
+  )
 
 /** Evaluates protocol modules and calls their functions. All methods throw a `UserCodeError` for bad code. */
 export class ProtocolInterpreter {
@@ -51,54 +63,74 @@ export class ProtocolInterpreter {
   }
 
   evaluate(source: string): EvaluatedProtocol {
+    try {
+      return this.#evaluate(source)
+    } catch (error) {
+      throw error instanceof UserCodeError ? explainPastedCode(source, error) : error
+    }
+  }
+
+  #evaluate(source: string): EvaluatedProtocol {
     const budget = { remaining: WORK_PER_LOAD }
     this.#interpreter.resetAndErase(PROTOCOL_LIMITS.memoryBytes, this.#withoutModule)
-    const description = runWithinSandboxLimits(this.#interpreter, budget, toProtocolCodeError, () =>
-      this.#describe(source),
+    const syntax = runWithinSandboxLimits(this.#interpreter, budget, toProtocolCodeError, () => this.#parse(source))
+    const instrumented = instrumentProtocol(source, syntax)
+    const locate = (failure: ProtocolCallFailure) =>
+      nameChangedConstant({ ...failure, stack: restoreColumns(failure.stack, instrumented) }, source)
+    const toLoadError = (failure: ProtocolCallFailure) => toProtocolCodeError(locate(failure))
+    this.#interpreter.reset(PROTOCOL_LIMITS.memoryBytes, this.#withoutModule)
+    const description = runWithinSandboxLimits(this.#interpreter, budget, toLoadError, () =>
+      parseProtocolDescription(source, this.#outline(instrumented.code, toLoadError)),
     )
+    this.#interpreter.addFuel(PROTOCOL_LIMITS.workPerCall)
+    this.#enter('setNodes', JSON.stringify(description.nodes))
     const snapshot = this.#interpreter.takeSnapshot()
     const initialStates = description.nodes.map((node) => {
       const toError = (failure: ProtocolCallFailure) =>
         toProtocolCodeError(failure, `at node ${node} in init`, description.handlers.init?.from)
-      const reply = this.call(snapshot, { operation: 'init', json: JSON.stringify(node), budget, toError })
+      const reply = this.call({ snapshot, locate }, { operation: 'init', json: JSON.stringify(node), budget, toError })
       return (reply as { state: ProtocolNodeState }).state
     })
-    const module = { ...description, initialStates, fieldOrders: initialStates.map((state) => Object.keys(state)) }
+    const fieldOrders = initialStates.map((state) => Object.keys(state))
+    const warnings = findSourceWarnings(syntax, fieldOrders.flat())
+    const module = { ...description, initialStates, fieldOrders, warnings }
     assertDurableFieldsExist(module)
-    return { module, snapshot }
+    return { module, snapshot, locate }
   }
 
   /** Restores the memory first, so nothing that an earlier call did can affect this call. */
-  call(snapshot: SandboxSnapshot, { operation, json, budget, toError }: SandboxCall): unknown {
+  call({ snapshot, locate }: Omit<EvaluatedProtocol, 'module'>, call: SandboxCall): unknown {
+    const { operation, json, budget } = call
+    const toError = (failure: ProtocolCallFailure) => call.toError(locate(failure))
     this.#interpreter.reset(PROTOCOL_LIMITS.memoryBytes, snapshot)
     // A module with large constants makes every reset slow, so it pays for them.
     budget.remaining -= Math.ceil((snapshot.heap.length - this.#withoutModule.heap.length) / BYTES_PER_WORK_UNIT)
     return runWithinSandboxLimits(this.#interpreter, budget, toError, () => {
       const reply = parseSandboxReply(this.#enter(operation, json), toError)
-      if (operation !== 'check' && this.#interpreter.context.runtime.hasPendingJob())
+      if (this.#interpreter.context.runtime.hasPendingJob())
         throw toError({ problem: 'A protocol cannot use await', advice: 'Use ctx.setTimer instead.', stack: '' })
       return reply
     })
   }
 
-  #describe(source: string) {
-    const { context } = this.#interpreter
-    const run = (code: string) => context.evalCode(code, PROTOCOL_FILE_NAME, { type: 'module' })
-    const result = run(source + PROTOCOL_MODULE_SUFFIX)
-    if (result.error !== undefined) {
-      // Without the suffix, an unclosed bracket is reported at the end of the user's own text.
-      const error = run(source).error ?? result.error
-      parseSandboxReply(this.#enter('rethrow', 'null', error), toProtocolCodeError)
+  /** A syntax error has the interpreter's wording, as in jobs and Spark programs. */
+  #parse(source: string): SyntaxNode[] {
+    try {
+      return listSyntaxNodes(source)
+    } catch (parserError) {
+      const { error } = this.#interpreter.context.evalCode(source, PROTOCOL_FILE_NAME, { type: 'module' })
+      if (error !== undefined) parseSandboxReply(this.#enter('rethrow', 'null', error), toProtocolCodeError)
+      throw parserError
     }
-    const words = [...new Set(source.match(/[A-Za-z_$][\w$]*/g))]
-    const json = this.#enter('describe', JSON.stringify(words), context.unwrapResult(result))
+  }
+
+  #outline(code: string, toError: SandboxCall['toError']): SandboxValueOutline {
+    const { context } = this.#interpreter
+    const result = context.evalCode(code, PROTOCOL_FILE_NAME, { type: 'module' })
+    if (result.error !== undefined) parseSandboxReply(this.#enter('rethrow', 'null', result.error), toError)
+    const json = this.#enter('describe', 'null', context.unwrapResult(result))
     if (json.length > MAX_OUTLINE_CHARACTERS) throw new UserCodeError('The exported object is too large.')
-    const description = parseProtocolDescription(
-      source,
-      parseSandboxReply(json, toProtocolCodeError) as SandboxValueOutline,
-    )
-    this.#enter('setNodes', JSON.stringify(description.nodes))
-    return description
+    return parseSandboxReply(json, toError) as SandboxValueOutline
   }
 
   #enter(operation: string, json: string, value?: QuickJSHandle): string {

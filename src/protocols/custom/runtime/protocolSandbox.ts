@@ -1,9 +1,9 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
-import { PROTOCOL_RUN_WORK_FAILURE, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
+import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
 import type { EvaluatedProtocol, ProtocolInterpreter } from './protocolInterpreter.ts'
 import type {
+  InvariantRead,
   ProtocolHandlerCall,
   ProtocolHandlerInput,
   ProtocolHandlerResult,
@@ -43,17 +43,17 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
   const name = input.handler === 'command' ? `the command "${input.name}"` : input.handler
   const toError = (failure: ProtocolCallFailure) =>
     toProtocolCodeError(failure, `at node ${node} in ${name}`, lines.from)
-  const { snapshot } = getEvaluated(module.source)
+  const evaluated = getEvaluated(module.source)
   const budget = { remaining: PROTOCOL_LIMITS.workPerCall }
   // A handler stops at the first choice that has no answer yet, and then starts again. The driver's `choose` therefore
   // never runs inside the interpreter, and it is free to throw or to call the sandbox itself.
   const choices: number[] = []
   for (;;) {
     const json = JSON.stringify(withSortedKeys([node, state, input, choices]))
-    const reply = withSortedKeys(getInterpreter().call(snapshot, { operation: 'handle', json, budget, toError })) as
+    const reply = withSortedKeys(getInterpreter().call(evaluated, { operation: 'handle', json, budget, toError })) as
       | Omit<ProtocolHandlerResult, 'work'>
       | { readonly options: readonly ProtocolJson[] }
-    if ('state' in reply) return { ...reply, work: chargeRun(call.budget, budget) }
+    if ('state' in reply) return { ...reply, work: PROTOCOL_LIMITS.workPerCall - budget.remaining }
     const index = call.choose(reply.options)
     if (reply.options[index] === undefined) throw new RangeError(`ctx.choose has no option ${index}`)
     choices.push(index)
@@ -61,44 +61,62 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
 }
 
 /**
- * Returns whether each invariant holds, in the order of `module.invariants`. The states are in the order of
- * `module.nodes`. Throws a `UserCodeError`.
+ * Returns whether each invariant holds, in the order of `module.invariants`, and the units of work that the call used.
+ * The states are in the order of `module.nodes`. Throws a `UserCodeError`.
  */
 export function checkProtocolInvariants(
   module: ProtocolModule,
   states: readonly ProtocolNodeState[],
-  runBudget?: SandboxWorkBudget,
-): readonly boolean[] {
-  if (module.invariants.length === 0) return []
+): { readonly results: readonly boolean[]; readonly work: number } {
+  if (module.invariants.length === 0) return { results: [], work: 0 }
+  const { reply, work } = callInvariants('check', module, states)
+  return { results: reply as boolean[], work }
+}
+
+/** Returns the values that each invariant reads, or undefined if the invariants exceed a limit of the sandbox. */
+export function traceProtocolInvariants(
+  module: ProtocolModule,
+  states: readonly ProtocolNodeState[],
+): readonly (readonly InvariantRead[])[] | undefined {
+  try {
+    return callInvariants('trace', module, states).reply as InvariantRead[][]
+  } catch (error) {
+    if (error instanceof UserCodeError) return undefined
+    throw error
+  }
+}
+
+/** Throws a `UserCodeError` if an invariant fails on the initial states, or takes its argument for one node's state. */
+export function validateProtocolInvariants(module: ProtocolModule): void {
+  const traces = traceProtocolInvariants(module, module.initialStates) ?? []
+  for (const [i, { name, lines }] of module.invariants.entries()) {
+    const field = traces[i]?.find(({ path: [key = '0'] }) => key !== 'length' && Number.isNaN(Number(key)))?.path[0]
+    if (field === undefined) continue
+    const problem = `The invariant "${name}" reads the field ${field} of its argument, which is an array with the states of all nodes.`
+    throw new UserCodeError(`${problem} Write (all) => all.every((state) => …) or ([a, b]) => a.count === b.count.`, {
+      line: lines.from,
+    })
+  }
+  checkProtocolInvariants(module, module.initialStates)
+}
+
+function callInvariants(operation: 'check' | 'trace', module: ProtocolModule, states: readonly ProtocolNodeState[]) {
   const toError = (failure: ProtocolCallFailure) => {
     const invariant = module.invariants[failure.invariant ?? -1]
     const location = invariant === undefined ? 'in an invariant' : `in the invariant "${invariant.name}"`
     return toProtocolCodeError(failure, location, invariant?.lines.from)
   }
-  const { snapshot } = getEvaluated(module.source)
   const budget = { remaining: PROTOCOL_LIMITS.workPerCall }
   const json = JSON.stringify(withSortedKeys(states))
-  const verdicts = getInterpreter().call(snapshot, { operation: 'check', json, budget, toError })
-  chargeRun(runBudget, budget)
-  return verdicts as boolean[]
+  const reply = getInterpreter().call(getEvaluated(module.source), { operation, json, budget, toError })
+  return { reply, work: PROTOCOL_LIMITS.workPerCall - budget.remaining }
 }
-
-export const createProtocolWorkBudget = (): SandboxWorkBudget => ({ remaining: PROTOCOL_LIMITS.workPerRun })
 
 function findHandlerLines(module: ProtocolModule, input: ProtocolHandlerInput): SourceLineRange | undefined {
   if (input.handler !== 'command') return module.handlers[input.handler]
   const command = module.commands.find(({ name }) => name === input.name)
   if (command === undefined) throw new UserCodeError(`The protocol has no command "${input.name}".`)
   return command.lines
-}
-
-/** Subtracts the work of one call from the budget of its run, and returns that work. */
-function chargeRun(run: SandboxWorkBudget | undefined, call: SandboxWorkBudget): number {
-  const work = PROTOCOL_LIMITS.workPerCall - call.remaining
-  if (run === undefined) return work
-  run.remaining -= work
-  if (run.remaining < 0) throw toProtocolCodeError(PROTOCOL_RUN_WORK_FAILURE)
-  return work
 }
 
 /**
@@ -133,8 +151,8 @@ function getEvaluated(source: string): EvaluatedProtocol {
 
 function evaluate(source: string): EvaluatedProtocol | UserCodeError {
   try {
-    const { module, snapshot } = getInterpreter().evaluate(source)
-    return { module: { ...module, initialStates: withSortedKeys(module.initialStates) }, snapshot }
+    const { module, ...rest } = getInterpreter().evaluate(source)
+    return { module: { ...module, initialStates: withSortedKeys(module.initialStates) }, ...rest }
   } catch (error) {
     if (error instanceof UserCodeError) return error
     throw error

@@ -1,34 +1,37 @@
 import { SANDBOX_FAILURE_SCRIPT } from '../../../sandbox/guardScripts.ts'
 import { SANDBOX_JSON_SCRIPT } from '../../../sandbox/jsonScript.ts'
 import { PROTOCOL_CONTEXT_SCRIPT } from './contextScript.ts'
+import { PROTOCOL_FILE_NAME } from './failures.ts'
+import { PROTOCOL_INVARIANT_READS_SCRIPT } from './invariantReadsScript.ts'
 import { PROTOCOL_ISOLATION_SCRIPT } from './isolationScript.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
-
-/** The name of the user's module in stack traces. */
-export const PROTOCOL_FILE_NAME = 'protocol.js'
-
-/** Appended to the user's module, so that the setup script can read the module's top-level variables. */
-export const PROTOCOL_MODULE_SUFFIX = '\n;export const __evaluate = (__code) => eval(__code)'
+import { PROTOCOL_LOST_UPDATE_SCRIPT } from './lostUpdateScript.ts'
 
 /**
  * JavaScript source whose value is the only entry point into the sandbox: a function that takes the name of an
  * operation, its arguments as JSON and, for some operations, a value of the interpreter. It returns JSON.
  */
 export const PROTOCOL_SETUP_SCRIPT = `'use strict'
+// The functions that instrument.ts calls from the user's module.
+let __watch, __caught, __replaced, __discarded
 ;(() => {
 const LIMITS = ${JSON.stringify(PROTOCOL_LIMITS)}
 const FILE = '${PROTOCOL_FILE_NAME}'
 // The index of the invariant that is running.
 let invariant
-const failureDetails = () => ({ invariant })
-${SANDBOX_FAILURE_SCRIPT}${PROTOCOL_ISOLATION_SCRIPT}${SANDBOX_JSON_SCRIPT}${PROTOCOL_CONTEXT_SCRIPT}
-let protocol, nodes, invariants, variableNames, readVariables, initialValues
-
-const refuseChangedVariables = () => {
-  const current = readVariables()
-  for (let i = 0; i < current.length; i++)
-    if (!Object.is(current[i], initialValues[i])) refuse('The top-level variable ' + variableNames[i] + ' cannot change', KEEP_IN_STATE)
+let protocol, nodes, invariants, currentInput
+const failureDetails = () => ({ invariant, constants: [...constants] })
+// With its parameters in another order, a handler takes the sender or the timer's name for the message or for ctx.
+const onUnknownStringField = (text, key) => {
+  const { handler, message, from, name } = currentInput ?? {}
+  if (typeof key !== 'string' || text !== (from ?? name)) return
+  if (!CONTEXT_MEMBERS.includes(key) && !(isRecord(message) && Object.hasOwn(message, key))) return
+  const [subject, parameters] = handler === 'onMessage' ? ['sender', 'message, from'] : ['timer', 'name']
+  refuse('The code reads the field ' + key + ' of "' + text + '", which is the name of the ' + subject,
+    'The order of the parameters is ' + handler + '(state, ' + parameters + ', ctx).')
 }
+${SANDBOX_FAILURE_SCRIPT}${PROTOCOL_ISOLATION_SCRIPT}${SANDBOX_JSON_SCRIPT}${PROTOCOL_CONTEXT_SCRIPT}
+${PROTOCOL_LOST_UPDATE_SCRIPT}${PROTOCOL_INVARIANT_READS_SCRIPT}
 const outline = (value, depth) => {
   if (typeof value === 'function') {
     const from = (value.fileName === FILE && value.lineNumber >>> 0) || 1
@@ -54,31 +57,16 @@ const callHandler = (state, { handler, message, from, name }, ctx) => {
   if (typeof protocol.commands[name] === 'function') return protocol.commands[name](state, ctx)
   return protocol.commands[name].run(state, ctx)
 }
-// Ignoring a returned state would make every invariant hold. Other results are harmless: an arrow function returns the
-// value of its assignment.
-const isCopyOfState = (result, state) => {
-  if (typeof result !== 'object' || result === null || result === state || values(state).includes(result)) return false
-  const fields = Object.keys(state)
-  return fields.length > 0 && fields.every((field) => Object.hasOwn(result, field))
-}
 
 const operations = {
   rethrow(_, error) {
     throw error
   },
-  describe(words, exports) {
-    if (exports.__evaluate === undefined) refuse('A protocol cannot use await', 'Use ctx.setTimer to do something later.')
-    variableNames = words.filter((word) => {
-      try {
-        return !(word in globalThis) && exports.__evaluate('[' + word + ']')
-      } catch {
-        return false
-      }
-    })
-    readVariables = exports.__evaluate('() => [' + variableNames + ']')
-    initialValues = readVariables()
+  describe(_, exports) {
+    if (exports.__isLoaded === undefined) refuse('A protocol cannot use await', 'Use ctx.setTimer to do something later.')
     protocol = exports.default
-    freezeDeeply([protocol, ...initialValues], lockCollection)
+    lockWatchedVariables(protocol)
+    frozen.clear()
     invariants = Object.values(protocol?.invariants ?? {}).filter((item) => item !== undefined)
     return stringify(outline(protocol, 4))
   },
@@ -93,21 +81,24 @@ const operations = {
     refuseChangedVariables()
     return '{"state":' + json + '}'
   },
-  handle([node, state, input, choices]) {
+  handle([node, state, input, choices], _, inputJson) {
     const effects = []
-    const ctx = createContext(node, nodes, choices, effects)
-    if (isCopyOfState(callHandler(state, input, ctx), state))
-      refuse('A handler cannot return a new state', 'Change the state in place, as in state.count++.')
-    const json = serialize(state, 'state', LIMITS.stateCharacters)
+    if (input.handler !== 'command') currentInput = input
+    beginHandlerCall(state)
+    const result = callHandler(state, input, createContext(node, nodes, choices, effects))
+    const json = '{"state":' + serialize(state, 'state', LIMITS.stateCharacters) + ',"effects":[' + effects + ']}'
+    refuseLostUpdates(result, inputJson, json)
     refuseChangedVariables()
-    return '{"state":' + json + ',"effects":[' + effects + ']}'
+    return json
   },
+  trace: (states) => stringify(invariants.map((check) => traceReads(check, states))),
   check(states) {
     freezeJson(states)
     const verdicts = []
     for (invariant = 0; invariant < invariants.length; invariant++) {
       const holds = (0, invariants[invariant])(states)
-      if (typeof holds !== 'boolean') refuse('The result must be true or false, but it is ' + formatArgument(holds))
+      if (typeof holds !== 'boolean')
+        refuse('The result must be true or false, but it is ' + formatArgument(holds), holds === undefined ? 'Look for a missing return statement or a misspelled field.' : undefined)
       refuseChangedVariables()
       verdicts.push(holds)
     }
@@ -117,7 +108,7 @@ const operations = {
 
 return (operation, json, value) => {
   try {
-    const reply = operations[operation](parse(json), value)
+    const reply = operations[operation](parse(json), value, json)
     return earlyReply ?? reply
   } catch (error) {
     return earlyReply ?? formatThrown(error)

@@ -1,5 +1,3 @@
-import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
-
 export type ProtocolJson = null | boolean | number | string | readonly ProtocolJson[] | ProtocolNodeState
 
 /**
@@ -38,6 +36,15 @@ export interface ProtocolModule {
   readonly handlers: Readonly<Partial<Record<ProtocolHandlerName, SourceLineRange>>>
   readonly commands: readonly ProtocolCommand[]
   readonly invariants: readonly { readonly name: string; readonly lines: SourceLineRange }[]
+  /** The probable mistakes in the code that do not keep it from running. */
+  readonly warnings: readonly string[]
+}
+
+/** One access of an invariant to its argument. The path starts with the index of a node. */
+export interface InvariantRead {
+  readonly path: readonly string[]
+  /** Set if the invariant listed the keys of the object at the path. */
+  readonly isKeys?: true
 }
 
 export type ProtocolHandlerInput =
@@ -60,7 +67,6 @@ export interface ProtocolHandlerCall {
   readonly input: ProtocolHandlerInput
   /** Answers one `ctx.choose` with an index into `options`, which is never empty. */
   choose(options: readonly ProtocolJson[]): number
-  readonly budget?: SandboxWorkBudget
 }
 
 export interface ProtocolHandlerResult {

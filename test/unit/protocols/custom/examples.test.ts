@@ -42,8 +42,8 @@ test('the manual states bounds for every example', () => {
 
 describe('the command line', { tags: ['slow'], timeout: 120_000 }, () => {
   test.each(statedBounds)('finds that $name holds with $options', ({ name, options }) => {
-    const { outcome, states } = cli('check', publicText(name), options.split(' '))
-    expect(outcome).toBe('holds')
+    const { outcome, states, warnings } = cli('check', publicText(name), options.split(' '))
+    expect([outcome, warnings]).toEqual(['holds', undefined])
     expect(states).toBeGreaterThan(100)
   })
 

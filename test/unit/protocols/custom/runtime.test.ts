@@ -2,7 +2,6 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { UserCodeError } from '../../../../src/engine/scenario/userCodeError.ts'
 import {
   checkProtocolInvariants,
-  createProtocolWorkBudget,
   loadProtocolModule,
   loadProtocolSandbox,
   runProtocolHandler,
@@ -65,6 +64,7 @@ describe('loading', { tags: ['slow'] }, () => {
         { name: 'reset', nodes: ['B'], lines: { from: 10, to: 10 } },
       ],
       invariants: [{ name: 'Small', lines: { from: 11, to: 12 } }],
+      warnings: [],
     })
   })
 
@@ -110,6 +110,7 @@ describe('loading', { tags: ['slow'] }, () => {
   test('an error has the line and column of its cause', () => {
     expect(errorOf(() => start('  let a = ;'))).toMatchObject({ line: 4, column: 11 })
     expect(errorOf(() => start('\nstate.a.b'))).toMatchObject({ line: 5, column: 8 })
+    expect(errorOf(() => start('state.a.b; const f = () => f'))).toMatchObject({ line: 4, column: 8 })
   })
 
   test('a module still runs after other modules have replaced it in the cache', () => {
@@ -229,7 +230,7 @@ describe('JSON', { tags: ['slow'] }, () => {
 
 describe('state outside the nodes', { tags: ['slow'] }, () => {
   test.each([
-    ['count++', 'let count = 0', /variable count cannot change/],
+    ['count++', 'let count = 0', /variable count .*cannot change/],
     ['log.push(1)', 'const log = []', /cannot change/],
     ['config.inner.n++', 'const config = { inner: { n: 0 } }', /cannot change/],
     ['seen.add(1)', 'const seen = new Set()', /Set .*cannot change/],
@@ -243,13 +244,8 @@ describe('state outside the nodes', { tags: ['slow'] }, () => {
     expect(errorOf(() => start(body, top)).reason).toMatch(reason)
   })
 
-  test.each([
-    ['next()', 'const next = (() => { let n = 0; return () => ++n })()'],
-    ['numbers.next().value', 'const numbers = (function* () { yield 1; yield 2 })()'],
-    ['++bytes[0]', 'const bytes = new Uint8Array(1)'],
-    ['(pattern.test("aa"), pattern.lastIndex)', 'const pattern = /a/g'],
-  ])('the hidden state of %s is reset before each call', (expression, top) => {
-    const module = withOnStart(`state.n = ${expression}`, top)
+  test('the position of a global regular expression is reset before each call', () => {
+    const module = withOnStart('pattern.test("aa"); state.n = pattern.lastIndex', 'const pattern = /a/g')
     expect([call(module).state.n, call(module).state.n]).toEqual([1, 1])
   })
 })
@@ -260,7 +256,7 @@ describe('invariants', { tags: ['slow'] }, () => {
       { log: [2, 1] },
       { log: [] },
       { log: [] },
-    ])
+    ]).results
 
   test('one call checks all invariants', () => {
     expect(check('A: (all) => all[0].log.length === 2, B: (all) => all[1].log.length === 2')).toEqual([true, false])
@@ -304,14 +300,11 @@ describe('limits', { tags: ['slow'] }, () => {
     expect(errorOf(() => loadProtocolModule('for (;;);')).reason).toMatch(/too much computation/)
   })
 
-  test('the work of a call does not depend on earlier calls, and a run has a budget', () => {
+  test('the work of a call does not depend on earlier calls', () => {
     const module = withOnStart('for (let i = 0; i < 1000; i++) state.n = i')
-    const budget = createProtocolWorkBudget()
-    const full = budget.remaining
-    const { work } = call(module, { budget })
-    expect(budget.remaining).toBe(full - work)
+    const { work } = call(module)
+    expect(work).toBeGreaterThan(1000)
     errorOf(() => start("'x'.repeat(2 ** 28)"))
-    expect(call(module, { budget: { remaining: work } }).work).toBe(work)
-    expect(errorOf(() => call(module, { budget: { remaining: work - 1 } })).reason).toMatch(/in total/)
+    expect(call(module).work).toBe(work)
   })
 })

@@ -1,0 +1,141 @@
+// JavaScript cannot look into a closure or a private field, and a caller cannot see that a function has replaced its
+// parameter. So the sandbox evaluates a copy of the user's module with added calls that report both. The called
+// functions are in hiddenStateScript.ts and lostUpdateScript.ts.
+import type { AnyNode, ClassBody } from 'acorn'
+import { assignmentTargetOf, isFunctionNode, namesInPattern, type SyntaxNode } from './syntaxTree.ts'
+
+/** A module with added calls. All its lines keep their numbers. */
+export interface InstrumentedModule {
+  readonly code: string
+  /** Converts a column of `code` to the column in the user's text. */
+  originalColumn(line: number, column: number): number
+}
+
+interface Insertion {
+  readonly at: number
+  readonly text: string
+  readonly isClosing?: boolean
+}
+
+/** Returns the call that reports those of the variables that can outlive the function `owner`, or an empty string. */
+type WatchCallFormatter = (names: readonly string[], owner: AnyNode | undefined) => string
+
+export function instrumentProtocol(source: string, nodes: readonly SyntaxNode[]): InstrumentedModule {
+  const formatWatchCall = createWatchCallFormatter(nodes)
+  const all = nodes.flatMap((item) => [...watchVariables(item, formatWatchCall), ...reportCopies(item, nodes)])
+  // At the same position, an inner expression must close first and open last.
+  const insertions = [...all.filter(({ isClosing }) => isClosing).reverse(), ...all.filter((item) => !item.isClosing)]
+  insertions.sort((a, b) => a.at - b.at)
+  const pieces = insertions.map(({ at, text }, i) => source.slice(insertions[i - 1]?.at ?? 0, at) + text)
+  return {
+    code: pieces.join('') + source.slice(insertions.at(-1)?.at),
+    originalColumn(line, column) {
+      const lineStart = source.split('\n', line - 1).reduce((sum, { length }) => sum + length + 1, 0)
+      let offset = lineStart + column - 1
+      for (const { at, text } of insertions)
+        if (lineStart <= at && at < offset) offset = Math.max(at, offset - text.length)
+      return offset - lineStart + 1
+    },
+  }
+}
+
+const formatWatchedVariable = (name: string, isAssigned: boolean): string =>
+  `[${JSON.stringify(name)},${isAssigned},()=>${name.startsWith('#') ? 'this.' : ''}${name}]`
+
+/** Compares only names, so it may report too many variables. That costs time, but it cannot cause an error. */
+function createWatchCallFormatter(nodes: readonly SyntaxNode[]): WatchCallFormatter {
+  const assigned = new Set(nodes.flatMap(({ node }) => namesInPattern(assignmentTargetOf(node))))
+  const users = new Map<string, Set<AnyNode>>()
+  for (const { node, owner } of nodes) {
+    const name = node.type === 'Identifier' ? node.name : node.type === 'ThisExpression' ? 'this' : undefined
+    if (name !== undefined && owner !== undefined) users.set(name, (users.get(name) ?? new Set()).add(owner.node))
+  }
+  const usesEval = users.has('eval')
+  const isCaptured = (name: string, { start, end }: AnyNode) =>
+    [...(users.get(name) ?? [])].some((user) => start < user.start && user.end <= end)
+  return (names, owner) => {
+    const variables = names
+      .filter((name) => owner === undefined || usesEval || isCaptured(name, owner))
+      .map((name) => formatWatchedVariable(name, usesEval || assigned.has(name)))
+    return variables.length === 0 ? '' : `__watch?.([${variables}])`
+  }
+}
+
+const wrap = ({ start, end }: AnyNode, before: string, after: string): Insertion[] => [
+  { at: start, text: before },
+  { at: end, text: after, isClosing: true },
+]
+
+function watchVariables({ node, owner }: SyntaxNode, format: WatchCallFormatter): Insertion[] {
+  const declaredIn = (statements: readonly AnyNode[]) => statements.flatMap(namesInPattern)
+  const insertBefore = (first: AnyNode | undefined, call: string) =>
+    first === undefined || call === '' ? [] : [{ at: first.start, text: `${call};` }]
+  if (isFunctionNode(node)) {
+    const call = format([...node.params.flatMap(namesInPattern), 'this'], node)
+    if (node.body.type === 'BlockStatement') return insertBefore(node.body.body[0], call)
+    return call === '' ? [] : wrap(node.body, `(${call},`, ')')
+  }
+  switch (node.type) {
+    case 'Program':
+      return [{ at: node.end, text: `\n;${format(declaredIn(node.body), undefined)};export const __isLoaded = true` }]
+    case 'BlockStatement':
+    case 'StaticBlock':
+      return insertBefore(node.body[0], format(declaredIn(node.body), owner?.node))
+    case 'SwitchCase':
+      return insertBefore(node.consequent[0], format(declaredIn(node.consequent), owner?.node))
+    case 'ForStatement':
+    case 'ForInStatement':
+    case 'ForOfStatement': {
+      const head = node.type === 'ForStatement' ? node.init : node.left
+      const call = head?.type === 'VariableDeclaration' ? format(namesInPattern(head), owner?.node) : ''
+      return call === '' ? [] : wrap(node.body, `{${call};`, '}')
+    }
+    case 'CatchClause': {
+      const { param, body } = node
+      const name = param?.type === 'Identifier' ? param.name : '__error'
+      if (param && param.type !== 'Identifier') return []
+      return wrap(body, `${param ? '' : `(${name})`}{__caught(${name});`, '}')
+    }
+    case 'ClassBody':
+      return [{ at: node.start + 1, text: formatFieldWatchers(node) }]
+    default:
+      return []
+  }
+}
+
+/** A field's initializer runs for each instance, and it can read the private fields. */
+function formatFieldWatchers({ body }: ClassBody): string {
+  const format = (isStatic: boolean) => {
+    const fields = body.flatMap((member) =>
+      member.type === 'PropertyDefinition' && member.static === isStatic && member.key.type === 'PrivateIdentifier'
+        ? [formatWatchedVariable(`#${member.key.name}`, true)]
+        : [],
+    )
+    return `__watch?.([${[formatWatchedVariable('this', false), ...fields]}]);`
+  }
+  return `#__instance=${format(false)}static #__class=${format(true)}`
+}
+
+const MAY_BE_COPY = ['ObjectExpression', 'CallExpression', 'ConditionalExpression', 'Identifier']
+
+/** Reports `state = { ...state }`, and the unused result of `update(state)`. */
+function reportCopies({ node, owner, line }: SyntaxNode, nodes: readonly SyntaxNode[]): Insertion[] {
+  const isParameter = (item: AnyNode) =>
+    item.type === 'Identifier' &&
+    owner?.node.params.some((param) => param.type === 'Identifier' && param.name === item.name)
+  if (node.type === 'ExpressionStatement' && node.expression.type === 'CallExpression') {
+    const { callee, arguments: values } = node.expression
+    const isHelperCall = callee.type === 'Identifier' && values.some(isParameter)
+    return isHelperCall ? wrap(node.expression, '__discarded(', `,${line})`) : []
+  }
+  if (node.type !== 'AssignmentExpression' || node.operator !== '=' || !isParameter(node.left)) return []
+  const [name] = namesInPattern(node.left)
+  // The caller of such a function gets the copy, so the update is not lost yet.
+  const isReturned = nodes.some(
+    (other) =>
+      other.owner === owner && other.node.type === 'ReturnStatement' && namesInPattern(other.node.argument)[0] === name,
+  )
+  return isReturned || !MAY_BE_COPY.includes(node.right.type)
+    ? []
+    : wrap(node.right, `__replaced(${name},(`, `),${line})`)
+}

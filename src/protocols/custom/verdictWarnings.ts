@@ -1,0 +1,85 @@
+import type { ModelCheckCoverage } from '../../engine/checker/modelCheckSpec.ts'
+import { isSameData } from '../../engine/record/difference.ts'
+import { checkProtocolInvariants, traceProtocolInvariants } from './runtime/protocolSandbox.ts'
+import type { InvariantRead, ProtocolModule } from './runtime/types.ts'
+import type { CustomNodeState } from './state.ts'
+
+/** An invariant may read a field only in some states, so it is traced on this many combinations of node states. */
+const TRACED_COMBINATIONS = 16
+const MAX_LISTED_FIELDS = 4
+
+type StatesByNode = ModelCheckCoverage<CustomNodeState>['statesByNode']
+
+/** Returns the reasons why a verdict on a user's protocol may not mean what the user thinks. */
+export function findCustomVerdictWarnings(
+  module: ProtocolModule,
+  property: string | undefined,
+  { holds, statesByNode }: ModelCheckCoverage<CustomNodeState>,
+): readonly string[] {
+  const { initialStates, invariants, warnings } = module
+  const isChecked = (name: string) => property === undefined || property === name
+  if (!holds) {
+    const { results } = checkProtocolInvariants(module, initialStates)
+    const falseAtStart = invariants.filter(({ name }, i) => isChecked(name) && !results[i])
+    const explain = ({ name }: { name: string }) =>
+      `The invariant "${name}" is already false for the states from init. An invariant must be true all the time, not only at the end.`
+    return [...falseAtStart.map(explain), ...warnings]
+  }
+  if (statesByNode.every((states, node) => states.every((state) => isSameData(state, initialStates[node]))))
+    return ['The state of every node keeps its value from init, so this result proves nothing.', ...warnings]
+  const combinations = Array.from({ length: TRACED_COMBINATIONS }, (_, i) =>
+    statesByNode.map((states) => states[Math.floor(((i + 1) * (states.length - 1)) / TRACED_COMBINATIONS)] ?? {}),
+  )
+  const traces = [initialStates, ...combinations].map((states) => traceProtocolInvariants(module, states))
+  const ofInvariants = invariants.flatMap(({ name }, i) => {
+    if (!isChecked(name)) return []
+    const allReads = traces.flatMap((trace) => trace?.[i] ?? [])
+    const initialReads = traces[0]?.[i]
+    const problem =
+      describeUnknownField(allReads, statesByNode, module) ??
+      (initialReads && describeConstantReads(initialReads, statesByNode, module))
+    return problem === undefined ? [] : [`The invariant "${name}" ${problem}`]
+  })
+  return [...ofInvariants, ...warnings]
+}
+
+const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null
+
+function describeUnknownField(reads: readonly InvariantRead[], statesByNode: StatesByNode, { nodes }: ProtocolModule) {
+  const names = reads.flatMap(({ path }) => path).filter((key) => /^[A-Za-z_]/.test(key) && !nodes.includes(key))
+  const unknown = new Set(names)
+  const removeKnown = (value: unknown) => {
+    if (!isContainer(value)) return
+    for (const key of Object.getOwnPropertyNames(value)) unknown.delete(key)
+    if (unknown.size > 0) Object.values(value).forEach(removeKnown)
+  }
+  removeKnown(statesByNode)
+  const [field] = unknown
+  return field && `reads the field ${field}, which no node ever has. Check its spelling, and the code that sets it.`
+}
+
+/**
+ * An invariant is deterministic. If the values that it reads in the initial states never change, it reads the same
+ * values in every state.
+ */
+function describeConstantReads(reads: readonly InvariantRead[], statesByNode: StatesByNode, module: ProtocolModule) {
+  const ofNodes = reads.filter(({ path }) => path.length > 0 && statesByNode[Number(path[0])] !== undefined)
+  const isConstant = ofNodes.every((read) => {
+    const node = Number(read.path[0])
+    const initial = observe(module.initialStates[node], read)
+    return statesByNode[node]?.every((state) => observe(state, read) === initial)
+  })
+  if (!isConstant) return undefined
+  const fields = [...new Set(ofNodes.flatMap(({ path }) => path[1] ?? []))]
+  if (fields.length === 0) return 'reads no field of any state, so this result proves nothing about it.'
+  const list = fields.slice(0, MAX_LISTED_FIELDS).join(', ') + (fields.length > MAX_LISTED_FIELDS ? ', …' : '')
+  return `reads only values that never change (${list}). If they should change, this result proves nothing.`
+}
+
+/** Returns all that one read reveals about a node's state. The contents of an object need further reads. */
+function observe(state: unknown, { path, isKeys }: InvariantRead): unknown {
+  const value = path.slice(1).reduce((outer, key) => (isContainer(outer) ? outer[key] : undefined), state)
+  if (!isContainer(value)) return JSON.stringify(value)
+  return `${Array.isArray(value) ? 'array' : 'object'} ${isKeys ? JSON.stringify(Object.keys(value)) : ''}`
+}
