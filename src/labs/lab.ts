@@ -126,6 +126,13 @@ export interface StuckRunFix {
   run(): void
 }
 
+/** A valid scenario that is open while the user fixes the code of a refused scenario. */
+export interface StandInForRefusedCode {
+  readonly scenario: Scenario
+  /** Opens the editor with the refused code. Call it once `scenario` is open. */
+  showEditor(): void
+}
+
 /** The components and settings that a lab provides for showing a run. */
 export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLaneProvider {
   /** The figure with its actions and layer switches, shown below the narration. */
@@ -167,11 +174,18 @@ export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLan
     /** Appears beside the topic line. */
     readonly OpenButton: ComponentType
   }
+  /** Lets a file or link open in the lab's editor if all its validation errors are in the code, at `path`. */
+  readonly refusedCode?: {
+    readonly path: string
+    prepare(refused: Scenario): Promise<StandInForRefusedCode | undefined>
+  }
   /**
    * Returns a short explanation of why a property is violated, which appears below the narration. Define it if the
    * lab's figure does not make the violation visible.
    */
   readonly describeViolation?: (property: string, frame: Frame<unknown>) => string | undefined
+  /** Returns true while an editor shows code that has not run. The notice below the narration then gives no verdict. */
+  readonly useHidesVerdicts?: () => boolean
   /** The sidebar's panes from top to bottom. On a narrow screen they become tabs. */
   readonly panes: readonly SidebarPane[]
   /**

@@ -258,6 +258,22 @@ test('a bad or oversized file changes nothing, and another lecture keeps the dra
   await expect(editor.outline(page)).toHaveText(['One', 'Alpha', 'Beta', 'Two', 'Gamma'])
 })
 
+test('pasted text that is too long is kept and marked, and must be shortened before saving', async ({ page }) => {
+  const [notes, question] = ['note '.repeat(600), 'why? '.repeat(60)]
+  await openSample(page)
+  await editor.notes(page).fill(notes)
+  await editor.question(page).fill(question)
+  await page.reload()
+  await expect(editor.notes(page)).toHaveValue(notes)
+  await expect(editor.question(page)).toHaveValue(question)
+  await expect(editor.tooLongNotes(page)).toHaveText([/300/, /3,000/])
+  await editor.save(page).click()
+  await expect(common.errorNotices(page)).toContainText('3,000')
+  await editor.notes(page).fill('Short')
+  await editor.question(page).fill('Why?')
+  expect((await savedLecture(page)).sections[0].stops[0].beats[0]).toMatchObject({ notes: 'Short', question: 'Why?' })
+})
+
 test('a shared link opens the lecture, and a second tab follows the edits', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openSample(page)

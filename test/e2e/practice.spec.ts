@@ -155,6 +155,22 @@ test('two tabs do not overwrite each other’s progress', async ({ page, context
   await expect(practice.typeScore(page, FINGERS)).toHaveText(practice.score(1, 2))
 })
 
+test('two tabs with the same problem show each other’s entries, and a long entry is kept', async ({
+  page,
+  context,
+}) => {
+  await openProblem(page)
+  const other = await context.newPage()
+  await openAsUser(other, new URL(page.url()).hash)
+  const long = '1'.repeat(300)
+  await practice.fields(page).nth(0).fill(long)
+  await expect(practice.fields(other).nth(0)).toHaveAttribute('aria-invalid', 'true')
+  await practice.fields(other).nth(1).fill('12')
+  await expect(practice.fields(page).nth(1)).toHaveValue('12')
+  await page.reload()
+  await expect(practice.fields(page).nth(0)).toHaveValue(long)
+})
+
 test('a link with an unknown type or an invalid seed names the mistake', async ({ page }) => {
   await openAsUser(page, '#/practice/paxos/1')
   await expect(page.locator('main').getByRole('alert')).toContainText('paxos')

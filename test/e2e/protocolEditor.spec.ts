@@ -168,6 +168,26 @@ test('the counterexample replays beside the editor, and a fix is checked again',
   await expect(page.locator('[data-pane=Checks]')).toContainText('Renamed')
 })
 
+test('no verdict appears beside code that has an error', async ({ page }) => {
+  const verdicts = page.locator(
+    '[data-run-verdict], [data-outcome], [data-invariant-alert], [data-stuck], [data-violated-invariants]',
+  )
+  await open(page, BLANK)
+  await enter(page, counting(2, 'state.seen++', 'all[1].seen < 2'))
+  await editor.examples(page).press('End')
+  await editor.check(page).click()
+  await expect(editor.showCounterexample(page)).toBeVisible()
+  await expect(page.locator('[data-stuck]')).toBeVisible()
+  await enter(page, counting(2, UNFINISHED_CODE), 'error')
+  await expect(verdicts).toHaveCount(0)
+  await expect(editor.check(page)).toBeDisabled()
+  await editor.close(page).click()
+  await expect(page.locator('[data-unrun-edit]')).toBeVisible()
+  await editor.open(page).click()
+  await enter(page, counting(2))
+  await expect(page.locator('[data-outcome]')).toHaveAttribute('data-outcome', /holds|bounded/)
+})
+
 test('the link opens the edited code in a new browser profile', async ({ page, browser }) => {
   await open(page, BLANK)
   await enter(page, counting(4, 'state.seen += 42'))

@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom'
 import { markProblem, parsePartValue } from '../../experiments/problems/marking.ts'
 import type { PracticeProblem, ProblemPart } from '../../experiments/problems/problem.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { describeTooLongText } from '../../ui/controls/TooLongNote.tsx'
 import styles from './Answer.module.css'
 import { requestAnswerFocus } from './answerFocus.ts'
 import { NewProblemButton } from './NewProblemButton.tsx'
@@ -30,7 +31,7 @@ export function AnswerForm({ problem, draft }: { problem: PracticeProblem; draft
     event.preventDefault()
     const parsed = problem.parts.map((part, index) => parsePartValue(part, entries[index] ?? ''))
     const values = parsed.flatMap((entry) => (entry.ok ? [entry.value] : []))
-    if (values.length < parsed.length) {
+    if (values.length < parsed.length || entries.some(({ length }) => length > MAX_ENTRY_LENGTH)) {
       // The errors must be on the page before the focus moves, so that a screen reader reads the field's error.
       flushSync(() => setErrors(parsed.map((entry) => (entry.ok ? undefined : entry.error))))
       event.currentTarget.querySelector<HTMLElement>('[data-unreadable] input')?.focus()
@@ -52,7 +53,7 @@ export function AnswerForm({ problem, draft }: { problem: PracticeProblem; draft
             key={index}
             part={part}
             text={entries[index] ?? ''}
-            error={errors[index]}
+            error={describeTooLongText(entries[index] ?? '', MAX_ENTRY_LENGTH) ?? errors[index]}
             hintId={`${id}-${part.input.kind}`}
             isLastOfKind={problem.parts.findLast(({ input }) => input.kind === part.input.kind) === part}
             onChange={(text) => changeEntry(index, text)}
@@ -124,7 +125,6 @@ function PartField({ part: { label, input }, text, error, hintId, isLastOfKind, 
           autoComplete="off"
           autoCapitalize="off"
           spellCheck={false}
-          maxLength={MAX_ENTRY_LENGTH}
           value={text}
           aria-invalid={error !== undefined}
           aria-describedby={describedBy}

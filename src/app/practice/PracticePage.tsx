@@ -11,7 +11,7 @@ import { ProblemSheet } from './ProblemSheet.tsx'
 import { ProblemTypeList } from './ProblemTypeList.tsx'
 import { findTypeProgress } from './practiceProgress.ts'
 import { formatProblemPath, parsePracticeRoute } from './practiceRoute.ts'
-import { chooseNewProblemSeed, usePracticeProgress } from './practiceStore.ts'
+import { chooseNewProblemSeed, followPracticeInOtherTabs, usePracticeProgress } from './practiceStore.ts'
 
 interface LoadedProblem {
   readonly type: ProblemType
@@ -26,6 +26,7 @@ export function PracticePage({ rest }: { rest: string }) {
   const seed = route.ok ? route.seed : undefined
   const loaded = useLoadedProblem(route.type, seed)
   const presenting = useView((view) => view.presenting)
+  useEffect(followPracticeInOtherTabs, [])
   useEffect(() => {
     if (route.ok && route.seed === undefined) continuePractice(route.type)
   }, [route])

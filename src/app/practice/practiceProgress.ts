@@ -11,7 +11,7 @@ const answerSchema = v.object({
   type: v.string(),
   seed: seedSchema,
   /** The text of each field, as the student typed it. */
-  entries: v.array(v.pipe(v.string(), v.maxLength(MAX_ENTRY_LENGTH))),
+  entries: v.array(v.string()),
   isSubmitted: v.boolean(),
 })
 
@@ -37,13 +37,9 @@ export interface PracticeProgress {
 export const NO_PRACTICE_PROGRESS: PracticeProgress = { types: [], answers: [] }
 
 /** Reads stored progress. A damaged item is dropped, and the other items are kept. */
-export function parsePracticeProgress(text: string | null): PracticeProgress {
-  try {
-    const { types, answers } = Object(JSON.parse(text ?? '{}')) as Record<string, unknown>
-    return { types: keepValidItems(typeProgressSchema, types), answers: keepValidItems(answerSchema, answers) }
-  } catch {
-    return NO_PRACTICE_PROGRESS
-  }
+export function parsePracticeProgress(stored: unknown): PracticeProgress {
+  const { types, answers } = Object(stored) as Record<string, unknown>
+  return { types: keepValidItems(typeProgressSchema, types), answers: keepValidItems(answerSchema, answers) }
 }
 
 function keepValidItems<Item>(schema: v.GenericSchema<Item>, items: unknown): Item[] {

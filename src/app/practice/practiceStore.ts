@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import { DraftStore } from '../../store/drafts/DraftStore.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import {
   findPracticeAnswer,
@@ -8,36 +9,31 @@ import {
 } from './practiceProgress.ts'
 import { chooseUnusedSeed } from './practiceRoute.ts'
 
-const STORAGE_KEY = 'clusterscope.practice'
+/** Holds one value, whose id is ''. */
+const storedProgress = new DraftStore('practice', parsePracticeProgress)
 
-/** False after a failed write. The progress then lives only in memory. */
-let isStorageUsable = true
+const readProgress = (): PracticeProgress => storedProgress.read('') ?? NO_PRACTICE_PROGRESS
 
-function readStoredProgress(): PracticeProgress | undefined {
-  try {
-    return isStorageUsable ? parsePracticeProgress(localStorage.getItem(STORAGE_KEY)) : undefined
-  } catch {
-    return undefined
-  }
+export const usePracticeProgress = create<PracticeProgress>(readProgress)
+
+/** Shows the answers that the student types in other tabs, until the returned function is called. */
+export function followPracticeInOtherTabs(): () => void {
+  const showStored = () => usePracticeProgress.setState(readProgress())
+  showStored()
+  return storedProgress.watchOtherTabs(showStored)
 }
-
-export const usePracticeProgress = create<PracticeProgress>(() => readStoredProgress() ?? NO_PRACTICE_PROGRESS)
 
 /** Applies a change to the stored progress, which another tab may have changed since this tab read it. */
 export function updatePracticeProgress(change: (progress: PracticeProgress) => PracticeProgress): void {
-  const progress = change(readStoredProgress() ?? usePracticeProgress.getState())
+  const progress = change(readProgress())
   usePracticeProgress.setState(progress)
-  if (!isStorageUsable) return
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(progress))
-  } catch {
-    isStorageUsable = false
+  const wasUnsaved = storedProgress.isUnsaved('')
+  if (!storedProgress.write('', progress, false) && !wasUnsaved)
     showInfoNotice('The browser cannot store your progress', ['You can practice, but a reload clears your answers.'])
-  }
 }
 
 export function resetPracticeProgress(): void {
-  const before = readStoredProgress() ?? usePracticeProgress.getState()
+  const before = readProgress()
   updatePracticeProgress(() => NO_PRACTICE_PROGRESS)
   showInfoNotice('Your progress was reset', ['The scores and answers of all problem types were deleted.'], {
     isPersistent: true,

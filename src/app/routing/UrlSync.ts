@@ -1,6 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { Lab } from '../../labs/lab.ts'
-import { showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
+import { showErrorNotice, showLoadErrorNotice, useNotices } from '../../store/notices.ts'
 import { stopPlayback, usePlayer } from '../../store/player/player.ts'
 import { steppingModeForLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -11,12 +11,17 @@ import { repairLinkPath } from '../../store/url/repairLinkPath.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { loadLabRunPage, loadLabWithContents } from '../shell/labLoaders.ts'
-import { type LinkOpeningError, type LinkTarget, loadLinkTarget } from './linkTarget.ts'
+import { type LinkOpeningError, type LinkTarget, loadLinkTarget, UNLINKED_HISTORY_STATE } from './linkTarget.ts'
 import { formatPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
 
 /** The home page does not need this code, so it stays out of the first load. */
 const loadLinkDisplay = () => import('./showLinkTarget.ts')
+
+const findEditorForRefusedCode = async (document: unknown) =>
+  document === undefined
+    ? undefined
+    : import('./refusedCode.ts').then((loaded) => loaded.findEditorForRefusedCode(document)).catch(() => undefined)
 
 /** Browsers limit URL updates to about 100 in 10 to 30 seconds. */
 const URL_WRITE_INTERVAL_ms = 300
@@ -55,7 +60,8 @@ export class UrlSync {
   #isApplyingUrl = false
   /** True while `replaceView` changes the session. It writes the URL once, at the end. */
   #isReplacingView = false
-  #warned: Scenario | undefined
+  /** The scenario that was last stored because it is too large for a link, with the user's actions. */
+  #stored: Scenario | undefined
   /** Set if the open scenario is too large for a link. `path` is the short placeholder that the URL shows instead. */
   #unlinked: { readonly path: string; readonly scenario: Scenario } | undefined
   /** The path that was most recently requested. */
@@ -167,7 +173,9 @@ export class UrlSync {
     const target = page ?? (await loadLinkTarget(path, this.#labs))
     if (navigationId !== this.#navigationId) return
     const shown = 'title' in target ? target : await this.#showTarget(target, navigationId)
+    const openInEditor = 'title' in shown ? await findEditorForRefusedCode(shown.document) : undefined
     if (navigationId !== this.#navigationId) return
+    if (openInEditor !== undefined) return this.replaceView(openInEditor)
     this.#loading = false
     const { opened } = useSession.getState()
     // If the link failed and no run is open, show the lab's first scenario or the home page instead of an empty page.
@@ -329,6 +337,7 @@ export class UrlSync {
     try {
       if (mode === 'push' && path !== getPathFromUrl()) history.pushState(null, '', `#${path}`)
       this.#replace(path)
+      if (path === this.#unlinked?.path && history.state === null) history.replaceState(UNLINKED_HISTORY_STATE, '')
     } catch {
       // The browser is throttling URL updates. Try again later with the current step.
       this.#writtenPath = getPathFromUrl()
@@ -339,11 +348,13 @@ export class UrlSync {
   #pathOf(opened: LoadedRun): string {
     const path = formatLink(opened, this.#layer, steppingModeForLink(opened), useView.getState().logicalTime)
     if (path !== undefined) return path
-    if (this.#warned !== opened.scenario) {
-      this.#warned = opened.scenario
-      showInfoNotice('This scenario is too large for a link', [
-        'You will lose it if you reload the page. To keep or share it, save it as a file.',
-      ])
+    const { scenario } = opened.tree.branch(opened.branch)
+    const isNew = this.#unlinked?.scenario !== opened.scenario
+    if (this.#stored !== scenario) {
+      this.#stored = scenario
+      import('./unlinkedScenario.ts')
+        .then(({ keepUnlinkedScenario }) => keepUnlinkedScenario(scenario, isNew))
+        .catch(() => showLoadErrorNotice('a part of the app'))
     }
     const placeholderPath = `/${opened.scenario.lab}`
     this.#unlinked = { path: placeholderPath, scenario: opened.scenario }

@@ -30,7 +30,12 @@ export interface LinkOpeningError {
   readonly lines: readonly string[]
   /** True after a network failure, when a retry may succeed. */
   readonly canRetry?: boolean
+  /** The scenario in the link, if that is what was refused. */
+  readonly document?: unknown
 }
+
+/** Marks a browser history entry whose scenario is too large for a link. Its URL names only the lab. */
+export const UNLINKED_HISTORY_STATE = 'unlinked'
 
 const LAB_LOAD_ERROR: LinkOpeningError = {
   title: 'Could not load the lab for this link',
@@ -75,13 +80,16 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
   }
   for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosOpeningInKeyStepMode.add(name)
   const hasStep = Boolean(path.split('/')[3])
-  if (link.scenario.kind === 'own') {
-    const own = await prepareScenarioInBrowser(await withOriginalKeySteps(link.scenario.scenario))
+  let written = link.scenario.kind === 'own' ? link.scenario.scenario : undefined
+  if (link.scenario.kind === 'first' && history.state === UNLINKED_HISTORY_STATE)
+    written = (await import('./unlinkedScenario.ts').catch(() => undefined))?.readUnlinkedScenario(lab.id)
+  if (written !== undefined) {
+    const own = await prepareScenarioInBrowser(await withOriginalKeySteps(written))
     if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
     return { link, hasStep, scenario: own.scenario, source: { builtIn: undefined } }
   }
   const first = (isEmbedded && lab.firstInEmbed) || lab.firstScenario
-  const name = link.scenario.kind === 'first' ? first : link.scenario.name
+  const name = link.scenario.kind === 'builtIn' ? link.scenario.name : first
   if (RECORDED_JOB_NAME.test(name)) {
     const served = await loadBuiltInScenario(name)
     if (!served.ok) return { title: 'Could not load the recorded job', lines: [RECORDED_JOB_HINT] }

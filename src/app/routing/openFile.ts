@@ -1,5 +1,10 @@
 import { looksLikeLectureFile } from '../../engine/lecture/parseLectureFile.ts'
-import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
+import {
+  MAX_SCENARIO_CHARACTERS,
+  type ScenarioParseResult,
+  serializeScenario,
+  validateScenario,
+} from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import type { LabPageEntry } from '../../labs/lab.ts'
@@ -63,7 +68,11 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
   if (!isCurrent()) return
   if ('page' in parsed) openLabPage(parsed.lab, parsed.page, parsed.rest)
   else {
-    if (!parsed.ok) return showError(formatErrorLines(parsed.faults))
+    if (!parsed.ok) {
+      const openInEditor = await findEditorForRefusedText(text).catch(() => undefined)
+      if (!isCurrent()) return
+      return openInEditor === undefined ? showError(formatErrorLines(parsed.faults)) : openInEditor()
+    }
     const attached = await prepareScenarioInBrowser(parsed.scenario)
     if (!isCurrent()) return
     if (!attached.ok) return showError(attached.lines)
@@ -86,6 +95,13 @@ function replaceInput(scenario: Scenario): boolean {
   stopPlayback()
   useView.getState().followWord(undefined)
   return edit(() => scenario, 0, 'text').length === 0
+}
+
+/** Rejects if the text is not JSON. */
+async function findEditorForRefusedText(text: string) {
+  if (text.length > MAX_SCENARIO_CHARACTERS) return undefined
+  const document: unknown = JSON.parse(text)
+  return (await import('./refusedCode.ts')).findEditorForRefusedCode(document)
 }
 
 /** A lab page and its URL state. */
@@ -145,7 +161,15 @@ async function createScenarioFromText(name: string, text: string): Promise<Scena
 async function openStoredScenario(written: Scenario, isCurrent: () => boolean): Promise<boolean> {
   // If the migration cannot be loaded, the file still opens, and its skipped actions are reported.
   const { scenario = written, lines = [] } = (await migrate(written).catch(() => undefined)) ?? {}
-  if (!isCurrent() || (await openScenario(scenario, { builtIn: undefined })) === undefined) return false
+  let editor: ReturnType<typeof findEditorForRefusedText> | undefined
+  const findEditor = () => {
+    editor = findEditorForRefusedText(serializeScenario(scenario)).catch(() => undefined)
+  }
+  if (!isCurrent() || (await openScenario(scenario, { builtIn: undefined }, undefined, findEditor)) === undefined) {
+    const openInEditor = await editor
+    if (isCurrent()) await openInEditor?.()
+    return false
+  }
   void showRunInDefaultSteppingMode()
   if (lines.length > 0 && isCurrent()) {
     const title = 'This file was converted from an earlier version of Clusterscope'

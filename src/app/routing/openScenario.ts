@@ -1,5 +1,6 @@
 import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
@@ -25,12 +26,14 @@ export async function showScenarioWarnings(source?: string): Promise<void> {
 /**
  * Opens a scenario. If it cannot be run, keeps the current content and shows an error.
  *
+ * @param onCodeError is called if the scenario's code throws an error before any step can be shown.
  * @returns whether the step given by `place` exists, or undefined if the scenario cannot be run.
  */
 export async function openScenario(
   scenario: Scenario,
   source: ScenarioSource,
   place?: SessionPosition,
+  onCodeError?: () => void,
 ): Promise<{ readonly stepExists: boolean } | undefined> {
   stopPlayback()
   try {
@@ -63,6 +66,8 @@ export async function openScenario(
     }
     return opened
   } catch (error) {
+    if (error instanceof UserCodeError && useSession.getState().opened?.scenario.config !== scenario.config)
+      onCodeError?.()
     showErrorNotice(`Could not run ${scenario.title === '' ? 'this scenario' : `“${scenario.title}”`}`, [
       thrownErrorMessage(error),
     ])

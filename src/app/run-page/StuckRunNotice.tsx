@@ -21,7 +21,14 @@ interface StuckRunNoticeProps {
  * At the end of a run, reports any violated invariant or unfinished work, with the reason and a suggested fix. Shows
  * nothing if there is no such problem. If code written by the user failed, shows that error at every step.
  */
-export function StuckRunNotice({ opened, views, presenting }: StuckRunNoticeProps) {
+export function StuckRunNotice(props: StuckRunNoticeProps) {
+  // A component must call the same hooks in every render.
+  return <NoticeOfLab key={props.views.useHidesVerdicts?.name} {...props} />
+}
+
+function NoticeOfLab({ opened, views, presenting }: StuckRunNoticeProps) {
+  const { useHidesVerdicts = () => false } = views
+  const hidesVerdicts = useHidesVerdicts()
   const { frame, recording, protocol, tree, branch, cursor } = opened
   const isAtEnd = recording.complete && recording.stopAfter(cursor) <= cursor
   const { scenario } = tree.branch(branch)
@@ -34,8 +41,8 @@ export function StuckRunNotice({ opened, views, presenting }: StuckRunNoticeProp
     () => (isAtEnd ? (protocol.progress?.stuck?.(frame, scenario) ?? []) : []),
     [isAtEnd, protocol, frame, scenario],
   )
-  const [first, ...others] = userError === undefined ? atEnd : [userError]
-  const violation = useViolationMessage(opened, isAtEnd, views.describeViolation)
+  const [first, ...others] = hidesVerdicts ? [] : userError === undefined ? atEnd : [userError]
+  const violation = useViolationMessage(opened, isAtEnd, hidesVerdicts ? undefined : views.describeViolation)
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
   const repeatsHeadline = isKeyStepMode && violation === undefined && userCodeFailureHeadline(opened) !== undefined
   const labRemedy = first && views.remedy?.(opened)

@@ -6,22 +6,33 @@ import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { CustomParameters } from './components/CustomParameters.tsx'
 import { CustomStage } from './components/CustomStage.tsx'
+import { useIsEditorAheadOfRun } from './editor/editorVisibility.ts'
 import { EDIT_PROTOCOL_COMMAND, PROTOCOL_EDITOR_VIEWS } from './editor/protocolEditorViews.tsx'
 import { customLegend } from './legend.tsx'
 import { customLessons } from './lessons.ts'
 import { CustomCodePane } from './panes/CustomCodePane.tsx'
+import { CustomInvariantsPane } from './panes/CustomInvariantsPane.tsx'
 import { CustomStatePane } from './panes/CustomStatePane.tsx'
 
 /** The views of a protocol that is written in JavaScript. They know nothing about any particular protocol. */
 export const customViews: LabViews = {
   Stage: CustomStage,
   editor: PROTOCOL_EDITOR_VIEWS,
+  refusedCode: {
+    path: 'config.source',
+    prepare: async (refused) => (await import('./editor/openProtocolFile.ts')).prepareRefusedProtocol(refused),
+  },
   commands: [EDIT_PROTOCOL_COMMAND],
   Parameters: CustomParameters,
-  panes: [createCodePane(CustomCodePane), createSidebarPane('State', CustomStatePane), createInvariantsPane()],
+  panes: [
+    createCodePane(CustomCodePane),
+    createSidebarPane('State', CustomStatePane),
+    createInvariantsPane(CustomInvariantsPane),
+  ],
   lessons: customLessons,
   // An invariant returns only true or false, so the notice names the invariant without a reason.
   describeViolation: () => undefined,
+  useHidesVerdicts: useIsEditorAheadOfRun,
   glossary: { ...commonGlossaryTerms, ...exampleProtocolGlossaryTerms, ...logicalClockGlossaryTerms },
   legend: customLegend,
   ...defaultTimelineLaneProvider,

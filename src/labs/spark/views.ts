@@ -12,6 +12,10 @@ export const sparkViews: LabViews = {
   Stage: LineageStage,
   listLayers: () => LINEAGE_LAYERS,
   Parameters: SparkParameters,
+  refusedCode: {
+    path: 'config.program',
+    prepare: async (refused) => (await import('./editor/refusedProgram.ts')).prepareRefusedProgram(refused),
+  },
   panes: sparkPanes,
   lessons: sparkLessons,
   // The figure draws no violation, so a notice names the invariant.

@@ -73,6 +73,8 @@ export interface LinkError {
   readonly kind: 'truncated' | 'newer' | 'invalid' | 'tooLarge'
   readonly title: string
   readonly lines: readonly string[]
+  /** The scenario in the link, if it is invalid or its code throws an error. */
+  readonly document?: unknown
 }
 
 export type LinkParseResult =
@@ -205,7 +207,9 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
   if (!checked.ok) {
     const newer = checked.faults.some(({ code }) => code === 'newerVersion')
     throw new LinkParseException(
-      newer ? createLinkError('newer') : createLinkError('invalid', ...formatErrorLines(checked.faults)),
+      newer
+        ? createLinkError('newer')
+        : { ...createLinkError('invalid', ...formatErrorLines(checked.faults)), document: scenario },
     )
   }
   return { scenario: { kind: 'own', scenario: checked.scenario }, isOld: v === 1 }

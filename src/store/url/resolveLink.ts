@@ -7,6 +7,7 @@ import {
   toScenarioDocument,
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
+import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { deriveNamesForLegacyNumbers, loadNamesForLegacyNumbers } from '../../protocols/firstReleaseNames.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../protocols/registry.ts'
@@ -60,7 +61,9 @@ export async function resolveLink(
     const hasStrays = built.hasUnmatchedActions || strays.length > 0
     const moved = event === undefined ? stepOffset(link.branches, built.tree, link.branch, cursor) : 0
     return { ...built, scenario, hasUnmatchedActions: hasStrays, branch: link.branch, cursor: cursor + moved, event }
-  } catch {
+  } catch (error) {
+    if (error instanceof UserCodeError)
+      return { ...createLinkError('invalid', error.message), document: toScenarioDocument(written) }
     return createLinkError('invalid', 'The branches (alternative runs) in the link could not be simulated.')
   }
 }

@@ -8,6 +8,7 @@ import styles from './ActionForm.module.css'
 import { type ActionFormField, type ClarifyingQuestion, toActionArguments } from './actionFields.ts'
 import { Button } from './Button.tsx'
 import { useActionFormOpenState } from './openActionForm.ts'
+import { refuseTextLongerThan } from './TooLongNote.tsx'
 
 export interface ActionFormProps {
   label: string
@@ -194,7 +195,16 @@ function FieldInput({ field, id }: { field: Exclude<ActionFormField, { kind: 'se
     )
   }
   if (field.kind === 'text')
-    return <input id={id} name={field.name} defaultValue={field.initial} title={field.hint} maxLength={200} required />
+    return (
+      <input
+        id={id}
+        name={field.name}
+        defaultValue={field.initial}
+        title={field.hint}
+        onInput={refuseTextLongerThan(200)}
+        required
+      />
+    )
   return (
     <input
       id={id}

@@ -39,6 +39,7 @@ export const common = {
   stage: byRole('group', /arrow keys to select a node/),
   nodePanel: (scope: Scope, node: number | string) => scope.locator(`[data-inspected="${node}"]`),
   phoneTab: (scope: Scope, pane: PaneId) => scope.locator(`[data-tab="${pane}"]`),
+  unsavedDraftWarning: (scope: Scope) => scope.getByText('Draft not saved'),
   errorNotices: (scope: Scope) => scope.locator('article[data-kind="error"]'),
   infoNotices: (scope: Scope) => scope.locator('article[data-kind="info"]'),
   aboutRunItem: menuItem('About this run'),

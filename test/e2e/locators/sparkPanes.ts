@@ -20,6 +20,7 @@ export const programEditor = {
   dialog: byRole('dialog', 'Edit the program'),
   code: byRole('textbox', 'Program'),
   run: button('Run this program'),
+  earlierDrafts: byRole('combobox', 'Your earlier drafts'),
   discard: button('Discard changes'),
   errorLine: (scope: Scope) => scope.locator('dialog [data-error-line]'),
 }

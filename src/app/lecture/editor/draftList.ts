@@ -1,3 +1,5 @@
+import { DraftStore } from '../../../store/drafts/DraftStore.ts'
+
 /** One entry in the list of drafts. The menus need only this list, so it is stored separately from the drafts. */
 interface DraftListEntry {
   readonly id: string
@@ -8,23 +10,28 @@ interface DraftListEntry {
   readonly isEdited: boolean
 }
 
-export const DRAFT_LIST_KEY = 'clusterscope.drafts'
+/** The parts of a stored draft. They are not validated yet. */
+interface StoredLectureDraft {
+  /** A valid lecture file, in which texts that are too long are cut. */
+  readonly file?: unknown
+  readonly originalClaims?: unknown
+  /** The whole text of each field that is cut in `file`. */
+  readonly longTexts?: unknown
+}
 
-/** The drafts that the browser refused to store. They stay available until the tab is closed. */
-export const unstoredDrafts = new Map<string, DraftListEntry & { readonly text: string }>()
+export const lectureDrafts = new DraftStore<StoredLectureDraft>('draft.', Object)
+
+/** Holds one value, whose id is ''. */
+export const lectureDraftList = new DraftStore('drafts', (list) =>
+  (list as DraftListEntry[]).filter(({ id, title }) => typeof id === 'string' && typeof title === 'string'),
+)
 
 /** Lists the drafts in this browser, most recently changed first. */
 export function listLectureDrafts(): DraftListEntry[] {
-  return [...unstoredDrafts.values(), ...readStoredDraftList().filter(({ id }) => !unstoredDrafts.has(id))]
-}
-
-export function readStoredDraftList(): DraftListEntry[] {
-  try {
-    const list: DraftListEntry[] = JSON.parse(localStorage.getItem(DRAFT_LIST_KEY) ?? '[]')
-    return list.filter(({ id, title }) => typeof id === 'string' && typeof title === 'string')
-  } catch {
-    return []
-  }
+  // If the storage was full, it may hold a draft without its entry, or an entry without its draft.
+  const ids = new Set(lectureDrafts.listIds())
+  const listed = (lectureDraftList.read('') ?? []).filter(({ id }) => ids.delete(id))
+  return [...listed, ...[...ids].map((id) => ({ id, title: '', isEdited: true }))]
 }
 
 export const formatLectureItemTitle = ({ title }: { readonly title: string }): string => title.trim() || 'Untitled'

@@ -1,17 +1,12 @@
 import { toLectureFile } from '../../../engine/lecture/lecture.ts'
-import { DRAFT_LIST_KEY, listLectureDrafts, readStoredDraftList, unstoredDrafts } from './draftList.ts'
+import { lectureDraftList, lectureDrafts, listLectureDrafts } from './draftList.ts'
 import { draftToLecture, type LectureDraft, listOriginalClaims } from './model/lectureDraft.ts'
+import { cutLongTexts } from './model/longTexts.ts'
 
 /** Each tab remembers its own draft, so that two tabs can edit two lectures. */
 const OPEN_DRAFT_KEY = 'clusterscope.openDraft'
 
-export const storageKeyOfDraft = (id: string): string => `clusterscope.draft.${id}`
-
-const otherEntries = (id: string) => readStoredDraftList().filter((entry) => entry.id !== id)
-
-const warnBeforeUnload = (event: Event) => {
-  if ([...unstoredDrafts.values()].some(({ isEdited }) => isEdited)) event.preventDefault()
-}
+const otherEntries = (id: string) => listLectureDrafts().filter((entry) => entry.id !== id)
 
 /** Stores a draft in the browser. Returns false if the storage is full or blocked. */
 export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): boolean {
@@ -22,38 +17,25 @@ export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): 
     originalTitle: stored?.originalTitle ?? stored?.title ?? draft.title,
     isEdited,
   }
-  const text = JSON.stringify({ file: toLectureFile(draftToLecture(draft)), originalClaims: listOriginalClaims(draft) })
-  try {
-    localStorage.setItem(storageKeyOfDraft(id), text)
-    localStorage.setItem(DRAFT_LIST_KEY, JSON.stringify([entry, ...otherEntries(id)]))
-    unstoredDrafts.delete(id)
-    return true
-  } catch {
-    unstoredDrafts.set(id, { ...entry, text })
-    globalThis.addEventListener?.('beforeunload', warnBeforeUnload)
-    return false
-  }
+  const { lecture, longTexts } = cutLongTexts(draftToLecture(draft))
+  const content = { file: toLectureFile(lecture), originalClaims: listOriginalClaims(draft), longTexts }
+  const isStored = lectureDrafts.write(id, content, isEdited)
+  lectureDraftList.write('', [entry, ...otherEntries(id)], false)
+  return isStored
 }
 
 /** Returns the text of a draft's lecture file, which is not validated yet. Returns undefined if there is none. */
-export function readStoredDraft(id: string): { fileText: string; originalClaims: string[] } | undefined {
-  try {
-    const text = unstoredDrafts.get(id)?.text ?? localStorage.getItem(storageKeyOfDraft(id))
-    const { file, originalClaims } = JSON.parse(text ?? '') as { file: unknown; originalClaims: unknown[] }
-    return { fileText: JSON.stringify(file ?? null), originalClaims: originalClaims.map(String) }
-  } catch {
-    return undefined
-  }
+export function readStoredDraft(
+  id: string,
+): { fileText: string; originalClaims: string[]; longTexts: Record<number, unknown> } | undefined {
+  const { file = null, originalClaims, longTexts } = lectureDrafts.read(id) ?? {}
+  if (!Array.isArray(originalClaims)) return undefined
+  return { fileText: JSON.stringify(file), originalClaims: originalClaims.map(String), longTexts: Object(longTexts) }
 }
 
 export function deleteStoredDraft(id: string): void {
-  unstoredDrafts.delete(id)
-  try {
-    localStorage.removeItem(storageKeyOfDraft(id))
-    localStorage.setItem(DRAFT_LIST_KEY, JSON.stringify(otherEntries(id)))
-  } catch {
-    // The storage is blocked, so the draft was never stored.
-  }
+  lectureDrafts.delete(id)
+  lectureDraftList.write('', otherEntries(id), false)
 }
 
 export function rememberOpenDraft(id: string): void {

@@ -29,6 +29,7 @@ import {
   type LectureDraft,
   locateDraftItem,
 } from './model/lectureDraft.ts'
+import { cutLongTexts } from './model/longTexts.ts'
 
 function describePosition(draft: LectureDraft, id: DraftItemId): string {
   const location = locateDraftItem(draft, id)
@@ -82,8 +83,16 @@ export async function chooseStepToAdd(stop: DraftStop | undefined, urlState = ''
   }
 }
 
+/** Returns whether the draft is a valid lecture. If not, lists the texts that the user must shorten. */
+function confirmTextsFit(draft: LectureDraft): boolean {
+  const { errors } = cutLongTexts(draft)
+  if (errors.length > 0) showErrorNotice('Shorten these texts first', errors, SHOW_UNTIL_NAVIGATION)
+  return errors.length === 0
+}
+
 /** Presents the draft. When presenter mode ends, returns to the editor at the screen that was shown last. */
 export function presentDraft(draft: LectureDraft): void {
+  if (!confirmTextsFit(draft)) return
   presentLecture(draftToLecture(draft))
   if (!useView.getState().presenting) return
   const unsubscribe = useView.subscribe(({ presenting, page }, before) => {
@@ -100,13 +109,17 @@ export function presentDraft(draft: LectureDraft): void {
 }
 
 export function exportDraft(draft: LectureDraft): void {
+  if (!confirmTextsFit(draft)) return
   if (listLectureScreens(draft).length > 0) openLectureExport(draftToLecture(draft))
   else showErrorNotice('This lecture has nothing to export', ['Include at least one stop.'], SHOW_UNTIL_NAVIGATION)
 }
 
 export function saveDraftAsFile(draft: LectureDraft): void {
+  if (!confirmTextsFit(draft)) return
   const name = formatFileName(formatLectureItemTitle(draft))
   downloadFile(name, 'application/json', serializeLecture(draftToLecture(draft)))
 }
 
-export const copyLinkToDraft = (draft: LectureDraft): void => copyLectureLink(draftToLecture(draft))
+export function copyLinkToDraft(draft: LectureDraft): void {
+  if (confirmTextsFit(draft)) copyLectureLink(draftToLecture(draft))
+}

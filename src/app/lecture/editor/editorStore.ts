@@ -2,10 +2,12 @@ import { create } from 'zustand'
 import { serializeLecture } from '../../../engine/lecture/lecture.ts'
 import { parseLectureFile } from '../../../engine/lecture/parseLectureFile.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { createDraftId } from '../../../store/drafts/DraftStore.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { listLectureDrafts } from './draftList.ts'
 import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage.ts'
 import { type DraftItemId, draftToLecture, type LectureDraft, listDraftStops } from './model/lectureDraft.ts'
+import { cutLongTexts } from './model/longTexts.ts'
 
 interface Snapshot {
   readonly draft: LectureDraft
@@ -59,7 +61,7 @@ export function showDraft(draftId: string, draft: LectureDraft, isStored: boolea
 /** Opens a new draft. Every draft that the user has changed stays in the list of drafts. */
 export function startDraft(draft: LectureDraft): void {
   for (const { id, isEdited } of listLectureDrafts()) if (isEdited === false) deleteStoredDraft(id)
-  const draftId = crypto.getRandomValues(new Uint32Array(2)).join('-')
+  const draftId = createDraftId()
   showDraft(draftId, draft, storeDraft(draftId, draft, false))
 }
 
@@ -67,13 +69,16 @@ export function selectDraftItem(selected: DraftItemId): void {
   useLectureEditor.setState({ selected, typedField: undefined })
 }
 
-/** Applies an edit, unless the result would be an invalid lecture file. Returns whether the draft changed. */
+/**
+ * Applies an edit, unless the result would be an invalid lecture file. A text that is too long is accepted, so that the
+ * user can shorten it. Returns whether the draft changed.
+ */
 export function editDraft(change: (draft: LectureDraft) => LectureDraft, options: EditOptions = {}): boolean {
   const { draft, selected, undoStack, typedField } = useLectureEditor.getState()
   if (draft === undefined) return false
   const changed = change(draft)
   if (changed === draft) return false
-  const parsed = parseLectureFile(serializeLecture(draftToLecture(changed)))
+  const parsed = parseLectureFile(serializeLecture(cutLongTexts(draftToLecture(changed)).lecture))
   if (!parsed.ok) {
     showErrorNotice('This change exceeds a limit of lecture files', formatErrorLines(parsed.errors))
     return false

@@ -7,11 +7,12 @@ import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showLoadErrorNotice, useNotices
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadBuiltInLecture, readLectureText } from '../loadLecture.ts'
-import { formatLectureItemTitle, listLectureDrafts, unstoredDrafts } from './draftList.ts'
+import { formatLectureItemTitle, lectureDrafts, listLectureDrafts } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
-import { deleteStoredDraft, findLastOpenDraft, readStoredDraft, storageKeyOfDraft } from './draftStorage.ts'
+import { deleteStoredDraft, findLastOpenDraft, readStoredDraft } from './draftStorage.ts'
 import { showDraft, startDraft, useLectureEditor } from './editorStore.ts'
 import { createLectureDraft, EMPTY_LECTURE } from './model/lectureDraft.ts'
+import { restoreLongTexts } from './model/longTexts.ts'
 
 /** UTF-8 needs up to 3 bytes for each character that the limit counts. */
 const MAX_FILE_BYTES = 3 * LECTURE_LIMITS.characters
@@ -24,8 +25,10 @@ async function loadStoredDraft(id: string): Promise<boolean> {
     return false
   }
   const read = await readLectureText(stored.fileText)
-  if (read.ok) showDraft(id, createLectureDraft(read.lecture, stored.originalClaims), !unstoredDrafts.has(id))
-  else {
+  if (read.ok) {
+    const draft = createLectureDraft(restoreLongTexts(read.lecture, stored.longTexts), stored.originalClaims)
+    showDraft(id, draft, !lectureDrafts.isUnsaved(id))
+  } else {
     const run = () => downloadFile('draft.json', 'application/json', stored.fileText)
     const action = { label: 'Save the draft as a file', run }
     showErrorNotice('Could not open the draft', formatErrorLines(read.errors), { action })
@@ -33,15 +36,14 @@ async function loadStoredDraft(id: string): Promise<boolean> {
   return read.ok
 }
 
-/** Without this, the next edit in this tab would overwrite the changes that another tab made to the same draft. */
-function reloadDraftFromOtherTab({ key, newValue }: StorageEvent): void {
-  const { draftId, isStored } = useLectureEditor.getState()
-  if (isStored && key === storageKeyOfDraft(draftId) && newValue !== null) void loadStoredDraft(draftId)
-}
+let stopWatchingOtherTabs: (() => void) | undefined
 
 /** Makes sure that the editor has a draft: the last one that was open, or else an empty lecture. */
 export async function ensureOpenDraft(): Promise<void> {
-  addEventListener('storage', reloadDraftFromOtherTab)
+  stopWatchingOtherTabs?.()
+  stopWatchingOtherTabs = lectureDrafts.watchOtherTabs((id) => {
+    if (id === useLectureEditor.getState().draftId) void loadStoredDraft(id)
+  })
   if (useLectureEditor.getState().draft !== undefined) return
   const id = findLastOpenDraft()
   if (id === undefined || !(await loadStoredDraft(id))) startDraft(createLectureDraft(EMPTY_LECTURE))

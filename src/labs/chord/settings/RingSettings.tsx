@@ -4,6 +4,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
+import { refuseTextLongerThan } from '../../../ui/controls/TooLongNote.tsx'
 import { sortRingIds } from '../model/ringSnapshot.ts'
 import { createStableRingScenario, parseNodeList } from './customRing.ts'
 import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
@@ -65,7 +66,7 @@ function Fields({ opened: { scenario, frame } }: { opened: LoadedRun }) {
         autoComplete="off"
         spellCheck={false}
         enterKeyHint="go"
-        maxLength={5000}
+        onInput={refuseTextLongerThan(5000)}
         aria-invalid={draft?.error !== undefined}
         aria-describedby={`${id}-error`}
         // The error stays while the user types, so that the controls below do not move under the pointer.

@@ -1,11 +1,12 @@
-import { useLayoutEffect, useMemo, useState } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useSession } from '../../../store/session/session.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { userManualUrl } from '../../../ui/manualUrl.ts'
 import { ProtocolDraftOffer, ProtocolExamplesMenu, ProtocolFileMenu } from './draftAndFileControls.tsx'
-import { editProtocolText, hasRunStoppedEarly, syncEditorWithRun, useProtocolEditor } from './editorStore.ts'
+import { useProtocolEditor } from './editorState.ts'
+import { editProtocolText, followOtherTabs, hasRunStoppedEarly, syncEditorWithRun } from './editorStore.ts'
 import { exampleNameOf, protocolSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
 import styles from './ProtocolEditor.module.css'
 import { ProtocolEditorStatus } from './ProtocolEditorStatus.tsx'
@@ -25,6 +26,7 @@ export function ProtocolEditor() {
   const stoppedRecording = opened && hasRunStoppedEarly(opened) ? opened.recording : undefined
   // biome-ignore lint/correctness/useExhaustiveDependencies: the function reads these values from the session
   useLayoutEffect(syncEditorWithRun, [example, source, stoppedRecording])
+  useEffect(followOtherTabs, [])
   const { text, error, example: shownExample } = useProtocolEditor()
   const [jump, setJump] = useState<{ readonly to: unknown }>()
   const [jumpTarget, setJumpTarget] = useState<{ readonly line: number }>()

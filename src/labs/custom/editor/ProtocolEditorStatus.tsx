@@ -1,7 +1,7 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
-import { useProtocolEditor } from './editorStore.ts'
+import { useProtocolEditor } from './editorState.ts'
 import styles from './ProtocolEditor.module.css'
 
 interface ProtocolEditorStatusProps {
@@ -12,7 +12,7 @@ interface ProtocolEditorStatusProps {
 
 /** Says whether the figure shows the code in the editor. */
 export function ProtocolEditorStatus({ opened, onShowError, onShowLine }: ProtocolEditorStatusProps) {
-  const { text, runSource, error, leftOut, isDraftSaved } = useProtocolEditor()
+  const { text, runSource, error, leftOut, isDraftSaved, draft } = useProtocolEditor()
   const skipped = leftOut?.of === opened.scenario ? leftOut.all.length - opened.scenario.actions.length : 0
   const language = error && detectOtherLanguage(text)
   const state = error ? 'error' : text === runSource ? 'current' : 'pending'
@@ -45,12 +45,16 @@ export function ProtocolEditorStatus({ opened, onShowError, onShowLine }: Protoc
             {language && `This looks like ${language}, but a protocol must be JavaScript. `}
             {text === runSource
               ? 'The run stops at this error.'
-              : 'The figure and shared links show the last run without errors.'}
+              : draft?.refusedScenario
+                ? 'The figure shows an example until your code runs.'
+                : 'The figure and shared links show the last run without errors.'}
           </>
         )}
         {skipped > 0 &&
           ` This run leaves out ${formatCount(skipped, 'action')} for nodes or commands that the code no longer has.`}
-        {!isDraftSaved && <b> The browser cannot save your draft. Download it from the File menu.</b>}
+        {!isDraftSaved && (
+          <b> Draft not saved: the browser’s storage is full or blocked. Download it from the File menu.</b>
+        )}
       </span>
     </p>
   )

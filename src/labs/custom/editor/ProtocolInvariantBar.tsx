@@ -9,6 +9,8 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSidebar } from '../../../store/sidebar.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
+import { useProtocolEditor } from './editorState.ts'
+import { useHasUnrunEdit } from './editorVisibility.ts'
 import styles from './ProtocolEditor.module.css'
 import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
 
@@ -29,10 +31,15 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
     },
   }))
   const [first, second] = items
+  const hasUnrunEdit = useHasUnrunEdit()
+  // A check that starts before an edit has run is hidden, and starts again with the new code.
+  const cannotCheck = useProtocolEditor(({ error }) => error !== undefined) && hasUnrunEdit
   return (
     <div className={styles.invariants} data-shows-sidebar={isSidebarWanted || hasPanel || undefined}>
-      <RunVerdict opened={opened} />
-      {second !== undefined ? (
+      {hasUnrunEdit ? <p>{cannotCheck && 'Fix the error to check your code.'}</p> : <RunVerdict opened={opened} />}
+      {cannotCheck ? (
+        <Button disabled>{CHECK_LABEL}</Button>
+      ) : second !== undefined ? (
         <ProtocolEditorMenu label={CHECK_LABEL} weight="solid" getSections={() => ({ 'Invariant to check': items })} />
       ) : (
         first && (
@@ -63,7 +70,11 @@ function RunVerdict({ opened: { protocol, scenario, recording, isRecording, fram
     <p data-run-verdict={violation ? 'violated' : 'holds'}>
       <InvariantStatusIcon state={violation ? 'violated' : 'holds'} />
       {violation === undefined ? (
-        'No violation in this run'
+        recording.complete ? (
+          'No violation in this run'
+        ) : (
+          'No violation before this run stopped'
+        )
       ) : (
         <button type="button" className={styles.violation} onClick={() => usePlayer.getState().seek(violation.step)}>
           {violation.property.label} is violated at step {formatStepNumber(recording, violation.step)}

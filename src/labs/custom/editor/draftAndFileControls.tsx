@@ -5,12 +5,13 @@ import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../../..
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
-import { openProtocolDraft, resetProtocolToExample, useProtocolEditor } from './editorStore.ts'
+import { useProtocolEditor } from './editorState.ts'
+import { openProtocolDraft, resetProtocolToExample } from './editorStore.ts'
 import { exampleNameOf, exampleSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
 import { openProtocolFile } from './openProtocolFile.ts'
 import styles from './ProtocolEditor.module.css'
 import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
-import { deleteProtocolDraft, listProtocolDrafts, type ProtocolDraft, saveProtocolDraft } from './protocolDrafts.ts'
+import { listProtocolDrafts, type ProtocolDraft, protocolDrafts, saveProtocolDraft } from './protocolDrafts.ts'
 import { PROTOCOL_EXAMPLES } from './protocolExamples.ts'
 
 /** Larger files are not read. A protocol's own limit is lower. */
@@ -93,7 +94,7 @@ export function ProtocolDraftOffer({ opened }: { opened: LoadedRun }) {
     refresh()
   }
   const remove = () => {
-    deleteProtocolDraft(draft)
+    protocolDrafts.delete(draft.id)
     refresh()
     showInfoNotice('Deleted the draft', [], { action: { label: 'Undo', run: restore } })
   }

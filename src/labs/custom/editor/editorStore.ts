@@ -1,5 +1,4 @@
-import { create } from 'zustand'
-import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { stopPlayback } from '../../../store/player/player.ts'
@@ -10,45 +9,20 @@ import { CODE_EDIT_NAME } from '../../../store/session/undoHistory.ts'
 import { formatLink } from '../../../store/url/link.ts'
 import { useView } from '../../../store/view.ts'
 import { withProtocolSource } from './editedScenario.ts'
+import { type ProtocolEditorState, useProtocolEditor } from './editorState.ts'
 import { exampleNameOf, exampleSourceOf, protocolSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
 import {
   createProtocolDraft,
-  deleteProtocolDraft,
   listProtocolDrafts,
   type ProtocolDraft,
+  protocolDraftOfTab,
+  protocolDrafts,
   saveProtocolDraft,
 } from './protocolDrafts.ts'
 import { protocolTitleOf } from './protocolExamples.ts'
 
 /** The protocol runs again after the user has stopped typing for this time. */
 const RERUN_DELAY_ms = 450
-
-interface ProtocolEditorState {
-  /** The example and the code of the run that the editor belongs to. */
-  readonly example: string | undefined
-  readonly runSource: string | undefined
-  readonly text: string
-  /** The draft that `text` is saved in. Undefined until the user types. */
-  readonly draft: ProtocolDraft | undefined
-  readonly isDraftSaved: boolean
-  /** The reason why `text` does not run. */
-  readonly error: UserCodeError | undefined
-  /**
-   * Set if an edit left out actions that name a missing node or command. The next edit tries `all` actions again,
-   * because the user may be halfway through retyping a name.
-   */
-  readonly leftOut: { readonly of: Scenario; readonly all: readonly ScenarioAction[] } | undefined
-}
-
-export const useProtocolEditor = create<ProtocolEditorState>()(() => ({
-  example: undefined,
-  runSource: undefined,
-  text: '',
-  draft: undefined,
-  isDraftSaved: true,
-  error: undefined,
-  leftOut: undefined,
-}))
 
 const { getState, setState } = useProtocolEditor
 
@@ -68,17 +42,54 @@ export function syncEditorWithRun(): void {
   if (run === undefined) return
   if (!belongsTo(run, getState())) {
     const runSource = protocolSourceOf(run.scenario)
-    const draft = listProtocolDrafts().find((draft) => !draft.isSetAside && belongsTo(run, draft))
+    const drafts = listProtocolDrafts().filter(({ isSetAside }) => !isSetAside)
+    const last = protocolDraftOfTab.read('')
+    const draft =
+      drafts.find(({ id }) => id === last?.id && belongsTo(run, last)) ?? drafts.find((draft) => belongsTo(run, draft))
     const text = draft?.text ?? runSource
-    setState({ example: exampleNameOf(run), runSource, text, draft, error: undefined, isDraftSaved: true })
+    const isDraftSaved = draft === undefined || !protocolDrafts.isUnsaved(draft.id)
+    setState({
+      example: exampleNameOf(run),
+      runSource,
+      text,
+      draft,
+      error: undefined,
+      isDraftSaved,
+      isFromOtherTab: false,
+    })
   }
+  // Another tab may have changed the draft while the editor was closed.
+  showDraftOfOtherTab(getState().draft?.id ?? '')
   scheduleRerun()
 }
+
+/** Shows the changes that other tabs make to the code in the editor, until the returned function is called. */
+export const followOtherTabs = (): (() => void) =>
+  protocolDrafts.watchOtherTabs((id) => showDraftOfOtherTab(id) && scheduleRerun())
+
+/** Returns whether the text in the editor has changed. */
+function showDraftOfOtherTab(id: string): boolean {
+  const [run, changed, { draft, text }] = [getOpenProtocolRun(), protocolDrafts.read(id), getState()]
+  if (run === undefined || changed === undefined || changed.isSetAside) return false
+  if (draft === undefined ? !belongsTo(run, changed) : draft.id !== id) return false
+  if (changed.text === text) return false
+  setState({ text: changed.text, draft: changed, isFromOtherTab: true })
+  rememberDraftOfTab()
+  return true
+}
+
+function rememberDraftOfTab(): void {
+  const { draft, example = '', runSource = '' } = getState()
+  if (draft !== undefined) protocolDraftOfTab.write('', { id: draft.id, example, runSource }, false)
+}
+
+export const linkToRun = (scenario: Scenario, builtIn: string | undefined): string =>
+  formatLink({ source: { builtIn }, scenario, tree: { branches: [] }, branch: 0, cursor: 0 }) ?? '/custom/custom-new'
 
 export function editProtocolText(text: string): void {
   // Otherwise the editor would close when the code equals a lesson's code again.
   setProtocolEditorOpen(true)
-  setState({ text })
+  setState({ text, isFromOtherTab: false })
   saveTextAsDraft()
   scheduleRerun()
 }
@@ -89,16 +100,16 @@ function saveTextAsDraft(): void {
   const { text, draft: before } = getState()
   const runSource = protocolSourceOf(run.scenario)
   if (text === runSource && text === exampleSourceOf(run)) {
-    if (before !== undefined) deleteProtocolDraft(before)
+    if (before !== undefined) protocolDrafts.delete(before.id)
     setState({ draft: undefined, isDraftSaved: true })
     return
   }
-  const link = { source: run.source, scenario: run.scenario, tree: { branches: [] }, branch: 0, cursor: 0 }
-  const changed = { text, runSource, runPath: formatLink(link) ?? '/custom/custom-new' }
+  const changed = { text, runSource, runPath: linkToRun(run.scenario, run.source.builtIn) }
   const draft = before
     ? { ...before, ...changed, savedAt_ms: Date.now() }
     : createProtocolDraft({ ...changed, example: exampleNameOf(run), title: protocolTitleOf(run) })
   setState({ draft, isDraftSaved: saveProtocolDraft(draft) })
+  rememberDraftOfTab()
 }
 
 function scheduleRerun(): void {
@@ -126,6 +137,9 @@ function showError(thrown: unknown, signal: AbortSignal): void {
 
 /** Returns the scenario that new code runs in. */
 function scenarioToEdit(run: LoadedRun): Scenario {
+  const refused = getState().draft?.refusedScenario
+  // `withProtocolSource` validates the stored scenario.
+  if (refused !== undefined) return refused as unknown as Scenario
   const { origin, scenario: shown } = run.tree.branch(run.branch)
   // A counterexample fixes the order of the old code's events, so the new code starts from the run before the check.
   const scenario = origin?.way === undefined ? shown : run.scenario
@@ -150,9 +164,11 @@ async function rerun(signal: AbortSignal, undoName: string): Promise<void> {
     setState({ runSource: text, error: undefined })
     const [problem] = useSession.getState().edit(() => edited, undefined, undoName)
     if (problem !== undefined) throw new Error(problem.text)
+    setState(({ draft }) => ({ draft: draft && { ...draft, refusedScenario: undefined } }))
     const of = useSession.getState().opened?.scenario
     setState({ leftOut: of && edited.actions.length < before.actions.length ? { of, all: before.actions } : undefined })
-    saveTextAsDraft()
+    if (getState().isFromOtherTab) rememberDraftOfTab()
+    else saveTextAsDraft()
   } catch (thrown) {
     if (!signal.aborted) setState({ runSource })
     showError(thrown, signal)
@@ -168,8 +184,9 @@ export function resetProtocolToExample(): void {
     if (draft.example === exampleNameOf(run) && draft.runSource === text)
       saveProtocolDraft({ ...draft, isSetAside: true })
   }
+  protocolDraftOfTab.delete('')
   setProtocolEditorOpen(true)
-  setState({ text, draft: undefined, error: undefined, isDraftSaved: true })
+  setState({ text, draft: undefined, error: undefined, isDraftSaved: true, isFromOtherTab: false })
   pendingRerun?.abort()
   pendingRerun = new AbortController()
   if (text !== getState().runSource) void rerun(pendingRerun.signal, 'the example’s code')
@@ -178,6 +195,7 @@ export function resetProtocolToExample(): void {
 /** Opens the draft's last run, with the draft in the editor. */
 export function openProtocolDraft(draft: ProtocolDraft): void {
   saveProtocolDraft({ ...draft, isSetAside: false, savedAt_ms: Date.now() })
+  protocolDraftOfTab.delete('')
   setProtocolEditorOpen(true, draft.example)
   const run = getOpenProtocolRun()
   pendingRerun?.abort()

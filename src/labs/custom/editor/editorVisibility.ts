@@ -5,7 +5,9 @@ import { storageUnlessEmbedded } from '../../../store/embedded.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type SessionSnapshot } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
 import { customContents } from '../contents.ts'
+import { useProtocolEditor } from './editorState.ts'
 
 export const protocolSourceOf = ({ config }: { readonly config: unknown }): string => (config as CustomConfig).source
 
@@ -45,4 +47,19 @@ export function useIsProtocolEditorOpen(): boolean {
   const isOtherLesson = useSession(({ opened }) => example === '' && opened?.scenario.beats !== undefined)
   const isOpenByDefault = (isOwnCode && !isOtherLesson) || example === customContents.blankScenario
   return useEditorChoices(({ isOpen }) => isOpen[example]) ?? isOpenByDefault
+}
+
+/** Whether the editor, open or not, holds a change of the run's code that has not run. */
+export function useHasUnrunEdit(): boolean {
+  const example = useSession(({ opened }) => exampleNameOf(opened))
+  const source = useSession(({ opened }) => opened && protocolSourceOf(opened.scenario))
+  return useProtocolEditor(
+    (editor) => editor.example === example && editor.runSource === source && editor.text !== source,
+  )
+}
+
+/** Whether the screen shows other code than the run's. A verdict on the run would seem to be about that code. */
+export function useIsEditorAheadOfRun(): boolean {
+  const [hasUnrunEdit, isOpen] = [useHasUnrunEdit(), useIsProtocolEditorOpen()]
+  return useView(({ presenting, page }) => !presenting && page === undefined) && isOpen && hasUnrunEdit
 }

@@ -1,7 +1,9 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { PROTOCOL_LIMITS } from '../../../protocols/custom/runtime/limits.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
+import type { StandInForRefusedCode } from '../../lab.ts'
 import { customContents } from '../contents.ts'
-import { openProtocolDraft } from './editorStore.ts'
+import { linkToRun, openProtocolDraft } from './editorStore.ts'
 import { protocolSourceOf } from './editorVisibility.ts'
 import { createProtocolDraft, listProtocolDrafts } from './protocolDrafts.ts'
 
@@ -23,4 +25,30 @@ export async function openProtocolFile(name: string, content: string): Promise<r
       createProtocolDraft({ example, title: name, text, runSource, runPath: `/custom/${example}` }),
   )
   return []
+}
+
+const STAND_IN_HEADING = '// This example runs until the code in the editor has no error.\n'
+
+/** Prepares the code of a refused scenario as a new draft. The stand-in is the blank protocol. */
+export async function prepareRefusedProtocol(refused: Scenario): Promise<StandInForRefusedCode | undefined> {
+  const blank = await loadBuiltInScenario(customContents.blankScenario)
+  if (!blank.ok) return undefined
+  const [source, runSource] = [protocolSourceOf(refused), STAND_IN_HEADING + protocolSourceOf(blank.scenario)]
+  const title = refused.title || 'Your protocol'
+  const scenario = {
+    ...blank.scenario,
+    title: 'Example in place of your code',
+    summary: '',
+    config: { source: runSource },
+  }
+  const runPath = linkToRun(scenario, undefined)
+  const drafts = listProtocolDrafts()
+  // A draft of an earlier release may belong to the refused code. This is the only way to open that draft.
+  const edited = drafts.find((draft) => !draft.isSetAside && draft.runSource === source)
+  const text = (edited?.text ?? source).replace(/\r\n?/g, '\n')
+  const draft =
+    drafts.find((draft) => draft.text === text && draft.runSource === runSource) ??
+    createProtocolDraft({ example: '', title, text, runSource, runPath })
+  const refusedScenario = { ...refused, actions: [...refused.actions] }
+  return { scenario, showEditor: () => openProtocolDraft({ ...draft, refusedScenario }) }
 }

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { createDraftId, DraftStore } from '../../../store/drafts/DraftStore.ts'
 
 const draftSchema = v.object({
   id: v.string(),
@@ -11,6 +12,8 @@ const draftSchema = v.object({
   runSource: v.string(),
   /** The URL after `#` that opens that run. */
   runPath: v.pipe(v.string(), v.startsWith('/custom/')),
+  /** The file or link that the code came from, until the code runs. The code then runs with its settings and actions. */
+  refusedScenario: v.optional(v.looseObject({ actions: v.array(v.unknown()) })),
   /** Set by "Reset to the example". The editor then shows the draft only on request. */
   isSetAside: v.boolean(),
   savedAt_ms: v.number(),
@@ -19,54 +22,29 @@ const draftSchema = v.object({
 /** Code that the user has typed. Only further typing replaces it: no link, file or example does. */
 export type ProtocolDraft = Readonly<v.InferOutput<typeof draftSchema>>
 
-/** Each draft has its own key, so that two browser tabs do not overwrite each other's drafts. */
-const KEY_PREFIX = 'clusterscope.protocolDraft.'
+export const protocolDrafts = new DraftStore<ProtocolDraft>('protocolDraft.', v.parser(draftSchema))
 
-/** The drafts that the browser's storage has refused. They last until the page is closed. */
-const unsavedDrafts = new Map<string, ProtocolDraft>()
-
-function readStoredDraft(key: string): ProtocolDraft[] {
-  try {
-    return [v.parse(draftSchema, JSON.parse(localStorage.getItem(key) ?? ''))]
-  } catch {
-    return []
-  }
-}
-
-function listStorageKeys(): string[] {
-  try {
-    return Object.keys(localStorage).filter((key) => key.startsWith(KEY_PREFIX))
-  } catch {
-    return []
-  }
-}
+/**
+ * The draft and the run that this tab showed last, under the id ''. A draft names only the run of the tab that saved
+ * it, and two tabs can show one draft beside different runs.
+ */
+export const protocolDraftOfTab = new DraftStore(
+  'openProtocolDraft',
+  v.parser(v.pick(draftSchema, ['id', 'example', 'runSource'])),
+  () => sessionStorage,
+)
 
 /** Returns all drafts, newest first. */
 export function listProtocolDrafts(): ProtocolDraft[] {
-  const stored = listStorageKeys().flatMap(readStoredDraft)
-  return [...stored.filter(({ id }) => !unsavedDrafts.has(id)), ...unsavedDrafts.values()].sort(
-    (a, b) => b.savedAt_ms - a.savedAt_ms,
-  )
+  return protocolDrafts
+    .listIds()
+    .flatMap((id) => protocolDrafts.read(id) ?? [])
+    .sort((a, b) => b.savedAt_ms - a.savedAt_ms)
 }
 
 /** Returns whether the draft will survive a reload. */
-export function saveProtocolDraft(draft: ProtocolDraft): boolean {
-  try {
-    localStorage.setItem(KEY_PREFIX + draft.id, JSON.stringify(draft))
-    unsavedDrafts.delete(draft.id)
-    return true
-  } catch {
-    unsavedDrafts.set(draft.id, draft)
-    return false
-  }
-}
-
-export function deleteProtocolDraft({ id }: ProtocolDraft): void {
-  unsavedDrafts.delete(id)
-  if (listStorageKeys().includes(KEY_PREFIX + id)) localStorage.removeItem(KEY_PREFIX + id)
-}
+export const saveProtocolDraft = (draft: ProtocolDraft): boolean => protocolDrafts.write(draft.id, draft)
 
 export function createProtocolDraft(fields: Omit<ProtocolDraft, 'id' | 'isSetAside' | 'savedAt_ms'>): ProtocolDraft {
-  const id = crypto.getRandomValues(new Uint32Array(2)).join('-')
-  return { ...fields, id, isSetAside: false, savedAt_ms: Date.now() }
+  return { ...fields, id: createDraftId(), isSetAside: false, savedAt_ms: Date.now() }
 }

@@ -7,6 +7,7 @@ import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSa
 import type { ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomConfig, CustomNodeState } from '../../../protocols/custom/state.ts'
 import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import { useIsEditorAheadOfRun } from '../editor/editorVisibility.ts'
 import { buildNodeCards, type NodeCard } from './nodeCards.ts'
 
 export interface CustomViewModel {
@@ -25,6 +26,7 @@ export interface CustomViewModel {
 /** Returns the view model of the open run, or undefined if the run belongs to another lab. */
 export function useCustomViewModel(): CustomViewModel | undefined {
   const run = useTypedLabRun<CustomNodeState, CustomConfig>('custom')
+  const hidesVerdicts = useIsEditorAheadOfRun()
   const source = run?.config.source
   const module = useMemo(() => (source === undefined ? undefined : loadProtocolModule(source)), [source])
   return useMemo(() => {
@@ -37,11 +39,11 @@ export function useCustomViewModel(): CustomViewModel | undefined {
       module,
       cards: buildNodeCards(frame, module),
       violatedInvariants: frame.verdicts.flatMap((verdict, index) =>
-        outcomeOfVerdict(verdict) === 'violated'
+        !hidesVerdicts && outcomeOfVerdict(verdict) === 'violated'
           ? (propertySuiteOf(protocol, run.scenario).properties[index]?.label ?? [])
           : [],
       ),
       formatLabel: (message) => protocol.label(message),
     }
-  }, [run, module])
+  }, [run, module, hidesVerdicts])
 }

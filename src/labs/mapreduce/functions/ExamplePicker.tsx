@@ -1,11 +1,12 @@
+import type { EarlierDraft } from '../../../store/drafts/CodeDraftStore.ts'
+import { EarlierDraftOptions } from '../../../ui/code-editor/EarlierDraftOptions.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { type DraftExample, findExampleOfDraft } from './draftExamples.ts'
 import type { JobEditorDraft } from './jobDraft.ts'
-import type { EarlierJobDraft } from './jobDraftStorage.ts'
 
 interface ExamplePickerProps {
   readonly examples: readonly DraftExample[]
-  readonly earlierDrafts: readonly EarlierJobDraft[]
+  readonly earlierDrafts: readonly EarlierDraft<JobEditorDraft>[]
   readonly draft: JobEditorDraft
   onChoose(draft: JobEditorDraft): void
 }
@@ -37,11 +38,7 @@ export function ExamplePicker({ examples, earlierDrafts, draft, onChoose }: Exam
         <optgroup label="With their own input files">{options(true)}</optgroup>
         {earlierDrafts.length > 0 && (
           <optgroup label="Your earlier drafts">
-            {earlierDrafts.map(({ savedAt }, index) => (
-              <option key={index} value={index}>
-                Draft of {savedAt.toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' })}
-              </option>
-            ))}
+            <EarlierDraftOptions drafts={earlierDrafts} />
           </optgroup>
         )}
       </select>

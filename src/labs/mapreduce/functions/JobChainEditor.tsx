@@ -4,6 +4,7 @@ import { JOB_LIMITS, type UserJob } from '../../../protocols/mapreduce/jobSchema
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { TooLongNote } from '../../../ui/controls/TooLongNote.tsx'
 import type { DraftFunctionError } from './checkDraft.ts'
 import { FunctionField } from './FunctionField.tsx'
 import {
@@ -15,8 +16,7 @@ import {
   type OptionalFunctionName,
   STARTING_CODE,
 } from './functionTemplates.ts'
-import type { JobEditorDraft } from './jobDraft.ts'
-import type { EditJobDraft } from './useJobDraft.ts'
+import type { EditJobDraft, JobEditorDraft } from './jobDraft.ts'
 
 interface JobChainEditorProps {
   readonly draft: JobEditorDraft
@@ -108,11 +108,12 @@ export function JobChainEditor({
             <input
               type="text"
               placeholder="Optional"
-              maxLength={JOB_LIMITS.jobName}
+              aria-invalid={(job.name ?? '').length > JOB_LIMITS.jobName}
               value={job.name ?? ''}
               onChange={({ target }) => setFields({ name: target.value })}
             />
           </label>
+          <TooLongNote text={job.name ?? ''} maxLength={JOB_LIMITS.jobName} />
           <Button weight="quiet" onClick={removeJob}>
             Remove this job
           </Button>

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
@@ -8,6 +8,7 @@ import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
 import { readChosenInputFiles, withInputFile } from '../../../ui/code-editor/inputFileDrafts.ts'
+import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { checkDraft, type DraftError } from './checkDraft.ts'
 import { downloadHadoopBundle } from './downloadHadoopBundle.ts'
@@ -17,23 +18,28 @@ import { JobChainEditor } from './JobChainEditor.tsx'
 import {
   applyDraftToScenario,
   draftOfConfig,
+  type EditJobDraft,
   inputFilesOfScenario,
   isSameDraft,
   type JobEditorDraft,
 } from './jobDraft.ts'
-import { keepAsEarlierJobDraft, listEarlierJobDrafts } from './jobDraftStorage.ts'
-import { type EditJobDraft, useJobDraft } from './useJobDraft.ts'
+import { jobDraftIdOf, openJobDrafts } from './jobDraftStorage.ts'
 
 /** The editor for a job's functions and input files. The run changes only when the edited job works. */
 export function JobEditorDialog({ onClose }: { onClose(): void }) {
   const scenario = useSession((session) => session.opened?.scenario)
-  return scenario && <JobEditor scenario={scenario} onClose={onClose} />
+  return (
+    scenario && (
+      <JobEditor key={jobDraftIdOf(scenario.config as MapReduceConfig)} scenario={scenario} onClose={onClose} />
+    )
+  )
 }
 
 function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void }) {
   const config = scenario.config as MapReduceConfig
-  const { draft, removal, isStored, ...drafts } = useJobDraft(config)
-  const [earlierDrafts, setEarlierDrafts] = useState(listEarlierJobDrafts)
+  const [store] = useState(openJobDrafts)
+  const drafts = useCodeDraft(store, jobDraftIdOf(config), draftOfConfig(config))
+  const { draft, earlierDrafts, removal, storageWarning } = drafts
   const [wantedJob, selectJob] = useState(0)
   const [error, setError] = useState<DraftError>()
   const [isChecking, setChecking] = useState(false)
@@ -56,8 +62,7 @@ function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void 
     drafts.edit(change, removed)
   }
   const replace = (next: JobEditorDraft, removed?: string) => {
-    if (isEdited && findExampleOfDraft(examples, draft) === undefined) keepAsEarlierJobDraft(draft)
-    setEarlierDrafts(listEarlierJobDrafts())
+    if (isEdited && findExampleOfDraft(examples, draft) === undefined) drafts.keepAsEarlier()
     setError(undefined)
     selectJob(0)
     edit(() => next, removed)
@@ -85,10 +90,16 @@ function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void 
     if (found === undefined) onSuccess()
     else if (found.kind === 'function') selectJob(found.job)
   }
+  // A file or link may hold a job whose code fails. The editor then marks that error at once.
+  const showErrorOfRun = useEffectEvent(() => {
+    const { opened } = useSession.getState()
+    const failure = opened?.protocol.progress?.userCodeFailure?.(opened.recording.frame(opened.length))
+    if (failure !== undefined && !isEdited) void ifDraftWorks(() => {})
+  })
+  useEffect(() => showErrorOfRun(), [])
   const run = () => {
     // With other input, the steps of the new run are unrelated to the current step.
-    editScenario('functions', applyDraft, draft.files === undefined ? undefined : 0)
-    drafts.forget()
+    drafts.finish(() => editScenario('functions', applyDraft, draft.files === undefined ? undefined : 0))
     onClose()
   }
   const download = () =>
@@ -158,7 +169,7 @@ function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void 
               {removal.message} <Button onClick={removal.undo}>Undo</Button>
             </>
           ) : (
-            !isStored && 'The browser cannot store all of this draft. Run it before you reload the page.'
+            storageWarning
           )}
         </p>
       </footer>

@@ -6,6 +6,7 @@ import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import type { UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import type { InputFileDraft } from '../../../ui/code-editor/inputFileDrafts.ts'
+import type { EditCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { createScenarioFromInput } from '../textScenario.ts'
 import { OPTIONAL_FUNCTIONS, wordCountFunctions } from './functionTemplates.ts'
 
@@ -18,6 +19,8 @@ export interface JobEditorDraft {
   /** True if the jobs keep their combine functions without running them. */
   readonly isCombinerOff?: boolean | undefined
 }
+
+export type EditJobDraft = EditCodeDraft<JobEditorDraft>
 
 const serializeDraft = ({ jobs, files, partitioner, isCombinerOff }: JobEditorDraft): string =>
   JSON.stringify([jobs, files, partitioner, isCombinerOff])

@@ -9,6 +9,7 @@ import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { SparkActionBar } from '../controls/SparkActionBar.tsx'
 import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
+import { RequestedProgramEditor } from '../editor/ProgramEditorButton.tsx'
 import { layOutSparkMessages, layOutSparkNodes } from '../layout/clusterRow.ts'
 import { layOutLineage } from '../layout/lineageLayout.ts'
 import { buildLineageModel, buildLineageOutline } from '../model/lineageModel.ts'
@@ -29,7 +30,14 @@ const SIZING: FigureSizingRule = ({ presenting, isPhone }) => ({
 /** The figure of the Spark lab: the lineage graph above the driver and the executors. */
 export function LineageStage() {
   const run = useTypedLabRun<SparkState>('spark')
-  return run && <Stage run={run} />
+  return (
+    run && (
+      <>
+        <Stage run={run} />
+        <RequestedProgramEditor />
+      </>
+    )
+  )
 }
 
 function Stage({ run: { frame, recording, length } }: { run: RunWithLabTypes<SparkState, unknown> }) {

@@ -1,7 +1,13 @@
-import { lazy, Suspense, useState } from 'react'
+import { lazy, Suspense, useEffect, useState } from 'react'
+import { create } from 'zustand'
+import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { isEmbedded } from '../../../store/embedded.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
+import { recordTrialRun } from '../../../store/session/trialRun.ts'
+import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { programDrafts } from './programDrafts.ts'
 
 const LazyEditor = lazy(async () => ({ default: (await import('./ProgramEditorDialog.tsx')).ProgramEditorDialog }))
 
@@ -22,5 +28,43 @@ export function ProgramEditorButton({ label }: { label: string }) {
       </Button>
       <Suspense>{edited && <LazyEditor scenario={edited} onClose={() => setEdited(undefined)} />}</Suspense>
     </>
+  )
+}
+
+/** The program of the scenario whose editor must open and show the error of its draft. */
+export const useProgramEditorRequest = create<string | undefined>()(() => undefined)
+
+/** Shows the editor on request, and when the run of a file or link stops at an error in its program. */
+export function RequestedProgramEditor() {
+  const requested = useProgramEditorRequest()
+  const scenario = useSession(({ opened }) => opened?.scenario)
+  const stoppedScenario = useSession(({ opened, undoHistory }) =>
+    opened && !opened.isRecording && !opened.recording.complete && undoHistory.entries.length === 0
+      ? opened.scenario
+      : undefined,
+  )
+  useEffect(() => {
+    const { presenting, page } = useView.getState()
+    if (stoppedScenario?.lab !== 'spark' || isEmbedded || presenting || page !== undefined) return
+    const { program } = stoppedScenario.config as SparkConfig
+    const trial = new AbortController()
+    // A run also stops at the step limit or when the user cancels it. Only an error rejects the trial.
+    recordTrialRun(stoppedScenario, trial.signal).catch(() => {
+      // The user has begun to fix the program if it has a draft.
+      if (programDrafts.read(program) === undefined) useProgramEditorRequest.setState(program)
+    })
+    return () => trial.abort()
+  }, [stoppedScenario])
+  if (requested === undefined || scenario === undefined) return null
+  if ((scenario.config as SparkConfig).program !== requested) return null
+  return (
+    <Suspense>
+      <LazyEditor
+        key={requested}
+        scenario={scenario}
+        checksOnOpen
+        onClose={() => useProgramEditorRequest.setState(undefined)}
+      />
+    </Suspense>
   )
 }

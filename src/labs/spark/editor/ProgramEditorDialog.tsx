@@ -1,21 +1,22 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
-import { editScenario, getRunBeingEdited } from '../../../store/session/editScenario.ts'
-import { formatLink } from '../../../store/url/link.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
+import { EarlierDraftOptions } from '../../../ui/code-editor/EarlierDraftOptions.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
 import { type InputFileDraft, readChosenInputFiles, withInputFile } from '../../../ui/code-editor/inputFileDrafts.ts'
+import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { userManualUrl } from '../../../ui/manualUrl.ts'
 import { findSparkProgramError } from './checkProgram.ts'
 import { withSparkConfig } from './editedSparkScenario.ts'
-import { loadProgramDraft, type ProgramDraft, saveProgramDraft } from './programDrafts.ts'
+import { type ProgramDraft, programDrafts } from './programDrafts.ts'
 
 function listInputFiles({ config, files }: Scenario): readonly InputFileDraft[] {
   const { input } = config as SparkConfig
@@ -27,53 +28,48 @@ function listInputFiles({ config, files }: Scenario): readonly InputFileDraft[] 
 function applyDraft(scenario: Scenario, { program, files }: ProgramDraft): Scenario {
   if (files === undefined) return withSparkConfig(scenario, { program })
   // With other input, the run is no longer a variant of a lesson.
-  const input = files.length > 0 ? { files } : { text: '' }
+  const input = files.length > 0 ? { files: [...files] } : { text: '' }
   const { basedOn: _lesson, beats: _keySteps, ...own } = withSparkConfig(scenario, { program, input })
   return { ...own, title: 'Your program and input', summary: '', expect: [] }
 }
 
-/** Whether the page's URL holds the open run. A scenario with a large input does not fit. */
-function isOpenRunInUrl(): boolean {
-  const run = getRunBeingEdited()
-  return (
-    run !== undefined &&
-    formatLink({ source: run.source, scenario: run.scenario, tree: { branches: [] }, branch: 0, cursor: 0 }) !==
-      undefined
-  )
+interface ProgramEditorProps {
+  readonly scenario: Scenario
+  /** Runs the draft at once, to show its error. */
+  readonly checksOnOpen?: boolean
+  onClose(): void
 }
 
 /** The editor for the program and its input files. The run changes only when the edited program works. */
-export function ProgramEditorDialog({ scenario, onClose }: { scenario: Scenario; onClose(): void }) {
+export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: ProgramEditorProps) {
   const original = (scenario.config as SparkConfig).program
-  const readDraft = (): ProgramDraft => loadProgramDraft(original) ?? { program: original }
-  const [draft, setDraft] = useState(readDraft)
-  const [isStored, setStored] = useState(true)
-  const [removal, setRemoval] = useState<{ readonly message: string; readonly before: ProgramDraft }>()
+  const drafts = useCodeDraft(programDrafts, original, { program: original })
+  const { draft, earlierDrafts, removal, storageWarning } = drafts
   const [error, setError] = useState<UserCodeError>()
   const [isChecking, setChecking] = useState(false)
   const check = useRef<AbortController>(undefined)
   useEffect(() => () => check.current?.abort(), [])
   const errorMark = useMemo(() => error && { line: error.line }, [error])
   const language = error && detectOtherLanguage(draft.program)
-  const isEdited = ({ program, files }: ProgramDraft) => program !== original || files !== undefined
+  const isEdited = draft.program !== original || draft.files !== undefined
 
   const cancelCheck = () => {
     check.current?.abort()
     setChecking(false)
   }
-  const edit = (next: ProgramDraft, removed?: string) => {
+  const edit: typeof drafts.edit = (change, removed) => {
     cancelCheck()
-    setStored(saveProgramDraft(original, isEdited(next) ? next : undefined))
-    setRemoval(removed === undefined ? undefined : { message: removed, before: draft })
     if (removed !== undefined) setError(undefined)
-    setDraft(next)
+    drafts.edit(change, removed)
+  }
+  const replace = (next: ProgramDraft, removed: string) => {
+    if (isEdited) drafts.keepAsEarlier()
+    edit(() => next, removed)
   }
   const openFiles = async (chosen: readonly File[]) => {
-    const messages = await readChosenInputFiles(chosen, SPARK_INPUT_LIMITS.bytes, (file) => {
-      // `draft` can be outdated, because the user may have typed while the file was loading.
-      const latest = readDraft()
-      edit({ ...latest, files: withInputFile(latest.files ?? listInputFiles(scenario), file) })
-    })
+    const messages = await readChosenInputFiles(chosen, SPARK_INPUT_LIMITS.bytes, (file) =>
+      edit((old) => ({ ...old, files: withInputFile(old.files ?? listInputFiles(scenario), file) })),
+    )
     if (messages.length > 0) setError(new UserCodeError(messages.join(' ')))
   }
   const run = async () => {
@@ -87,10 +83,11 @@ export function ProgramEditorDialog({ scenario, onClose }: { scenario: Scenario;
     setChecking(false)
     setError(found)
     if (found !== undefined) return
-    editScenario('the program', (old) => applyDraft(old, draft), 0)
-    if (getRunBeingEdited()?.scenario !== scenario && isOpenRunInUrl()) saveProgramDraft(original, undefined)
+    drafts.finish(() => editScenario('the program', (old) => applyDraft(old, draft), 0))
     onClose()
   }
+  const checkOnOpen = useEffectEvent(() => checksOnOpen && void run())
+  useEffect(() => void checkOnOpen(), [])
 
   return (
     <EditorDialog title="Edit the program" onDropFiles={(dropped) => void openFiles(dropped)} onClose={onClose}>
@@ -98,8 +95,20 @@ export function ProgramEditorDialog({ scenario, onClose }: { scenario: Scenario;
         <section className={styles.column}>
           <div className={styles.row}>
             <h3>Program in JavaScript</h3>
-            {isEdited(draft) && (
-              <Button weight="quiet" onClick={() => edit({ program: original }, 'Discarded your changes.')}>
+            {earlierDrafts.length > 0 && (
+              <select
+                aria-label="Your earlier drafts"
+                value=""
+                onChange={({ target }) =>
+                  replace(earlierDrafts[Number(target.value)]?.draft ?? draft, 'Restored the draft.')
+                }
+              >
+                <option value="">Your earlier drafts…</option>
+                <EarlierDraftOptions drafts={earlierDrafts} />
+              </select>
+            )}
+            {isEdited && (
+              <Button weight="quiet" onClick={() => replace({ program: original }, 'Discarded your changes.')}>
                 Discard changes
               </Button>
             )}
@@ -108,7 +117,7 @@ export function ProgramEditorDialog({ scenario, onClose }: { scenario: Scenario;
             label="Program"
             text={draft.program}
             error={errorMark}
-            onChange={(program) => edit({ ...draft, program })}
+            onChange={(program) => edit((old) => ({ ...old, program }))}
           />
           <p className={styles.note}>
             Create an RDD with sc.textFile or sc.parallelize. Only an action (collect, count, reduce or take) starts a
@@ -121,7 +130,7 @@ export function ProgramEditorDialog({ scenario, onClose }: { scenario: Scenario;
         <InputFilesEditor
           files={draft.files ?? listInputFiles(scenario)}
           maxFiles={SPARK_INPUT_LIMITS.files}
-          onChange={(files, removed) => edit({ ...draft, files: [...files] }, removed)}
+          onChange={(files, removed) => edit((old) => ({ ...old, files }), removed)}
           onOpenFiles={(chosen) => void openFiles(chosen)}
         />
       </div>
@@ -142,10 +151,10 @@ export function ProgramEditorDialog({ scenario, onClose }: { scenario: Scenario;
             </>
           ) : removal ? (
             <>
-              {removal.message} <Button onClick={() => edit(removal.before)}>Undo</Button>
+              {removal.message} <Button onClick={removal.undo}>Undo</Button>
             </>
           ) : (
-            !isStored && 'The browser cannot store this draft. Run it before you reload the page.'
+            storageWarning
           )}
         </p>
       </footer>

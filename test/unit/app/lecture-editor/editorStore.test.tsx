@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { listLectureDrafts, unstoredDrafts } from '../../../../src/app/lecture/editor/draftList.ts'
+import { listLectureDrafts } from '../../../../src/app/lecture/editor/draftList.ts'
 import { readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'
 import {
   editDraft,
@@ -8,8 +8,11 @@ import {
   undoDraftEdit,
   useLectureEditor,
 } from '../../../../src/app/lecture/editor/editorStore.ts'
-import { removeDraftItem } from '../../../../src/app/lecture/editor/model/draftEdits.ts'
+import { removeDraftItem, updateDraftKeyStep } from '../../../../src/app/lecture/editor/model/draftEdits.ts'
+import { cutLongTexts, restoreLongTexts } from '../../../../src/app/lecture/editor/model/longTexts.ts'
 import { LECTURE_LIMITS } from '../../../../src/engine/lecture/lectureSchema.ts'
+import { parseLectureFile } from '../../../../src/engine/lecture/parseLectureFile.ts'
+import { unsavedDrafts } from '../../../../src/store/drafts/DraftStore.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
 import { idOf, outlineOf, sampleDraft } from './sampleDraft.ts'
 
@@ -19,7 +22,7 @@ const storedTitle = (id: string) => JSON.parse(readStoredDraft(id).fileText).tit
 
 beforeEach(() => {
   localStorage.clear()
-  unstoredDrafts.clear()
+  unsavedDrafts.clear()
   useNotices.setState({ notices: [] })
   startDraft({ ...sampleDraft(), title: 'start' })
 })
@@ -47,6 +50,23 @@ test('an edit that would make the file invalid is refused with the path of the f
   expect(editDraft((old) => ({ ...old, sections }))).toBe(false)
   expect(editor().draft).toBe(draft)
   expect(useNotices.getState().notices[0].lines[0]).toMatch(/^sections:/)
+})
+
+test('texts that are too long are kept and stored, beside a valid file', () => {
+  const texts = { notes: 'n'.repeat(3000), question: 'q'.repeat(300) }
+  const { id } = editor().draft.sections[0].stops[0].beats[1]
+  expect(editDraft((draft) => updateDraftKeyStep(draft, id, texts))).toBe(true)
+  expect(cutLongTexts(editor().draft).errors).toHaveLength(2)
+  const { fileText, longTexts } = readStoredDraft(editor().draftId)
+  const restored = restoreLongTexts(parseLectureFile(fileText).file, longTexts)
+  expect(restored.sections[0].stops[0].beats[1]).toMatchObject(texts)
+})
+
+test('a draft of an earlier release is listed and read', () => {
+  localStorage.setItem('clusterscope.drafts', '[{"id":"1-2","title":"Old","isEdited":true}]')
+  localStorage.setItem('clusterscope.draft.1-2', '{"file":{"title":"Old"},"originalClaims":["a"]}')
+  expect(listLectureDrafts()[0]).toEqual({ id: '1-2', title: 'Old', isEdited: true })
+  expect(readStoredDraft('1-2')).toEqual({ fileText: '{"title":"Old"}', originalClaims: ['a'], longTexts: {} })
 })
 
 test('starting another draft keeps a changed draft and discards an unchanged one', () => {

@@ -57,11 +57,11 @@ describe('practice progress', () => {
       types: [null, { type: 'b', seed: -1, results: [] }, ...progress.types],
       answers: [...progress.answers, { ...problem(9), entries: [{}], isSubmitted: true }],
     }
-    expect(parsePracticeProgress(JSON.stringify(damaged))).toEqual(progress)
+    expect(parsePracticeProgress(damaged)).toEqual(progress)
   })
 
-  it.each([null, '', '{', 'null', '7', '{"types":{}}'])('reads %j as no progress', (text) => {
-    expect(parsePracticeProgress(text)).toEqual(NO_PRACTICE_PROGRESS)
+  it.each([null, '', 7, { types: {} }])('reads %j as no progress', (stored) => {
+    expect(parsePracticeProgress(stored)).toEqual(NO_PRACTICE_PROGRESS)
   })
 })
 

@@ -4,7 +4,6 @@ import { checkDraft } from '../../../../src/labs/mapreduce/functions/checkDraft.
 import { listDraftExamples } from '../../../../src/labs/mapreduce/functions/draftExamples.ts'
 import { NEXT_JOB_TEMPLATE, STARTING_CODE } from '../../../../src/labs/mapreduce/functions/functionTemplates.ts'
 import { applyDraftToScenario, draftOfConfig } from '../../../../src/labs/mapreduce/functions/jobDraft.ts'
-import { loadJobDraft, saveJobDraft } from '../../../../src/labs/mapreduce/functions/jobDraftStorage.ts'
 import { withInputFile } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
 import { scenarioOf } from '../../app/testLab.ts'
 
@@ -46,15 +45,6 @@ test('files from disk get valid and distinct names', () => {
     'x'.repeat(24),
     `${'x'.repeat(22)}-2`,
   ])
-})
-
-test('a damaged stored draft is ignored, and large input files are kept only in memory', () => {
-  localStorage.setItem('clusterscope.jobDrafts', '[["damaged",{"jobs":[]}]]')
-  expect(loadJobDraft('damaged')).toBeUndefined()
-  const draft = { jobs: [counting], files: [{ name: 'a', text: 'a'.repeat(200_000) }] }
-  expect(saveJobDraft('large', draft)).toBe(false)
-  expect(loadJobDraft('large')).toEqual(draft)
-  expect(JSON.parse(localStorage.getItem('clusterscope.jobDrafts'))).toEqual([['large', { jobs: [counting] }]])
 })
 
 describe('checking a draft', { tags: ['slow'] }, () => {

@@ -20,6 +20,7 @@ import {
   type LectureDraft,
   listDraftStops,
 } from '../model/lectureDraft.ts'
+import { LECTURE_TEXT_LIMITS } from '../model/longTexts.ts'
 import { AddStopDialog } from './AddStopDialog.tsx'
 import { DragHandle, selectAdjacentRow } from './DragHandle.tsx'
 import styles from './EditorOutline.module.css'
@@ -51,7 +52,7 @@ export function EditorOutline({ draft, selected }: { draft: LectureDraft; select
           label="Lecture summary"
           hint="on section screens"
           value={draft.summary}
-          maxLength={500}
+          maxLength={LECTURE_TEXT_LIMITS.lecture.summary}
           apply={(old, text) => ({ ...old, summary: text || undefined })}
         />
       </div>

@@ -2,6 +2,7 @@ import { Download, Link, type LucideIcon, Monitor, Pencil, Presentation, Redo2, 
 import type { ComponentProps } from 'react'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { TooLongNote } from '../../../../ui/controls/TooLongNote.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
 import { copyLinkToDraft, exportDraft, presentDraft, saveDraftAsFile } from '../editorActions.ts'
 import { editDraft, redoDraftEdit, undoDraftEdit, useLectureEditor } from '../editorStore.ts'
@@ -18,11 +19,12 @@ export function EditorToolbar({ placement }: { placement: 'header' | 'page' }) {
         <input
           aria-label="Lecture title"
           value={draft.title}
-          maxLength={LECTURE_LIMITS.title}
+          aria-invalid={draft.title.length > LECTURE_LIMITS.title}
           onChange={({ target }) => editDraft((old) => ({ ...old, title: target.value }), { typedField: 'title' })}
         />
         <Pencil size={15} aria-hidden="true" />
       </label>
+      <TooLongNote text={draft.title} maxLength={LECTURE_LIMITS.title} />
       <Tool Icon={Undo2} label="Undo" weight="quiet" aria-disabled={undoStack.length === 0} onClick={undoDraftEdit} />
       <Tool Icon={Redo2} label="Redo" weight="quiet" aria-disabled={redoStack.length === 0} onClick={redoDraftEdit} />
       <Tool Icon={Presentation} label="Export slides" onClick={() => exportDraft(draft)} />

@@ -2,6 +2,7 @@ import { ArrowDown, ArrowUp } from 'lucide-react'
 import { type ChangeEvent, type MouseEvent, useId } from 'react'
 import { flushSync } from 'react-dom'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { TooLongNote } from '../../../../ui/controls/TooLongNote.tsx'
 import { moveItemBy, removeItem } from '../editorActions.ts'
 import { editDraft, useLectureEditor } from '../editorStore.ts'
 import { findAdjacentDropTarget } from '../model/draftEdits.ts'
@@ -23,12 +24,20 @@ export function DraftTextField({ label, hint, value = '', maxLength, rows, apply
   const id = useId()
   const onChange = ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
     editDraft((draft) => apply(draft, target.value), { typedField: id })
-  const props = { id, value, maxLength, onChange, className: styles.input, 'aria-describedby': hint && `${id}-hint` }
+  const props = {
+    id,
+    value,
+    'aria-invalid': value.length > maxLength,
+    onChange,
+    className: styles.input,
+    'aria-describedby': hint && `${id}-hint`,
+  }
   return (
     <div className={styles.field}>
       <label htmlFor={id}>{label}</label>
       {hint && <small id={`${id}-hint`}>{hint}</small>}
       {rows === undefined ? <input {...props} /> : <textarea {...props} rows={rows} />}
+      <TooLongNote text={value} maxLength={maxLength} />
     </div>
   )
 }

@@ -2,6 +2,7 @@ import { Highlighter } from 'lucide-react'
 import { useId, useRef } from 'react'
 import { HEADLINE_HIGHLIGHT } from '../../../../scene/keyStepClaims.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { TooLongNote } from '../../../../ui/controls/TooLongNote.tsx'
 import { editDraft } from '../editorStore.ts'
 import { updateDraftKeyStep } from '../model/draftEdits.ts'
 import { MAX_HEADLINE_LENGTH, toggleHeadlineHighlight } from '../model/headlineMarkup.ts'
@@ -34,7 +35,7 @@ export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
           data-headline
           aria-describedby={`${id}-hint`}
           value={claim}
-          maxLength={MAX_HEADLINE_LENGTH}
+          aria-invalid={claim.length > MAX_HEADLINE_LENGTH}
           onChange={({ target }) => setHeadline(target.value.replaceAll('\n', ' '), id)}
         />
         <div className={styles.headlineButtons}>
@@ -52,6 +53,7 @@ export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
           </Button>
         </div>
       </div>
+      <TooLongNote text={claim} maxLength={MAX_HEADLINE_LENGTH} />
     </div>
   )
 }

@@ -8,6 +8,7 @@ import { useIsChoosingStep } from '../choosingStep.ts'
 import { chooseStepToAdd } from '../editorActions.ts'
 import { redoDraftEdit, undoDraftEdit, useLectureEditor } from '../editorStore.ts'
 import { draftToLecture, type LectureDraft, listDraftStops, locateDraftItem } from '../model/lectureDraft.ts'
+import { cutLongTexts } from '../model/longTexts.ts'
 import { ensureOpenDraft } from '../openDraft.ts'
 import { useStopAnalysis } from '../useStopAnalysis.ts'
 import { DraftsDialog, StartLectureButtons } from './DraftsDialog.tsx'
@@ -57,7 +58,7 @@ function handleUndoKeys(event: KeyboardEvent): void {
 function EditorColumns({ draft }: { draft: LectureDraft }) {
   const { selected, isStored } = useLectureEditor()
   const [showsDrafts, setShowsDrafts] = useState(false)
-  const lecture = useMemo(() => draftToLecture(draft), [draft])
+  const lecture = useMemo(() => cutLongTexts(draftToLecture(draft)).lecture, [draft])
   const location = locateDraftItem(draft, selected) ?? locateDraftItem(draft, draft.sections[0]?.id)
   const { section, stop, keyStep } = location ?? {}
   const analysisState = useStopAnalysis(stop)

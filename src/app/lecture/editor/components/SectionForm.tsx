@@ -1,6 +1,7 @@
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { updateDraftSection } from '../model/draftEdits.ts'
 import type { DraftSection, LectureDraft } from '../model/lectureDraft.ts'
+import { LECTURE_TEXT_LIMITS } from '../model/longTexts.ts'
 import styles from './EditorForm.module.css'
 import { DraftTextField, ItemButtons } from './FormControls.tsx'
 
@@ -24,7 +25,7 @@ export function SectionForm({ draft, section }: { draft: LectureDraft; section: 
         hint="for the title screen"
         rows={3}
         value={section.summary}
-        maxLength={300}
+        maxLength={LECTURE_TEXT_LIMITS.section.summary}
         apply={(old, text) => updateDraftSection(old, section.id, { summary: text || undefined })}
       />
     </>

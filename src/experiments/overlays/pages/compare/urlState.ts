@@ -15,7 +15,7 @@ export interface DhtComparisonUrlState {
   readonly step: number
 }
 
-export const MAX_NODE_OR_KEY_NAME_LENGTH = 40
+const MAX_NODE_OR_KEY_NAME_LENGTH = 40
 
 export const idFromNumberOrName = (text: string, bits: number): DhtId =>
   isNumeral(text) ? Number(text) : hashNameToId(text, bits)

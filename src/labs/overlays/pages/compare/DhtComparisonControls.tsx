@@ -13,7 +13,6 @@ import {
 } from '../../../../experiments/overlays/pages/compare/networkSizes.ts'
 import {
   type DhtComparisonUrlState,
-  MAX_NODE_OR_KEY_NAME_LENGTH,
   validateIdOrName,
   withDhtComparisonNodeCount,
 } from '../../../../experiments/overlays/pages/compare/urlState.ts'
@@ -139,7 +138,6 @@ function NameField({ label, text, id, nodes, onText }: NameFieldProps) {
         <input
           type="text"
           value={draft ?? text}
-          maxLength={MAX_NODE_OR_KEY_NAME_LENGTH}
           autoCapitalize="off"
           spellCheck={false}
           aria-invalid={expected !== undefined}

@@ -108,7 +108,7 @@ function HistoryForm({ own, onShow }: { own: UserHistory | undefined; onShow: (h
       </label>
       <label className={styles.initial}>
         <span>Initial value of each key</span>
-        <input name="initial" defaultValue={own?.initial ?? ''} placeholder="NIL" maxLength={100} />
+        <input name="initial" defaultValue={own?.initial ?? ''} placeholder="NIL" />
       </label>
       <div className={styles.buttons}>
         <Button type="submit" weight="solid">

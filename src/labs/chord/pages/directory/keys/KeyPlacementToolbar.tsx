@@ -101,7 +101,6 @@ function NodeIdForm({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(cha
         <input
           inputMode="numeric"
           size={3}
-          maxLength={2}
           value={text}
           aria-invalid={id === undefined}
           title={`A node identifier from 0 to ${DIRECTORY_RING_SIZE - 1}`}

@@ -1,0 +1,27 @@
+import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
+import { useProtocolEditor } from '../editor/editorState.ts'
+import { useHasUnrunEdit, useIsEditorAheadOfRun } from '../editor/editorVisibility.ts'
+import styles from './panes.module.css'
+
+/** The invariants and the model checker. Their verdicts never appear beside code that has not run. */
+export function CustomInvariantsPane() {
+  const [hasUnrunEdit, isEditorAhead] = [useHasUnrunEdit(), useIsEditorAheadOfRun()]
+  const hasError = useProtocolEditor(({ error }) => error !== undefined)
+  if (isEditorAhead) {
+    return (
+      <p className={styles.unrunEdit} data-unrun-edit>
+        {hasError ? 'Fix the error in your code to check its invariants.' : 'Running your changes…'}
+      </p>
+    )
+  }
+  return (
+    <>
+      {hasUnrunEdit && (
+        <p className={styles.unrunEdit} data-unrun-edit>
+          Your latest edit has not run. These results are for the code in the Code tab, without that edit.
+        </p>
+      )}
+      <InvariantsPane />
+    </>
+  )
+}

@@ -1,0 +1,38 @@
+import { validateScenario } from '../../../engine/scenario/parse.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { scenarioFormats } from '../../../protocols/registry.ts'
+import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { SPARK_PROGRAM_LIMITS } from '../../../protocols/spark/program/limits.ts'
+import { prepareScenarioInBrowser } from '../../../store/loading/scenarioFiles.ts'
+import type { StandInForRefusedCode } from '../../lab.ts'
+import { useProgramEditorRequest } from './ProgramEditorButton.tsx'
+import { programDrafts } from './programDrafts.ts'
+
+const HEADING = '// This program has an error. Choose “Edit the program” to fix it.\n'
+
+/**
+ * The stand-in has the input, the executors and the actions of the refused scenario. Its program is the refused program
+ * as a comment, so its draft replaces no draft of another program.
+ */
+export async function prepareRefusedProgram({
+  beats: _keySteps,
+  basedOn: _lesson,
+  ...refused
+}: Scenario): Promise<StandInForRefusedCode | undefined> {
+  const config = refused.config as SparkConfig
+  const program = (HEADING + config.program.replace(/^/gm, '// ')).slice(0, SPARK_PROGRAM_LIMITS.sourceCharacters)
+  const checked = validateScenario(
+    { ...refused, config: { ...config, program }, summary: '', expect: [] },
+    scenarioFormats,
+  )
+  const prepared = checked.ok ? await prepareScenarioInBrowser(checked.scenario) : undefined
+  if (!prepared?.ok) return undefined
+  return {
+    scenario: prepared.scenario,
+    showEditor() {
+      // A draft of an earlier release may belong to the refused program. This is the only way to open that draft.
+      programDrafts.replace(program, programDrafts.read(config.program) ?? { program: config.program })
+      useProgramEditorRequest.setState(program)
+    },
+  }
+}

@@ -1,0 +1,113 @@
+import * as v from 'valibot'
+import { DraftStore } from './DraftStore.ts'
+
+export const draftFilesSchema = v.array(v.object({ name: v.string(), text: v.string() }))
+
+/** Code with its input files. `files` is undefined until the user changes the input. */
+export interface CodeDraft {
+  readonly files?: readonly { readonly name: string; readonly text: string }[] | undefined
+}
+
+/** A draft that the editor no longer shows, for example after "Discard changes". */
+export interface EarlierDraft<Draft> {
+  readonly savedAt: Date
+  readonly draft: Draft
+}
+
+const MAX_EARLIER_DRAFTS = 15
+/**
+ * Browsers store about 5 million characters per site. A longer input is stored separately from its code, so that the
+ * code is saved even if the input does not fit, and so that typing code does not write the input again.
+ */
+const MAX_INLINE_INPUT_LENGTH = 100_000
+
+const hasLargeInput = ({ files = [] }: CodeDraft): boolean =>
+  files.reduce((sum, { text }) => sum + text.length, 0) > MAX_INLINE_INPUT_LENGTH
+
+type Stored<Draft> = Draft & { readonly hasSeparateInput?: true }
+
+/** The drafts of an editor for code and input files. The id of a draft is the code that it was edited from. */
+export class CodeDraftStore<Draft extends CodeDraft> {
+  readonly #drafts: DraftStore<Stored<Draft>>
+  readonly #inputs: DraftStore<CodeDraft['files']>
+  /** The id is a time in milliseconds. */
+  readonly #earlier: DraftStore<Draft>
+
+  constructor(name: string, schema: v.GenericSchema<Draft>) {
+    // The schema's output is not used, because drafts are compared as JSON, in field order.
+    const parse = (stored: unknown) => (v.is(schema, stored) ? stored : undefined)
+    this.#drafts = new DraftStore<Stored<Draft>>(`${name}Draft.`, parse)
+    this.#inputs = new DraftStore<CodeDraft['files']>(`${name}Input.`, v.parser(draftFilesSchema))
+    this.#earlier = new DraftStore(`${name}EarlierDraft.`, parse)
+  }
+
+  read(id: string): Draft | undefined {
+    const stored = this.#drafts.read(id)
+    return stored?.hasSeparateInput ? { ...stored, hasSeparateInput: undefined, files: this.#inputs.read(id) } : stored
+  }
+
+  /** @param before the draft that was last read or written under this id. */
+  write(id: string, draft: Draft, before?: Draft): void {
+    if (!hasLargeInput(draft)) {
+      this.#inputs.delete(id)
+      this.#drafts.write(id, draft)
+      return
+    }
+    const isInputStored = draft.files === before?.files && this.#inputs.listIds().includes(id)
+    // An older input must not return after a reload if the new input does not fit.
+    if (!isInputStored) this.#inputs.delete(id)
+    this.#drafts.write(id, { ...draft, files: undefined, hasSeparateInput: true })
+    if (!isInputStored) this.#inputs.write(id, draft.files)
+  }
+
+  /** Returns the part of a draft that a reload would lose, or `lostInput` if a reload has lost the input already. */
+  findUnsavedPart(id: string): 'all' | 'input' | 'lostInput' | undefined {
+    if (this.#drafts.isUnsaved(id)) return 'all'
+    if (this.#inputs.isUnsaved(id)) return 'input'
+    return this.#drafts.read(id)?.hasSeparateInput && !this.#inputs.listIds().includes(id) ? 'lostInput' : undefined
+  }
+
+  delete(id: string): void {
+    this.#drafts.delete(id)
+    this.#inputs.delete(id)
+  }
+
+  watchOtherTabs(id: string, onChange: () => void): () => void {
+    const stops = [this.#drafts, this.#inputs].map((store) =>
+      store.watchOtherTabs((other) => other === id && onChange()),
+    )
+    return () => {
+      for (const stop of stops) stop()
+    }
+  }
+
+  /** Returns the earlier drafts, newest first. */
+  listEarlier(): EarlierDraft<Draft>[] {
+    return this.#earlier
+      .listIds()
+      .sort((a, b) => Number(b) - Number(a))
+      .flatMap((id) => {
+        const draft = this.#earlier.read(id)
+        return draft ? [{ savedAt: new Date(Number(id)), draft }] : []
+      })
+  }
+
+  /** Adds an earlier draft, without its input if that is large. Returns whether it will survive a reload. */
+  keepAsEarlier(draft: Draft, savedAt_ms = Date.now()): boolean {
+    const kept = hasLargeInput(draft) ? { ...draft, files: undefined } : draft
+    const isSame = (other: Draft) => JSON.stringify(other) === JSON.stringify(kept)
+    const earlier = this.listEarlier()
+    const others = earlier.filter((other) => !isSame(other.draft)).slice(0, MAX_EARLIER_DRAFTS - 1)
+    for (const other of earlier) if (!others.includes(other)) this.#earlier.delete(String(other.savedAt.getTime()))
+    let time_ms = savedAt_ms
+    while (this.#earlier.read(String(time_ms)) !== undefined) time_ms++
+    return this.#earlier.write(String(time_ms), kept)
+  }
+
+  /** Writes a draft. A different draft with this id becomes an earlier draft. */
+  replace(id: string, draft: Draft): void {
+    const before = this.read(id)
+    if (before !== undefined && JSON.stringify(before) !== JSON.stringify(draft)) this.keepAsEarlier(before)
+    this.write(id, draft)
+  }
+}

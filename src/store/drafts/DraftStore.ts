@@ -1,0 +1,85 @@
+/** The values that the browser has refused to store, by storage key. They last until the page is closed. */
+export const unsavedDrafts = new Map<string, { readonly text: string; readonly warnsOnUnload: boolean }>()
+
+function warnBeforeUnload(event: Event): void {
+  if ([...unsavedDrafts.values()].some(({ warnsOnUnload }) => warnsOnUnload)) event.preventDefault()
+}
+
+/** Returns undefined if `action` throws. Any use of the browser's storage throws if the user has blocked it. */
+function attempt<Result>(action: () => Result): Result | undefined {
+  try {
+    return action()
+  } catch {
+    return undefined
+  }
+}
+
+/**
+ * Keeps one kind of the user's work in the browser, as JSON under the key `clusterscope.PREFIX` + id. Each value has its
+ * own key, so that two tabs do not overwrite each other's values.
+ */
+export class DraftStore<Draft> {
+  readonly #prefix: string
+  readonly #parse: (stored: unknown) => Draft | undefined
+  readonly #storage: () => Storage
+
+  /** @param parse throws or returns undefined if the stored value is damaged. */
+  constructor(prefix: string, parse: (stored: unknown) => Draft | undefined, storage = () => localStorage) {
+    this.#prefix = `clusterscope.${prefix}`
+    this.#parse = parse
+    this.#storage = storage
+  }
+
+  read(id: string): Draft | undefined {
+    const key = this.#prefix + id
+    return attempt(() => this.#parse(JSON.parse(unsavedDrafts.get(key)?.text ?? this.#storage().getItem(key) ?? '')))
+  }
+
+  listIds(): string[] {
+    const keys = new Set([...unsavedDrafts.keys(), ...(attempt(() => Object.keys(this.#storage())) ?? [])])
+    return [...keys].filter((key) => key.startsWith(this.#prefix)).map((key) => key.slice(this.#prefix.length))
+  }
+
+  /**
+   * Returns whether the value will survive a reload. If not, the caller must tell the user.
+   *
+   * @param warnsOnUnload whether the browser asks for confirmation before it closes the page with this value unsaved.
+   */
+  write(id: string, draft: Draft, warnsOnUnload = true): boolean {
+    const [key, text] = [this.#prefix + id, JSON.stringify(draft)]
+    try {
+      this.#storage().setItem(key, text)
+      unsavedDrafts.delete(key)
+      return true
+    } catch {
+      unsavedDrafts.set(key, { text, warnsOnUnload })
+      globalThis.addEventListener?.('beforeunload', warnBeforeUnload)
+      return false
+    }
+  }
+
+  /** Whether the last `write` of this value was refused. */
+  isUnsaved(id: string): boolean {
+    return unsavedDrafts.has(this.#prefix + id)
+  }
+
+  delete(id: string): void {
+    unsavedDrafts.delete(this.#prefix + id)
+    attempt(() => this.#storage().removeItem(this.#prefix + id))
+  }
+
+  /**
+   * Calls `onChange` whenever another tab writes a value, until the returned function is called. An editor must show
+   * that value, or its next edit would overwrite it.
+   */
+  watchOtherTabs(onChange: (id: string) => void): () => void {
+    const listener = ({ key, newValue }: StorageEvent) => {
+      if (key?.startsWith(this.#prefix) && newValue !== null && !unsavedDrafts.has(key))
+        onChange(key.slice(this.#prefix.length))
+    }
+    addEventListener('storage', listener)
+    return () => removeEventListener('storage', listener)
+  }
+}
+
+export const createDraftId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-')

@@ -1,0 +1,86 @@
+import { useEffect, useRef, useState } from 'react'
+import type { CodeDraft, CodeDraftStore, EarlierDraft } from '../../store/drafts/CodeDraftStore.ts'
+import { getRunBeingEdited } from '../../store/session/editScenario.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { formatLink } from '../../store/url/link.ts'
+
+/** Changes the draft. If the change removes something, `removed` is a sentence that says so, and Undo is offered. */
+export type EditCodeDraft<Draft> = (change: (old: Draft) => Draft, removed?: string) => void
+
+interface CodeDraftState<Draft> {
+  readonly draft: Draft
+  readonly earlierDrafts: readonly EarlierDraft<Draft>[]
+  /** Set if the browser does not hold all of the draft. */
+  readonly storageWarning: string | undefined
+  /** The latest change, if it removed something. */
+  readonly removal: { readonly message: string; undo(): void } | undefined
+  readonly edit: EditCodeDraft<Draft>
+  /** Adds the draft to the earlier drafts. Call it before replacing the user's code. */
+  keepAsEarlier(): void
+  /** Calls `applyDraft`, which puts the draft into the open scenario, and then removes the draft from the editor. */
+  finish(applyDraft: () => void): void
+}
+
+const STORAGE_WARNINGS = {
+  all: 'Draft not saved: the browser’s storage is full or blocked. Copy your code before you close the page.',
+  input: 'Your code is saved, but the input files do not fit into the browser’s storage.',
+  lostInput: 'The browser could not store the input files of this draft. Add them again.',
+}
+
+const fitsInLink = ({ source, scenario }: LoadedRun): boolean =>
+  formatLink({ source, scenario, tree: { branches: [] }, branch: 0, cursor: 0 }) !== undefined
+
+/**
+ * The state of an editor dialog. Every change is saved, and the editor follows the changes that other tabs make.
+ *
+ * @param unedited the draft that equals the open scenario.
+ */
+export function useCodeDraft<Draft extends CodeDraft>(
+  store: CodeDraftStore<Draft>,
+  id: string,
+  unedited: Draft,
+): CodeDraftState<Draft> {
+  const [draft, setDraft] = useState(() => store.read(id) ?? unedited)
+  // A file may finish loading after the user has typed more, so an edit cannot use the draft of its own render.
+  const latest = useRef(draft)
+  const [earlierDrafts, setEarlierDrafts] = useState(() => store.listEarlier())
+  const [removal, setRemoval] = useState<CodeDraftState<Draft>['removal']>()
+  const show = (next: Draft) => {
+    latest.current = next
+    setDraft(next)
+    setRemoval(undefined)
+  }
+  useEffect(() => store.watchOtherTabs(id, () => show(store.read(id) ?? latest.current)))
+  const save = (next: Draft) => {
+    if (next.files === undefined && JSON.stringify(next) === JSON.stringify(unedited)) store.delete(id)
+    else store.write(id, next, latest.current)
+    show(next)
+  }
+  const unsavedPart = store.findUnsavedPart(id)
+  return {
+    draft,
+    earlierDrafts,
+    storageWarning: unsavedPart && STORAGE_WARNINGS[unsavedPart],
+    removal,
+    edit(change, removed) {
+      const before = latest.current
+      save(change(before))
+      if (removed !== undefined) setRemoval({ message: removed, undo: () => save(before) })
+    },
+    keepAsEarlier() {
+      store.keepAsEarlier(latest.current)
+      setEarlierDrafts(store.listEarlier())
+    },
+    finish(applyDraft) {
+      const before = getRunBeingEdited()
+      applyDraft()
+      const run = getRunBeingEdited()
+      // The draft stays if the edit was refused, or if the user typed in another tab while the code was being checked.
+      if (run === undefined || run.scenario === before?.scenario || latest.current !== draft) return
+      const isInUrl = run === useSession.getState().opened && fitsInLink(run)
+      store.delete(id)
+      if (!isInUrl && JSON.stringify(draft) !== JSON.stringify(unedited)) store.keepAsEarlier(draft)
+    },
+  }
+}

@@ -1,0 +1,98 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { listProtocolDrafts } from '../../../src/labs/custom/editor/protocolDrafts.ts'
+import { openJobDrafts } from '../../../src/labs/mapreduce/functions/jobDraftStorage.ts'
+import { programDrafts } from '../../../src/labs/spark/editor/programDrafts.ts'
+import { DraftStore, unsavedDrafts } from '../../../src/store/drafts/DraftStore.ts'
+
+const input = (length: number) => [{ name: 'a', text: 'a'.repeat(length) }]
+const jobWithMap = (map: string) => ({ jobs: [{ map, reduce: 'r' }] })
+const reload = () => unsavedDrafts.clear()
+
+/** Replaces the storage with one that refuses values of more than `maxLength` characters. */
+function limitStorage(maxLength: number, values: Record<string, string> = {}): void {
+  const methods = {
+    getItem: (key: string) => values[key] ?? null,
+    removeItem: (key: string) => delete values[key],
+    setItem(key: string, text: string) {
+      if (text.length > maxLength) throw new DOMException('full', 'QuotaExceededError')
+      values[key] = text
+    },
+  }
+  vi.stubGlobal('localStorage', Object.setPrototypeOf(values, methods))
+}
+
+beforeEach(() => {
+  localStorage.clear()
+  reload()
+})
+afterEach(() => vi.unstubAllGlobals())
+
+test('a blocked storage keeps a draft until the page closes, and the page asks before it closes', () => {
+  const store = new DraftStore('test.', String, () => {
+    throw new DOMException('blocked', 'SecurityError')
+  })
+  const isUnloadPrevented = () => !dispatchEvent(new Event('beforeunload', { cancelable: true }))
+  expect(store.write('a', 'text')).toBe(false)
+  expect([store.read('a'), store.listIds(), isUnloadPrevented()]).toEqual(['text', ['a'], true])
+  store.delete('a')
+  expect([store.read('a'), isUnloadPrevented()]).toEqual([undefined, false])
+})
+
+test('a large input survives a reload with the latest code', () => {
+  const first = { program: 'first', files: input(260_000) }
+  programDrafts.write('id', first)
+  programDrafts.write('id', { ...first, program: 'latest' }, first)
+  reload()
+  expect(programDrafts.read('id')).toEqual({ program: 'latest', files: first.files })
+  expect(programDrafts.findUnsavedPart('id')).toBeUndefined()
+})
+
+test('if the input does not fit, the code survives, no older input returns, and the loss is reported', () => {
+  limitStorage(200_000)
+  programDrafts.write('id', { program: 'first', files: input(150_000) })
+  const latest = { program: 'latest', files: input(260_000) }
+  programDrafts.write('id', latest)
+  expect([programDrafts.read('id'), programDrafts.findUnsavedPart('id')]).toEqual([latest, 'input'])
+  reload()
+  expect([programDrafts.read('id'), programDrafts.findUnsavedPart('id')]).toEqual([{ program: 'latest' }, 'lostInput'])
+})
+
+test('a replaced draft becomes an earlier draft, and the 15 newest of those are kept', () => {
+  for (let n = 0; n <= 20; n++) programDrafts.keepAsEarlier({ program: `${n}` }, n)
+  programDrafts.write('id', { program: 'mine' })
+  programDrafts.replace('id', { program: 'other' })
+  const programs = programDrafts.listEarlier().map(({ draft }) => draft.program)
+  expect([programs.length, programs[0], programs.at(-1)]).toEqual([15, 'mine', '7'])
+})
+
+describe('drafts of earlier releases', () => {
+  const jobList = JSON.stringify([
+    ['damaged', { jobs: [] }],
+    ['["wordcount",false]', { ...jobWithMap('current'), files: input(3) }],
+    ['earlier 1700000000000', jobWithMap('earlier')],
+  ])
+
+  test.each([Number.POSITIVE_INFINITY, 0])('job drafts open, with a storage that accepts %d characters', (limit) => {
+    limitStorage(limit, { 'clusterscope.jobDrafts': jobList })
+    openJobDrafts()
+    reload()
+    const drafts = openJobDrafts()
+    expect(drafts.read('damaged')).toBeUndefined()
+    expect(drafts.read('["wordcount",false]')).toEqual({ ...jobWithMap('current'), files: input(3) })
+    expect(drafts.listEarlier()).toEqual([{ savedAt: new Date(1700000000000), draft: jobWithMap('earlier') }])
+  })
+
+  test('a Spark draft opens with its large input', () => {
+    const draft = { program: 'edited', files: input(260_000) }
+    localStorage.setItem('clusterscope.sparkDraft.original', JSON.stringify(draft))
+    expect(programDrafts.read('original')).toEqual(draft)
+  })
+
+  test('a protocol draft opens, and a damaged one is ignored', () => {
+    const fields = { id: '1-2', example: '', title: 'T', text: 'b', runSource: 'a', runPath: '/custom/custom-new' }
+    const draft = { ...fields, isSetAside: false, savedAt_ms: 1 }
+    localStorage.setItem('clusterscope.protocolDraft.1-2', JSON.stringify(draft))
+    localStorage.setItem('clusterscope.protocolDraft.3-4', '{')
+    expect(listProtocolDrafts()).toEqual([draft])
+  })
+})
