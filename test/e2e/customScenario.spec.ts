@@ -1,5 +1,5 @@
 import { loadProtocol } from '../../src/protocols/registry.ts'
-import { publicScenario } from '../support/scenarios.ts'
+import { publicScenario, publicScenarioNames } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { actions, forms } from './locators/manualActions.ts'
 import { scenarios } from './locators/scenarios.ts'
@@ -8,6 +8,15 @@ import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
 
 const NEW_TITLE = 'Two nodes'
+
+for (const name of publicScenarioNames.filter((name) => name.endsWith('-new'))) {
+  test(`the URL of the blank scenario ${name} opens it`, async ({ page }) => {
+    const lab = name.replace('-new', '')
+    await loadProtocol(lab)
+    await open(page, `#/${lab}/${name}`)
+    await expect(scenarios.picker(page, publicScenario(name).title)).toBeVisible()
+  })
+}
 
 test('a user builds a new ring on the page, renames it and reloads it', async ({ page }) => {
   await loadProtocol('chord')

@@ -96,10 +96,11 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
     return { link, hasStep, scenario: served.scenario, source: { builtIn: undefined } }
   }
   const file = lab.scenarios.find((scenario) => scenario.name === name)
-  if (file === undefined) return unknownScenarioError(lab, name)
-  const loaded = await loadBuiltInScenario(file.name)
-  if (!loaded.ok) return { title: `Could not load “${file.title}”`, lines: loaded.lines, canRetry: true }
-  return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file.name } }
+  if (file === undefined && name !== lab.blankScenario) return unknownScenarioError(lab, name)
+  const loaded = await loadBuiltInScenario(name)
+  if (!loaded.ok) return { title: `Could not load “${file?.title ?? name}”`, lines: loaded.lines, canRetry: true }
+  // The blank scenario opens as the user's own, as it does from the scenario menu.
+  return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file?.name } }
 }
 
 /** `clusterscope streaming --open` serves the user's own job next to the built-in scenarios, under such a name. */
