@@ -59,16 +59,24 @@ export function wordCountsWrittenToStore(world: World<unknown>): Map<string, str
   return new Map(puts.map(({ key, value }) => [key, value]))
 }
 
-/** Returns the words that are missing from at least one machine that should store them. */
-export function underReplicatedWords(world: World<unknown>): string[] {
+/**
+ * Returns the words that are missing from at least one machine that should store them.
+ *
+ * @param isAccepted Whether a stored count is good enough. By default, any count is.
+ */
+export function underReplicatedWords(
+  world: World<unknown>,
+  isAccepted: (word: string, count: string) => boolean = () => true,
+): string[] {
   const ring = liveMachinesInRingOrder(world)
   const { copies } = getStoreClientState(world)
   return [...wordCountsWrittenToStore(world).keys()].filter(
     (word) =>
       ring.length === 0 ||
-      replicaMachinesForWord(ring, word, copies).some(
-        (name) => getStoreReplicaOnMachine(world, name).copies[word] === undefined,
-      ),
+      replicaMachinesForWord(ring, word, copies).some((name) => {
+        const stored = getStoreReplicaOnMachine(world, name).copies[word]
+        return stored === undefined || !isAccepted(word, stored.value)
+      }),
   )
 }
 

@@ -98,7 +98,8 @@ export const wholeStackProperties = createPropertySuite(
         const wrong = [...sequentialJobResult(mapReduceLayerOf(world).client).counts].filter(
           ([word, count]) => put.get(word) !== String(count),
         )
-        return verdictFromOffenders([...underReplicatedWords(world), ...wrong.map(([word]) => word)])
+        const missing = underReplicatedWords(world, (word, count) => count === put.get(word))
+        return verdictFromOffenders([...missing, ...wrong.map(([word]) => word)])
       },
     },
     propertyOfPart('mesos', 'NoAgentOverCapacity'),

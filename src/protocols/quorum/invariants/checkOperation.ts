@@ -97,9 +97,12 @@ function checkGet(operation: UserOperation, operations: readonly UserOperation[]
     newest: last === undefined ? null : versionWrittenByPut(last),
     fresh: missed.length === 0,
     overlaps: acks === undefined || answers.some(({ from }) => acks.includes(from)),
-    known: listVersions(copy).every(({ version }) => puts.some((put) => isSamePut(versionWrittenByPut(put), version))),
+    known: listVersions(copy).every((read) => puts.some((put) => isWrittenBy(read, put))),
   }
 }
+
+const isWrittenBy = ({ value, version }: VersionedValue, put: UserOperation): boolean =>
+  isSamePut(versionWrittenByPut(put), version) && (put.description as QuorumRequest & { do: 'put' }).value === value
 
 /**
  * Returns the completed puts that a get should have seen but did not. Suppose that put A wrote the value that the get
