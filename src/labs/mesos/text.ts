@@ -11,8 +11,17 @@ export function describeFrameworkStatus(
   { tasks, queue, policy }: FrameworkState,
   offers: readonly unknown[],
   style: FrameworkStyle,
+  isAgentDown: (agent: string) => boolean,
 ): string {
   if (offers.length > 0) return policy === 'manual' ? 'waiting for your answer' : 'deciding on an offer'
+  // The framework learns of a crash only when the master marks the agent dead.
+  const lost = Object.values(tasks).flatMap(({ state, agent }) =>
+    isPlaced(state) && agent && isAgentDown(agent) ? agent : [],
+  )
+  if (lost.length > 0) {
+    const agents = new Set(lost).size
+    return `${formatCount(lost.length, 'task')} lost: ${agents === 1 ? `${lost[0]} is` : `${agents} agents are`} down`
+  }
   const placed = Object.entries(tasks)
     .filter(([, { state }]) => isPlaced(state))
     .map(([name, { agent }]) => `${formatMesosTaskLabel(style, name)} on ${agent}`)

@@ -68,7 +68,12 @@ export function buildMesosShapes(
         name,
         identity: identities.get(name) as FrameworkStyle,
         box,
-        words: describeFrameworkStatus(state, getUnansweredOffers(world, name), identities.get(name) as FrameworkStyle),
+        words: describeFrameworkStatus(
+          state,
+          getUnansweredOffers(world, name),
+          identities.get(name) as FrameworkStyle,
+          (agent) => world.status(agent) !== 'up',
+        ),
         status: isDown ? 'down' : master.frameworks[name] === undefined ? 'joining' : 'member',
         active: inFocus.has(name),
         selected: name === selected,

@@ -25,7 +25,7 @@ export function describePredecessorReply(
   successors: readonly DhtId[] | undefined,
 ): Sentence {
   const receiver = to === self ? say`itself` : say`node ${nodeInSentence(to)}`
-  const list = successors ? `, and sends its successor list ${formatSuccessorList(successors)}` : ''
+  const list = successors ? `, and sends ${formatSuccessorList(successors)} from its successor list` : ''
   if (predecessor === null) return say`replies to ${receiver} that it has no predecessor${list}`
   return say`replies to ${receiver} that its predecessor is node ${nodeInSentence(predecessor)}${list}`
 }

@@ -65,9 +65,10 @@ export function onPipelineAck(d: Datanode, message: Received<'stored'>, ctx: Map
   const { writer, at } = relay
   const route = [...relay.route]
   clearRelay(d, block, ctx)
+  const missing = failed === null ? route.slice(at + 1).filter((name) => !replicas.includes(name as string)) : [failed]
   ctx.announce?.({
     routine: true,
-    says: say`Datanode ${nodeInSentence(ctx.self)} learns that the rest of the pipeline has ${failed === null ? 'stored' : 'failed to store'} ${block}`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} learns that ${missing.length === 0 ? 'the rest of the pipeline has stored' : `no acknowledgment came from ${missing.join(' or ')} for`} ${block}`,
   })
   acknowledge(block, writer, [ctx.self as string, ...replicas], failed, route, at, ctx)
 }

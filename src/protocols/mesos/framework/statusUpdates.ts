@@ -50,7 +50,7 @@ function applyStatusUpdate(
     ctx.announce?.({
       line: 'update.state',
       value: 'running',
-      says: say`Framework ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`${formatMesosTask(name)} is running`)} on agent ${where}`,
+      says: say`Framework ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`${formatMesosTask(name)} has started`)} on agent ${where}`,
       routine: true,
     })
     return

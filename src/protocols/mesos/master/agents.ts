@@ -231,7 +231,7 @@ export function onStatusUpdateAtMaster(
     ctx.announce?.({
       line: 'status.forward',
       value: `${task} ${state}`,
-      says: say`${masterAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(framework)}’s ${task} on agent ${nodeInSentence(agent)} is ${state}`,
+      says: say`${masterAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(framework)}’s ${task} on agent ${nodeInSentence(agent)} ${state === 'running' ? 'has started' : `is ${state}`}`,
       sends: forwardText,
       ...(isRepeated ? {} : { routine: true as const }),
     })

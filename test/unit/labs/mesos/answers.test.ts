@@ -96,6 +96,20 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
   })
 })
 
+test('a framework is not said to have a task on a crashed agent', () => {
+  const frameworks = [{ name: 'MPI', tasks: [{ cpus: 1, mem_gb: 1, duration_s: 10, prefers: ['S1'] }] }]
+  const run = recordedMesos(mesosScenario({ frameworks }, [{ do: 'crash', node: 'S1', at_ms: 2000 }]))
+  const crash = run.steps.findIndex(({ kind }) => kind === 'crash') + 1
+  expect(
+    [crash - 1, crash].map((step) => layOutMesosFrame(run, step).marks.frameworks[0].words),
+  ).toMatchInlineSnapshot(`
+    [
+      "1 task: M1 on S1",
+      "1 task lost: S1 is down",
+    ]
+  `)
+})
+
 test('a crashed framework shows no offer and does not ask for an answer', () => {
   const run = recordedMesos(
     mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks: [{ cpus: 1, mem_gb: 1 }] }] }, [
@@ -107,7 +121,7 @@ test('a crashed framework shows no offer and does not ask for an answer', () => 
   expect(marks.tickets).toEqual([])
   expect(marks.frameworks.map(({ status }) => status)).toEqual(['down'])
   expect(marks.frameworks[0].words).toBe(
-    describeFrameworkStatus(run.frame(run.length).state('Mine'), [], marks.frameworks[0].identity),
+    describeFrameworkStatus(run.frame(run.length).state('Mine'), [], marks.frameworks[0].identity, () => false),
   )
   expect(marks.frameworks[0].words).toMatchInlineSnapshot(`"task 1 waiting: <1 CPU, 1 GB>"`)
 })

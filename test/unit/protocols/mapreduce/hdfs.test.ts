@@ -104,6 +104,14 @@ describe('the write pipeline (Hadoop’s DFSOutputStream)', () => {
     },
   )
 
+  test('a datanode does not say that a skipped datanode has stored the block', () => {
+    const { steps } = record(hdfs([write('log.txt'), { do: 'crash', node: 'd3', at_ms: 500 }]))
+    const ack = steps.find(({ node, input }) => node === 'd0' && input?.kind === 'stored')
+    expect(narrationOf(ack)).toMatchInlineSnapshot(
+      `"Datanode d0 learns that no acknowledgment came from d3 for blk_1. It sends an acknowledgment to the client."`,
+    )
+  })
+
   test.each([[['d0']], [['d2']], [['d3']], [['d2', 'd3']]])(
     'after %j timed out, exactly these datanodes are excluded for the rest of the file',
     (lost) => {
