@@ -1,4 +1,5 @@
 import { formatCount } from '../../../engine/text/plural.ts'
+import { counterexampleOfReport, useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
 import { useProtocolEditor } from './editorState.ts'
@@ -15,12 +16,22 @@ export function ProtocolEditorStatus({ opened, onShowError, onShowLine }: Protoc
   const { text, runSource, error, leftOut, isDraftSaved, draft } = useProtocolEditor()
   const skipped = leftOut?.of === opened.scenario ? leftOut.all.length - opened.scenario.actions.length : 0
   const language = error && detectOtherLanguage(text)
-  const state = error ? 'error' : text === runSource ? 'current' : 'pending'
+  const searchError = useModelCheckStore(({ report }) => counterexampleOfReport(report)?.error)
+  const state = error ? 'error' : text !== runSource ? 'pending' : searchError ? 'search-error' : 'current'
+  const searchErrorLine = searchError?.line ?? 1
   const exerciseLine = text.split('\n').findIndex((line) => line.includes('// Break it:')) + 1
   return (
     <p className={styles.status} data-editor-status={state}>
       {state === 'current' && 'No errors. The protocol runs again after each edit.'}
       {state === 'pending' && 'Running your changes…'}
+      {state === 'search-error' && (
+        <>
+          <button type="button" className={styles.errorLink} onClick={() => onShowLine(searchErrorLine)}>
+            Error in line {searchErrorLine}.
+          </button>{' '}
+          The model checker found this error in another run.
+        </>
+      )}
       {state !== 'error' && exerciseLine > 0 && (
         <button
           type="button"

@@ -2,7 +2,7 @@ import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
-import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
+import { loadProtocolModule, validateProtocolInvariants } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import { scenarioFormats } from '../../../protocols/registry.ts'
 
 /**
@@ -11,7 +11,7 @@ import { scenarioFormats } from '../../../protocols/registry.ts'
  */
 export function withProtocolSource(scenario: Scenario, source: string): Scenario {
   // Validation would also report an error in the code, but without its line number.
-  loadProtocolModule(source)
+  validateProtocolInvariants(loadProtocolModule(source))
   const { beats, ...rest } = toScenarioDocument(scenario)
   const edited = {
     ...rest,
