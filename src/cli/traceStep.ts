@@ -49,7 +49,7 @@ export function createTraceStepFormatter(
       line: found?.line.text ?? null,
       condition: formatLastCondition(step.notes),
       says: narrateStepAsText(step, protocol),
-      changes: isFull ? changes : changes.map(omitUnchangedEntries),
+      changes: isFull ? changes : changes.map((change) => omitUnchangedEntries(change, protocol.maxWholeTraceValues)),
       sent: sent.map(({ id, to, message, dueAt_us }) => ({
         id,
         to,
@@ -64,8 +64,8 @@ export function createTraceStepFormatter(
 }
 
 /** Reduces the change of a large field to the entries that differ. */
-function omitUnchangedEntries(change: StateFieldChange): TraceStep['changes'][number] {
-  const difference = differingEntries(change.before, change.after)
+function omitUnchangedEntries(change: StateFieldChange, maxValues: number | undefined): TraceStep['changes'][number] {
+  const difference = differingEntries(change.before, change.after, maxValues)
   return difference === undefined ? change : { ...change, ...difference, partial: true }
 }
 

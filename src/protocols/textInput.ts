@@ -9,7 +9,7 @@ export type TextInput =
   | { readonly files: readonly { readonly name: string; readonly text: string }[] }
 
 /** The file name for input that is given as plain text. */
-const DEFAULT_INPUT_NAME = 'input'
+export const DEFAULT_INPUT_NAME = 'input'
 
 const builtInFileSchema = v.pipe(
   v.string('a path'),

@@ -109,6 +109,34 @@ test('a draft survives a reload, and discarding it can be undone', async ({ page
   await expect(jobEditor.fileText(page, 1)).toHaveValue('my line')
 })
 
+test('a warning appears beside the result', async ({ page }) => {
+  await open(page, LAZY)
+  await runProgram(page, "sc.parallelize(['3', '4'], 1).reduce((a, b) => a + b)")
+  await expectFinalResults(page, ['"34"'])
+  await expect(sparkPanes.warnings(page)).toHaveCount(1)
+  // The second copy is in a notice, which must also appear when the run opens from its link.
+  const warning = await sparkPanes.warnings(page).innerText()
+  await page.reload()
+  await waitUntilReady(page)
+  await expect(page.getByText(warning)).toHaveCount(2)
+})
+
+test('a word count of 2 MB shows its progress, can be canceled, and reads its file by name', async ({ page }) => {
+  const buffer = Buffer.from('to be or not to be that is the question\n'.repeat(49_000))
+  await open(page, LAZY)
+  await programEditor.openButton(page).click()
+  await programEditor.filePicker(page).setInputFiles({ name: 'my users.txt', mimeType: 'text/plain', buffer })
+  await programEditor.code(page).fill(`sc.textFile('my users.txt', 8).flatMap((line) => line.split(' '))
+.map((word) => [word, 1]).reduceByKey((a, b) => a + b).values().reduce((a, b) => a + b)`)
+  await programEditor.run(page).click()
+  await expect(programEditor.progress(page)).toBeVisible({ timeout: 30_000 })
+  await programEditor.cancel(page).click()
+  await expect.poll(() => page.workers().length).toBe(0)
+  await programEditor.run(page).click()
+  await expect(programEditor.dialog(page)).toBeHidden({ timeout: 90_000 })
+  await expectFinalResults(page, ['490000'])
+})
+
 test('Settings changes the executors and the input', async ({ page }) => {
   await open(page, LAZY)
   await changeSettings(page, () => sparkPanes.moreExecutors(page).click())

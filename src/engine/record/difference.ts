@@ -24,9 +24,13 @@ export function isSameData(a: unknown, b: unknown): boolean {
  * entries are reduced recursively. Returns undefined if both versions are small or have different types, because the
  * full versions then show the change best.
  */
-export function differingEntries(before: unknown, after: unknown): ValueDifference | undefined {
+export function differingEntries(
+  before: unknown,
+  after: unknown,
+  maxLeaves = MAX_SMALL_VALUE_LEAVES,
+): ValueDifference | undefined {
   if (!isCompound(before) || !isCompound(after) || Array.isArray(before) !== Array.isArray(after)) return undefined
-  if (!isLarge(before) && !isLarge(after)) return undefined
+  if (!isLarge(before, maxLeaves) && !isLarge(after, maxLeaves)) return undefined
   const found = { before: {} as Record<string, unknown>, after: {} as Record<string, unknown> }
   const [old, current] = Array.isArray(before) ? trimCommonEnds(before, after as unknown as unknown[]) : [before, after]
   for (const name in old) {
@@ -45,8 +49,8 @@ type Compound = Readonly<Record<string, unknown>>
 
 const isCompound = (value: unknown): value is Compound => typeof value === 'object' && value !== null
 
-function isLarge(value: unknown): boolean {
-  let remaining = MAX_SMALL_VALUE_LEAVES
+function isLarge(value: unknown, maxLeaves: number): boolean {
+  let remaining = maxLeaves
   const count = (part: unknown): void => {
     if (!isCompound(part)) {
       remaining--

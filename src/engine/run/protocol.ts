@@ -236,6 +236,8 @@ export interface LabProtocol<S, M, T, C> extends Protocol<S, M, T, C> {
    * of this protocol use little memory (a few hundred bytes each).
    */
   readonly recordedSteps?: number
+  /** `trace` prints only the changed entries of a field with more values than this. The default is 500. */
+  readonly maxWholeTraceValues?: number
   /** Returns a message for the user if a valid scenario needs too much memory to be recorded in the page. */
   describeTooLargeForPage?(scenario: Scenario): string | undefined
 }

@@ -27,20 +27,28 @@ const MAX_DEPTH = 100
 
 /** Runs the functions that a scenario defines. They may be slow, so the page runs them in a worker first. */
 export interface UserCodeRunner {
+  /** Completes the sentence "Running …". */
+  readonly codeName: string
   /**
    * Whether the scenario can run now without a worker. This is true if the results of its functions are cached, or if
    * this call could compute them quickly.
    */
   isReady(scenario: Scenario): boolean
-  /** Computes the results that a run needs, in a form that a worker can post. */
-  precompute(scenario: Scenario): unknown
+  /** Computes the results that a run needs, in a form that a worker can post. It may `report` some of them early. */
+  precompute(scenario: Scenario, report: (progress: UserCodeProgress) => void): unknown
   /**
    * Caches the results that `precompute` returned in a worker. Afterward `isReady` returns true for this scenario, even
-   * if the worker produced no results.
+   * if the worker produced no results, unless the results are only the part from a progress report.
    */
-  adopt(scenario: Scenario, results: unknown): void
+  adopt(scenario: Scenario, results: unknown, isPartial?: boolean): void
   /** Describes the probable mistakes that show only after the functions have run. */
   warningsAfterRun?(scenario: Scenario): string[]
+}
+
+export interface UserCodeProgress {
+  /** A sentence for the user. */
+  readonly text: string
+  readonly results: unknown
 }
 
 /** Describes how to parse and validate a lab's scenarios. */

@@ -21,13 +21,18 @@ import { createTextInputSchemas } from '../textInput.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
 import { SPARK_PROGRAM_LIMITS } from './program/limits.ts'
-import { runSparkProgram } from './program/programSandbox.ts'
+import { describePausedSparkProgram } from './program/resultCache.ts'
+import { finishesQuickly } from './program/workBudget.ts'
 import { sparkProperties } from './properties.ts'
 import { sparkProgramOf } from './settings.ts'
 import { SPARK_DRIVER } from './state.ts'
 
 export const MAX_SPARK_EXECUTORS = 8
-export const SPARK_INPUT_LIMITS = { bytes: 2_000_000, files: SPARK_PROGRAM_LIMITS.partitionsPerRdd } as const
+export const SPARK_INPUT_LIMITS = {
+  bytes: 2_000_000,
+  files: SPARK_PROGRAM_LIMITS.partitionsPerRdd,
+  nameCharacters: 255,
+} as const
 
 const nameSchema = v.pipe(
   v.string('a name'),
@@ -35,6 +40,11 @@ const nameSchema = v.pipe(
     /^[A-Za-z][\w.-]{0,23}$/,
     'a name that starts with a letter and has at most 24 letters, digits, periods, underscores or hyphens',
   ),
+)
+
+const fileNameSchema = v.pipe(
+  textSchema(SPARK_INPUT_LIMITS.nameCharacters),
+  v.regex(/^[^\r\n]*[^\r\n/]$/, 'a file name, such as users.txt or logs/day 1.txt'),
 )
 
 const executorsSchema = shapeBasedUnionSchema(
@@ -60,7 +70,7 @@ const executorsSchema = shapeBasedUnionSchema(
 
 const inputSchema = shapeBasedUnionSchema(
   createTextInputSchemas(
-    withDescription('The name by which sc.textFile reads the file.', nameSchema),
+    withDescription('The name by which sc.textFile reads the file. It may include folders.', fileNameSchema),
     SPARK_INPUT_LIMITS,
   ),
   '{"text"}, {"file"} or {"files"}',
@@ -113,10 +123,10 @@ export const sparkScenarioFormat: ScenarioFormat = {
   },
 }
 
-/** Finds the errors before the first action. Later errors depend on the data, so only a run finds them. */
+/** Finds the errors before the first action. Only a run finds later errors, and those of a slow program. */
 function validateProgram(config: SparkConfig): ValidationError[] {
   try {
-    runSparkProgram(sparkProgramOf(config), [])
+    finishesQuickly(() => describePausedSparkProgram(sparkProgramOf(config), []))
     return []
   } catch (error) {
     if (error instanceof UserCodeError) return [{ path: 'config.program', text: error.message }]

@@ -8,6 +8,7 @@ import { isEqualData } from '../../engine/checker/storage/plainData.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { blocksCachedByTask } from './driver/taskPlan.ts'
 import { runSparkProgram } from './program/programSandbox.ts'
+import { computeWithSparkCache } from './program/resultCache.ts'
 import type { Rdd, RddAction, SparkProgram, SparkRecord, SparkRecords } from './program/types.ts'
 import { rddBlockId, SPARK_DRIVER, type SparkState, shuffleFileId, sparkDriverOf, sparkExecutorOf } from './state.ts'
 
@@ -58,6 +59,17 @@ function getOrCompute<K, V>(
   return value
 }
 
+function directResultOf(program: SparkProgram, action: number): SparkRecord | undefined {
+  const createRun = (): DirectRun => ({ results: [], cache: new Map(), shuffleFiles: new Map() })
+  return computeWithSparkCache(program, ['direct', action], undefined, () => {
+    const direct = getOrCompute(directRuns, program, createRun)
+    // After a wrong result, the program may call more actions than it does without failures.
+    while (direct.results.length <= action && runSparkProgram(program, direct.results).action !== null)
+      direct.results = [...direct.results, evaluateNextAction(program, direct)]
+    return { result: direct.results[action] }
+  }).result
+}
+
 /** The results change only when an action returns, so most steps reuse a verdict. */
 const verdictsByResults = new WeakMap<SparkRecords, PropertyVerdict>()
 
@@ -65,16 +77,8 @@ function checkResults(world: World<SparkState>): PropertyVerdict {
   const { program, results } = sparkDriverOf(world)
   if (results.length === 0) return nothingToCheckVerdict('no action has returned yet')
   return getOrCompute(verdictsByResults, results, () => {
-    const direct = getOrCompute(
-      directRuns,
-      program,
-      (): DirectRun => ({ results: [], cache: new Map(), shuffleFiles: new Map() }),
-    )
-    while (direct.results.length < results.length)
-      direct.results = [...direct.results, evaluateNextAction(program, direct)]
-    return verdictFromOffenders(
-      results.every((result, i) => isEqualData(result, direct.results[i])) ? [] : [SPARK_DRIVER],
-    )
+    const isCorrect = results.every((result, i) => isEqualData(result, directResultOf(program, i)))
+    return verdictFromOffenders(isCorrect ? [] : [SPARK_DRIVER])
   })
 }
 

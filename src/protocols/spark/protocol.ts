@@ -13,6 +13,7 @@ import { sparkScenarioFormat } from './format.ts'
 import { formatSparkMessageLabel, type SparkCommand, type SparkMessage, type SparkTimer } from './messages.ts'
 import { outlineSparkRun } from './milestones.ts'
 import { SPARK_MODEL_CHECK_SPEC } from './modelCheckSpec.ts'
+import { createSparkUserCodeRunner } from './precompute.ts'
 import { loadSparkSandbox } from './program/programSandbox.ts'
 import { sparkProgress } from './progress.ts'
 import { sparkProperties } from './properties.ts'
@@ -35,7 +36,7 @@ function checkPreconditions(action: ScenarioAction, world: World<SparkState>): V
 /** Runs the program in `config.program`. An error in that code throws a `UserCodeError`. */
 const sparkProtocol: SparkProtocol = {
   lab: 'spark',
-  format: sparkScenarioFormat,
+  format: { ...sparkScenarioFormat, userCode: createSparkUserCodeRunner(() => sparkProtocol) },
   suite: sparkProperties,
   behavior(scenario) {
     const settings = sparkSettingsOf(scenario)
@@ -89,6 +90,8 @@ const sparkProtocol: SparkProtocol = {
     ],
   },
   tableFields: ['tasks', 'history', 'blockHistory', 'mapOutputs', 'shuffleFiles'],
+  // Each task has about 60 values, so even a lesson exceeds the default.
+  maxWholeTraceValues: 3000,
 }
 
 /** Even the validation of a scenario runs the program, so the protocol is usable only with the sandbox. */

@@ -25,6 +25,7 @@ export function sparkResultOf(world: World<SparkState>) {
     status: driver.status,
     failure: driver.failure,
     results: driver.results,
+    warnings: driver.warnings ?? [],
     stages: driver.stages.map(({ id, job, rdd, shuffle, partitions, status, attempts, launches }) => ({
       id,
       job,

@@ -37,10 +37,24 @@ export function sparkSettingsOf({ network }: Scenario): SparkSettings {
 export const sparkRunBudgetOf = ({ runBudget }: SparkSettings, ctx: SparkHandlerContext): SandboxWorkBudget =>
   ctx instanceof KernelContext ? runBudget : createSparkWorkBudget()
 
+/** Encoding a large input takes time. */
+const programsByConfig = new WeakMap<
+  SparkConfig,
+  { readonly texts: Scenario['files']; readonly program: SparkProgram }
+>()
+
 /** `texts` holds the contents of the scenario's external files, by path. */
 export function sparkProgramOf(config: SparkConfig, texts?: Scenario['files']): SparkProgram {
+  const known = programsByConfig.get(config)
+  if (known !== undefined && known.texts === texts) return known.program
   const files = config.input === undefined ? [] : textInputFiles(config.input, texts)
-  return Object.freeze({ source: config.program, files, defaultParallelism: sparkExecutorNames(config).length })
+  const program = Object.freeze({
+    source: config.program,
+    files,
+    defaultParallelism: sparkExecutorNames(config).length,
+  })
+  programsByConfig.set(config, { texts, program })
+  return program
 }
 
 /** A fixed time to start the task, plus a fixed time for each partition that it computes. */

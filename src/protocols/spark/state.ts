@@ -1,5 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { Rdd, RddAction, SparkProgram, SparkRecords } from './program/types.ts'
+import type { Rdd, RddAction, SparkProgram, SparkRecords, SparkWarning } from './program/types.ts'
 
 export const SPARK_DRIVER = 'driver'
 
@@ -101,6 +101,8 @@ export interface TaskReport {
   readonly bytesShuffled: number
   /** The value for the driver. Null in a shuffle map stage. */
   readonly result: SparkRecords | null
+  /** Omitted if there are none. */
+  readonly warnings?: readonly SparkWarning[]
 }
 
 export interface LaunchedTask {
@@ -131,6 +133,8 @@ export interface SparkDriverState {
   definedRdds: number
   /** The values of the finished actions. */
   results: SparkRecords
+  /** The warnings of all submissions. Omitted if there are none. */
+  warnings?: readonly SparkWarning[]
   jobs: SparkJob[]
   /** The job that is running. */
   activeJob: SparkJob | null
@@ -189,6 +193,20 @@ export const sparkDriverOf = (world: World<SparkState>): SparkDriverState =>
 
 export const sparkExecutorOf = (world: World<SparkState>, name: string): SparkExecutorState =>
   world.state(name) as SparkExecutorState
+
+const MAX_WARNINGS = 20
+
+/** Adds the warnings that are new. They are sorted by line, so that the order of the tasks does not matter. */
+export function addSparkWarnings(driver: SparkDriverState, found: readonly SparkWarning[] = []): void {
+  for (const warning of found) {
+    const { warnings = [] } = driver
+    const isKnown = warnings.some(({ code, line }) => code === warning.code && line === warning.line)
+    if (!isKnown && warnings.length < MAX_WARNINGS)
+      driver.warnings = Object.freeze([...warnings, warning].sort((a, b) => a.line - b.line))
+  }
+}
+
+export const formatSparkWarning = ({ line, text }: SparkWarning): string => `Line ${line}: ${text}`
 
 /** Returns the report of a task that its executor has finished, even if the driver does not know that yet. */
 export function findTaskReport(world: World<SparkState>, task: SparkTask): TaskReport | undefined {

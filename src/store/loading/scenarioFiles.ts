@@ -17,8 +17,7 @@ export async function prepareScenarioInBrowser(scenario: Scenario): Promise<Scen
     const prepared = await prepareScenario(scenario, { readFile: fetchTextFile, now: () => performance.now() })
     const controller = new AbortController()
     await precomputeUserFunctions(prepared, controller)
-    if (controller.signal.aborted)
-      return { ok: false, lines: ['You canceled the job before its map and reduce functions finished.'] }
+    if (controller.signal.aborted) return { ok: false, lines: ['You canceled the run before its code finished.'] }
     return { ok: true, scenario: prepared }
   } catch (error) {
     return { ok: false, lines: [thrownErrorMessage(error)] }

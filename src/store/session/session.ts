@@ -176,7 +176,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
     ): Promise<boolean> {
       assertScenarioFitsInBrowser(shown.protocol, shown.scenario)
       const controller = restartWaiting()
-      const pending = precomputeUserFunctions(shown.scenario, controller)
+      const pending = precomputeUserFunctions(shown.tree.branch(shown.branch).scenario, controller)
       if (pending !== undefined) await pending
       if (controller.signal.aborted) return false
       // Create the recorder before canceling the old one, so that the current run continues if the new scenario cannot

@@ -2,16 +2,22 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 
 /**
- * Runs the user's functions (such as map and reduce) in a worker and caches their results, so that slow functions do
+ * Runs the user's functions (such as map and reduce, or a Spark program) in a worker and caches their results, so that slow functions do
  * not block the page. Returns undefined if there is nothing to wait for.
  *
  * Both the caller and the user can abort `controller`. The scenario must not be run after an abort.
+ *
+ * @param onProgress replaces the notice with the progress and the Cancel button.
  */
-export function precomputeUserFunctions(scenario: Scenario, controller: AbortController): Promise<void> | undefined {
+export function precomputeUserFunctions(
+  scenario: Scenario,
+  controller: AbortController,
+  onProgress?: (text: string) => void,
+): Promise<void> | undefined {
   const { userCode } = getLoadedProtocol(scenario.lab).format
   if (userCode === undefined || userCode.isReady(scenario)) return undefined
   return import('./runInWorker.ts')
-    .then(({ runUserFunctionsInWorker }) => runUserFunctionsInWorker(scenario, controller))
+    .then(({ runUserFunctionsInWorker }) => runUserFunctionsInWorker(scenario, userCode, controller, onProgress))
     .then((results) => {
       // `results` is undefined if no worker could start. The functions then run on the main thread, with the same time
       // and memory limits.

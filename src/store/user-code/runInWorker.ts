@@ -1,3 +1,4 @@
+import type { UserCodeRunner } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { showInfoNotice, useNotices } from '../notices.ts'
 import { runWorkerTask } from '../worker/runWorkerTask.ts'
@@ -22,27 +23,43 @@ function startWorker(): Worker | undefined {
  * Rejects if the worker crashes. The caller must not retry on the main thread, because the functions could crash the
  * page too.
  */
-export async function runUserFunctionsInWorker(scenario: Scenario, controller: AbortController): Promise<unknown> {
+export async function runUserFunctionsInWorker(
+  scenario: Scenario,
+  userCode: UserCodeRunner,
+  controller: AbortController,
+  onProgress?: (text: string) => void,
+): Promise<unknown> {
   if (controller.signal.aborted) return undefined
   const worker = startWorker()
   if (worker === undefined) return undefined
   let noticeId: number | undefined
-  const timer = setTimeout(() => {
-    noticeId = showInfoNotice(
-      'Running the job’s functions…',
-      ['The run will appear when the map and reduce functions finish, or when they use too much time or memory.'],
-      { action: { label: 'Cancel', run: () => controller.abort() } },
-    )
-  }, NOTICE_DELAY_ms)
+  let progress: string[] = []
+  const showNotice = () => {
+    const lines = ['The run will appear when the code finishes, or when it uses too much time or memory.', ...progress]
+    // Keeping the id keeps the Cancel button in place while the user clicks it.
+    if (noticeId !== undefined)
+      return useNotices.setState(({ notices }) => ({
+        notices: notices.map((notice) => (notice.id === noticeId ? { ...notice, lines } : notice)),
+      }))
+    const action = { label: 'Cancel', run: () => controller.abort() }
+    noticeId = showInfoNotice(`Running ${userCode.codeName}…`, lines, { action, isPersistent: true })
+  }
+  const timer = onProgress ? undefined : setTimeout(showNotice, NOTICE_DELAY_ms)
   try {
     return await new Promise((resolve, reject) => {
       controller.signal.addEventListener('abort', () => resolve(undefined))
       runWorkerTask<typeof userFunctionsWorkerTask>(worker, scenario, {
+        onProgress({ text, results }) {
+          userCode.adopt(scenario, results, true)
+          progress = [text]
+          onProgress?.(text)
+          if (noticeId !== undefined) showNotice()
+        },
         onResult: resolve,
         onError: (message) =>
           message === undefined
             ? resolve(undefined)
-            : reject(new Error(`Could not run the job’s functions: ${message}`)),
+            : reject(new Error(`Could not run ${userCode.codeName}: ${message}`)),
       })
     })
   } finally {

@@ -1,18 +1,22 @@
 import { simulate } from '../../engine/run/simulation.ts'
+import type { UserCodeProgress } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { serveWorkerTask } from '../worker/serveWorkerTask.ts'
 
 /** Returns the results of a scenario's user functions. */
-export async function userFunctionsWorkerTask(scenario: Scenario): Promise<unknown> {
+export async function userFunctionsWorkerTask(
+  scenario: Scenario,
+  report: (progress: UserCodeProgress) => void,
+): Promise<unknown> {
   await prepareScenario(scenario, { now: () => performance.now() })
   const protocol = getLoadedProtocol(scenario.lab)
   // If a line of pseudocode is disabled or changed, the user's functions may get different inputs. Simulate the run to
   // find those inputs.
   const isMutated = (scenario.without?.length ?? 0) + Object.keys(scenario.instead ?? {}).length > 0
   if (isMutated) simulate(protocol, scenario)
-  return protocol.format.userCode?.precompute(scenario)
+  return protocol.format.userCode?.precompute(scenario, report)
 }
 
 serveWorkerTask(userFunctionsWorkerTask)

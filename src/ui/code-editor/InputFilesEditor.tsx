@@ -13,13 +13,20 @@ interface InputFilesEditorProps {
   /** Undefined if the input is a list of pairs. */
   readonly files: readonly InputFileDraft[] | undefined
   readonly maxFiles: number
+  readonly maxNameLength?: number
   /** `removed` is a sentence that says what the change removed. */
   onChange(files: readonly InputFileDraft[], removed?: string): void
   onOpenFiles(files: readonly File[]): void
 }
 
 /** The job's input files. The user can type them, or open them from disk. */
-export function InputFilesEditor({ files, maxFiles, onChange, onOpenFiles }: InputFilesEditorProps) {
+export function InputFilesEditor({
+  files,
+  maxFiles,
+  maxNameLength = MAX_INPUT_NAME_LENGTH,
+  onChange,
+  onOpenFiles,
+}: InputFilesEditorProps) {
   const headingId = useId()
   const picker = useRef<HTMLInputElement>(null)
   const addButton = useRef<HTMLButtonElement>(null)
@@ -49,6 +56,7 @@ export function InputFilesEditor({ files, maxFiles, onChange, onOpenFiles }: Inp
           key={index}
           file={file}
           number={index + 1}
+          maxNameLength={maxNameLength}
           onChange={(edited) => onChange(list.with(index, edited))}
           onRemove={() => remove(list.toSpliced(index, 1), `Removed the file “${file.name}”.`)}
         />
@@ -84,11 +92,12 @@ export function InputFilesEditor({ files, maxFiles, onChange, onOpenFiles }: Inp
 interface InputFileFieldsProps {
   readonly file: InputFileDraft
   readonly number: number
+  readonly maxNameLength: number
   onChange(file: InputFileDraft): void
   onRemove(): void
 }
 
-function InputFileFields({ file, number, onChange, onRemove }: InputFileFieldsProps) {
+function InputFileFields({ file, number, maxNameLength, onChange, onRemove }: InputFileFieldsProps) {
   const isLarge = file.text.length > MAX_EDITABLE_LENGTH
   const shown = isLarge ? file.text.slice(0, PREVIEW_LENGTH) : file.text
   return (
@@ -98,7 +107,7 @@ function InputFileFields({ file, number, onChange, onRemove }: InputFileFieldsPr
           type="text"
           aria-label={`Name of file ${number}`}
           placeholder="File name"
-          maxLength={MAX_INPUT_NAME_LENGTH}
+          maxLength={maxNameLength}
           spellCheck={false}
           autoCapitalize="off"
           value={file.name}

@@ -6,7 +6,7 @@ export interface InputFileDraft {
   readonly text: string
 }
 
-/** The limit of the scenario format. */
+/** The limit for the name of a MapReduce job's file. */
 export const MAX_INPUT_NAME_LENGTH = 24
 
 /** Turns the name of a file on disk into a valid HDFS file name that none of `files` has. */
@@ -24,6 +24,14 @@ function unusedFileName(wanted: string, files: readonly InputFileDraft[]): strin
 /** Appends a file, and renames it if its name is invalid or taken. */
 export function withInputFile(files: readonly InputFileDraft[], { name, text }: InputFileDraft): InputFileDraft[] {
   return [...files, { name: unusedFileName(name, files), text }]
+}
+
+/** Appends a file under its own name, by which a program may read it. Only a name that is taken gets a number. */
+export function withNamedInputFile(files: readonly InputFileDraft[], file: InputFileDraft): InputFileDraft[] {
+  let { name } = file
+  for (let copy = 2; files.some((other) => other.name === name); copy++)
+    name = file.name.replace(/(\.[^.]*)?$/, `-${copy}$1`)
+  return [...files, { ...file, name }]
 }
 
 /** Reads the files that the user chose, one after another. Returns a message for each file that cannot be read. */

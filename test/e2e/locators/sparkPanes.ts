@@ -6,6 +6,7 @@ export const sparkPanes = {
   cachedPartitions: (scope: Scope) => scope.locator('[data-inspected] [data-field="cache"]'),
   fetchedRecords: (scope: Scope) => scope.locator('[data-inspected] [data-field="running"]'),
   results: (scope: Scope) => scope.locator('[data-action-results] code'),
+  warnings: (scope: Scope) => scope.locator('[data-program-warnings] p'),
   comparison: (scope: Scope) => scope.locator('[data-byte-comparison]'),
   comparedTotals: (scope: Scope) => scope.locator('[data-compared-run] b'),
   crashButton: button('Crash an executor'),
@@ -22,5 +23,8 @@ export const programEditor = {
   run: button('Run this program'),
   earlierDrafts: byRole('combobox', 'Your earlier drafts'),
   discard: button('Discard changes'),
+  progress: (scope: Scope) => scope.locator('dialog').getByText(/\d+ tasks? finished/),
+  cancel: button('Cancel'),
+  filePicker: (scope: Scope) => scope.locator('dialog input[type=file]'),
   errorLine: (scope: Scope) => scope.locator('dialog [data-error-line]'),
 }

@@ -6,6 +6,7 @@ import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { actionsBeforeStep } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
 import { publicScenario, publicScenarioNames } from '../../support/scenarios.ts'
+import { sparkScenarioWithWrongResult } from '../../support/sparkScenarios.ts'
 import { chordScenarios } from '../arbitraries.ts'
 import { faultFreeJobs, fileSystems } from '../mapreduceArbitraries.ts'
 import { faultFreeClusters } from '../mesosArbitraries.ts'
@@ -19,7 +20,7 @@ const MAX_STATES = 300
 const MAX_START_STEP = 300
 const FAULTS = [{}, {}, {}, { losses: 1 }, { duplicates: 1 }, { crashes: 1 }, { timeouts: 1 }]
 /** The labs in which no small question reaches a violation. Their comparison covers only the verdict `holds`. */
-const LABS_WITHOUT_VIOLATION = ['mapreduce', 'spark', 'stack']
+const LABS_WITHOUT_VIOLATION = ['mapreduce', 'stack']
 const GENERATORS = {
   chord: chordScenarios,
   quorum: quorumScenarios,
@@ -31,6 +32,7 @@ const GENERATORS = {
 function scenariosOf(lab) {
   if (lab in GENERATORS) return fc.sample(GENERATORS[lab], { seed: 36, numRuns: 20 })
   const builtIn = publicScenarioNames.filter((name) => name.startsWith(lab) && name !== 'tiers-hundred')
+  if (lab === 'spark') return [...builtIn.map(publicScenario), sparkScenarioWithWrongResult()]
   return builtIn.map((name) => ({ ...publicScenario(name), ...(lab === 'raft' && { may: [] }) }))
 }
 

@@ -38,8 +38,7 @@ function recorded(scenario) {
 
 testScenarios(shortScenarioNames, '%s: the trace has what a recording has, and its fields are whole', (name) => {
   const scenario = publicScenario(name)
-  // Even a short Spark run has large fields, such as the lineage, which are whole only with --full.
-  expect(traced(scenario, scenario.lab === 'spark')).toEqual(recorded(scenario))
+  expect(traced(scenario)).toEqual(recorded(scenario))
 })
 
 test('the line that sends a message shows its final arrival time, even if it is delayed later', () => {

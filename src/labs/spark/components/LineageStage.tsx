@@ -19,6 +19,7 @@ import { LineageTables } from './LineageTables.tsx'
 import styles from './lineage.module.css'
 import { LINEAGE_LAYERS } from './lineageLayers.ts'
 import { SparkNodeRow } from './SparkNodeRow.tsx'
+import { useProgramWarningNotice } from './useProgramWarningNotice.ts'
 
 const SIZING: FigureSizingRule = ({ presenting, isPhone }) => ({
   normal: { maxZoom: 1.4, width: 1000, height: 500 },
@@ -30,6 +31,7 @@ const SIZING: FigureSizingRule = ({ presenting, isPhone }) => ({
 /** The figure of the Spark lab: the lineage graph above the driver and the executors. */
 export function LineageStage() {
   const run = useTypedLabRun<SparkState>('spark')
+  useProgramWarningNotice()
   return (
     run && (
       <>

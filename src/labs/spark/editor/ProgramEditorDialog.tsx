@@ -3,6 +3,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
+import { DEFAULT_INPUT_NAME } from '../../../protocols/textInput.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
@@ -10,7 +11,11 @@ import { EarlierDraftOptions } from '../../../ui/code-editor/EarlierDraftOptions
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
-import { type InputFileDraft, readChosenInputFiles, withInputFile } from '../../../ui/code-editor/inputFileDrafts.ts'
+import {
+  type InputFileDraft,
+  readChosenInputFiles,
+  withNamedInputFile,
+} from '../../../ui/code-editor/inputFileDrafts.ts'
 import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { userManualUrl } from '../../../ui/manualUrl.ts'
@@ -22,7 +27,7 @@ function listInputFiles({ config, files }: Scenario): readonly InputFileDraft[] 
   const { input } = config as SparkConfig
   if (input === undefined) return []
   if ('files' in input) return input.files
-  return withInputFile([], { name: 'input', text: 'text' in input ? input.text : (files?.[input.file] ?? '') })
+  return [{ name: DEFAULT_INPUT_NAME, text: 'text' in input ? input.text : (files?.[input.file] ?? '') }]
 }
 
 function applyDraft(scenario: Scenario, { program, files }: ProgramDraft): Scenario {
@@ -47,6 +52,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
   const { draft, earlierDrafts, removal, storageWarning } = drafts
   const [error, setError] = useState<UserCodeError>()
   const [isChecking, setChecking] = useState(false)
+  const [progress, setProgress] = useState('')
   const check = useRef<AbortController>(undefined)
   useEffect(() => () => check.current?.abort(), [])
   const errorMark = useMemo(() => error && { line: error.line }, [error])
@@ -68,7 +74,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
   }
   const openFiles = async (chosen: readonly File[]) => {
     const messages = await readChosenInputFiles(chosen, SPARK_INPUT_LIMITS.bytes, (file) =>
-      edit((old) => ({ ...old, files: withInputFile(old.files ?? listInputFiles(scenario), file) })),
+      edit((old) => ({ ...old, files: withNamedInputFile(old.files ?? listInputFiles(scenario), file) })),
     )
     if (messages.length > 0) setError(new UserCodeError(messages.join(' ')))
   }
@@ -78,7 +84,8 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
     const { signal } = check.current
     setError(undefined)
     setChecking(true)
-    const found = await findSparkProgramError(applyDraft(scenario, draft), signal)
+    setProgress('')
+    const found = await findSparkProgramError(applyDraft(scenario, draft), check.current, setProgress)
     if (signal.aborted) return
     setChecking(false)
     setError(found)
@@ -130,6 +137,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
         <InputFilesEditor
           files={draft.files ?? listInputFiles(scenario)}
           maxFiles={SPARK_INPUT_LIMITS.files}
+          maxNameLength={SPARK_INPUT_LIMITS.nameCharacters}
           onChange={(files, removed) => edit((old) => ({ ...old, files }), removed)}
           onOpenFiles={(chosen) => void openFiles(chosen)}
         />
@@ -147,7 +155,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
         <p className={styles.status} role="status">
           {isChecking ? (
             <>
-              Running your program… <Button onClick={cancelCheck}>Cancel</Button>
+              Running your program… {progress} <Button onClick={cancelCheck}>Cancel</Button>
             </>
           ) : removal ? (
             <>

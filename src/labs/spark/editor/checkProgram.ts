@@ -5,24 +5,31 @@ import { formatErrorSentences } from '../../../engine/scenario/validationError.t
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { scenarioFormats } from '../../../protocols/registry.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
-import { runSparkProgram } from '../../../protocols/spark/program/programSandbox.ts'
+import { describePausedSparkProgram } from '../../../protocols/spark/program/resultCache.ts'
+import { finishesQuickly } from '../../../protocols/spark/program/workBudget.ts'
 import { sparkProgramOf } from '../../../protocols/spark/settings.ts'
 import { recordTrialRun } from '../../../store/session/trialRun.ts'
+import { precomputeUserFunctions } from '../../../store/user-code/precompute.ts'
 
 /**
- * Runs a scenario's program without faults, and returns its first error, whether in the driver or in a task. May never
- * settle after an abort.
+ * Runs a scenario's program without faults, and returns its first error, in the driver or a task. A slow program runs in a
+ * worker. After an abort, the result means nothing, and may never arrive.
  */
 export async function findSparkProgramError(
   scenario: Scenario,
-  signal: AbortSignal,
+  controller: AbortController,
+  onProgress: (text: string) => void,
 ): Promise<UserCodeError | undefined> {
   try {
     // Validation would also report an error before the first action, but without its line number.
-    runSparkProgram(sparkProgramOf(scenario.config as SparkConfig, scenario.files), [])
+    finishesQuickly(() =>
+      describePausedSparkProgram(sparkProgramOf(scenario.config as SparkConfig, scenario.files), []),
+    )
     const checked = validateScenario({ ...toScenarioDocument(scenario), actions: [{ do: 'submit' }] }, scenarioFormats)
     if (!checked.ok) return new UserCodeError(formatErrorSentences(checked.faults).join(' '))
-    await recordTrialRun(withScenarioFiles(checked.scenario, scenario.files), signal)
+    const trial = withScenarioFiles(checked.scenario, scenario.files)
+    await precomputeUserFunctions(trial, controller, onProgress)
+    if (!controller.signal.aborted) await recordTrialRun(trial, controller.signal)
     return undefined
   } catch (thrown) {
     return thrown instanceof UserCodeError ? thrown : new UserCodeError(thrownErrorMessage(thrown))

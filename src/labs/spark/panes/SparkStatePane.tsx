@@ -2,6 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import {
+  formatSparkWarning,
   rddBlockId,
   SPARK_DRIVER,
   type SparkDriverState,
@@ -53,6 +54,14 @@ export function SparkStatePane() {
           <DriverFields driver={driver} />
         )}
       </NodeInspector>
+      {driver.warnings && (
+        <section className={styles.section} data-program-warnings>
+          <h2>Warnings</h2>
+          {driver.warnings.map((warning, i) => (
+            <p key={i}>{formatSparkWarning(warning)}</p>
+          ))}
+        </section>
+      )}
       <ActionResults driver={driver} />
     </div>
   )

@@ -67,6 +67,7 @@ function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void
 
 /** Precomputes and caches the results of a scenario's functions. */
 export const mapReduceUserCodeRunner: UserCodeRunner = {
+  codeName: 'the job’s functions',
   isReady(scenario) {
     if (userJobsOf(configOf(scenario)).length === 0) return true
     const key = keyOf(scenario)

@@ -3,6 +3,7 @@ import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { SparkHandlerContext } from '../messages.ts'
 import { type SparkSettings, sparkTaskDuration } from '../settings.ts'
 import {
+  addSparkWarnings,
   type ExecutorLocation,
   type LaunchedTask,
   rddBlockId,
@@ -115,7 +116,8 @@ export function handleTaskCompletion(state: SparkDriverState, outcome: TaskOutco
     if (state.status === 'running') handleTaskFailure(state, task, 'fetchFailed', ctx)
     return
   }
-  const { task, result } = outcome.report
+  const { task, result, warnings } = outcome.report
+  addSparkWarnings(state, warnings)
   endTask(state, task, 'done', ctx)
   for (const { rdd, partition } of task.computes) state.blockHistory[rddBlockId(rdd, partition)] = 'computed'
   for (const id of blocksCachedByTask(task)) state.cacheLocations[id] = task.executor

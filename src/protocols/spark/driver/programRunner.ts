@@ -1,10 +1,12 @@
 import { fromMilliseconds } from '../../../engine/kernel/time.ts'
 import type { SparkHandlerContext } from '../messages.ts'
+import { choosePartitionsOfJob } from '../program/actions.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
+import { computeWithSparkCache, describePausedSparkProgram, identifySparkRecords } from '../program/resultCache.ts'
 import type { Rdd, RddAction } from '../program/types.ts'
 import { chargeSparkWork, SPARK_SIMULATION_WORK } from '../program/workBudget.ts'
 import { type SparkSettings, sparkRunBudgetOf } from '../settings.ts'
-import type { SparkDriverState, SparkStage, SparkTask } from '../state.ts'
+import { addSparkWarnings, type SparkDriverState, type SparkStage, type SparkTask } from '../state.ts'
 import { findRunnableStages, runningSparkTasks, submitStages } from './dagScheduler.ts'
 import { explainActionResult, explainJobEnd, explainJobStart, explainNewRdds, explainProgramEnd } from './narration.ts'
 import { createJobStages, stagesOfSparkJob } from './stages.ts'
@@ -12,11 +14,17 @@ import { createJobStages, stagesOfSparkJob } from './stages.ts'
 /** The time between two steps of the program. It only keeps the steps apart on the timeline. */
 const PROGRAM_STEP_us = fromMilliseconds(100)
 
-const pausedProgramOf = ({ program, results }: SparkDriverState) => runSparkProgram(program, results)
+const pausedProgramOf = ({ program, results }: SparkDriverState) => describePausedSparkProgram(program, results)
+
+function nextJobPartitions(state: SparkDriverState): number[] {
+  const action = pausedProgramOf(state).action as RddAction
+  return choosePartitionsOfJob(action, (state.rdds[action.rdd] as Rdd).partitions, Object.values(state.taskResults))
+}
 
 /** Finds the lineage up to the next action. The following steps reveal its RDDs line by line. */
 export function resumeSparkProgram(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
-  const { replayWork, action } = pausedProgramOf(state)
+  const { replayWork, action, warnings } = pausedProgramOf(state)
+  addSparkWarnings(state, warnings)
   chargeSparkWork(sparkRunBudgetOf(settings, ctx), replayWork, action?.line)
   scheduleNextStep(state, ctx)
 }
@@ -44,10 +52,9 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
     explainNewRdds(defined, ctx)
     return scheduleNextStep(state, ctx)
   }
-  const paused = pausedProgramOf(state)
-  const partitions = paused.nextJobPartitions(Object.values(state.taskResults))
+  const partitions = nextJobPartitions(state)
   if (partitions.length === 0) return finishAction(state, settings, ctx)
-  const job = createJobStages(state, paused.action as RddAction, partitions)
+  const job = createJobStages(state, pausedProgramOf(state).action as RddAction, partitions)
   const stageWork = SPARK_SIMULATION_WORK.perStage * stagesOfSparkJob(state, job).length
   chargeSparkWork(sparkRunBudgetOf(settings, ctx), stageWork, job.action.line)
   state.jobs.push(job)
@@ -77,18 +84,26 @@ export function continueSparkJob(
   // A stage may have become unnecessary while it waited, because another stage cached an RDD.
   for (const stage of stagesOfSparkJob(state, job)) stage.status = stage.attempts > 0 ? 'done' : 'skipped'
   state.activeJob = null
-  const needsAnotherJob = pausedProgramOf(state).nextJobPartitions(Object.values(state.taskResults)).length > 0
+  const needsAnotherJob = nextJobPartitions(state).length > 0
   explainJobEnd(job, needsAnotherJob, ctx)
   if (needsAnotherJob) scheduleNextStep(state, ctx)
   else finishAction(state, settings, ctx)
 }
 
 function finishAction(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
-  const paused = runSparkProgram(state.program, state.results, sparkRunBudgetOf(settings, ctx))
+  const { program, results } = state
+  const action = pausedProgramOf(state).action as RddAction
+  const budget = sparkRunBudgetOf(settings, ctx)
   // Integer keys are listed in ascending order, so the order in which the tasks finished does not matter.
-  const result = paused.mergeTaskResults(Object.values(state.taskResults))
-  state.results = Object.freeze([...state.results, result])
+  const taskResults = Object.values(state.taskResults)
+  const key = ['merge', results.map(identifySparkRecords), taskResults.map(identifySparkRecords)]
+  const { outputs, warnings } = computeWithSparkCache(program, key, budget, () => {
+    const paused = runSparkProgram(program, results, budget)
+    return { outputs: [paused.mergeTaskResults(taskResults)] as const, warnings: paused.warnings }
+  })
+  addSparkWarnings(state, warnings)
+  state.results = Object.freeze([...results, ...outputs])
   state.taskResults = {}
-  explainActionResult(paused.action as RddAction, result, ctx)
+  explainActionResult(action, outputs[0], ctx)
   resumeSparkProgram(state, settings, ctx)
 }

@@ -1,5 +1,6 @@
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
+import { computeWithSparkCache, identifySparkRecords } from '../program/resultCache.ts'
 import type { Rdd, SparkProgram, SparkRecords } from '../program/types.ts'
 import { chargeSparkWork, SPARK_SIMULATION_WORK } from '../program/workBudget.ts'
 import {
@@ -7,6 +8,7 @@ import {
   type RunningSparkTask,
   rddBlockId,
   type SparkExecutorState,
+  type SparkTask,
   shuffleFileId,
   type TaskReport,
 } from '../state.ts'
@@ -27,6 +29,32 @@ export function computeSparkTask(
   program: SparkProgram,
   runBudget: SandboxWorkBudget,
 ): TaskReport {
+  const { results, rdd, partition, shuffle, computes, inputs } = task
+  // The key omits the executors and the attempt, which do not change the records.
+  const key = [
+    ['task', results.map(identifySparkRecords), rdd, partition, shuffle],
+    computes.map((item) => [item.rdd, item.partition, item.isCached]),
+    inputs.map(({ id, block }, i) => [id, block, identifySparkRecords(fetched[i] as SparkRecords)]),
+  ]
+  const { outputs, warnings, ...sizes } = computeWithSparkCache(program, key, runBudget, () =>
+    computeOutputs(task, fetched, program, runBudget),
+  )
+  const cached = computes.filter(({ isCached }) => isCached)
+  for (const [i, item] of cached.entries())
+    state.cache[rddBlockId(item.rdd, item.partition)] = outputs[i] as SparkRecords
+  const blocks = Object.freeze(outputs.slice(cached.length))
+  if (shuffle !== null) state.shuffleFiles[shuffleFileId(shuffle, partition)] = blocks
+  const result = shuffle === null ? (blocks[0] as SparkRecords) : null
+  return Object.freeze({ task, ...sizes, result, ...(warnings.length > 0 && { warnings }) })
+}
+
+/** The outputs are the partitions to cache, followed by the task's result or the blocks of its shuffle file. */
+function computeOutputs(
+  task: SparkTask,
+  fetched: RunningSparkTask['fetched'],
+  program: SparkProgram,
+  runBudget: SandboxWorkBudget,
+) {
   const paused = runSparkProgram(program, task.results, runBudget)
   const { perTask, perTaskItem, perRecord, perResultCharacter } = SPARK_SIMULATION_WORK
   const items = task.inputs.length + task.computes.length
@@ -34,6 +62,7 @@ export function computeSparkTask(
   chargeSparkWork(runBudget, taskWork, paused.action?.line)
   const partitions = new Map<string, SparkRecords>()
   const shuffleBlocks = new Map<string, SparkRecords>()
+  const cached: SparkRecords[] = []
   let [bytesRead, bytesShuffled] = [0, 0]
   task.inputs.forEach(({ id, block }, i) => {
     const records = fetched[i] as SparkRecords
@@ -59,16 +88,13 @@ export function computeSparkTask(
     for (const { length } of inputs) chargeSparkWork(runBudget, perRecord * length, line)
     const records = Object.freeze(paused.computePartition(rdd, partition, inputs))
     partitions.set(rddBlockId(rdd, partition), records)
-    if (isCached) state.cache[rddBlockId(rdd, partition)] = records
+    if (isCached) cached.push(records)
     bytesRead += splits?.[partition]?.length ?? 0
     return sampleOf(records)
   })
 
   const output = partitions.get(rddBlockId(task.rdd, task.partition)) as SparkRecords
-  const report = { task, computed, bytesRead, bytesShuffled }
-  if (task.shuffle === null)
-    return Object.freeze({ ...report, written: [], result: Object.freeze(paused.computeTaskResult(output)) })
-  const file = Object.freeze(paused.writeShuffle(task.shuffle, output).map((block) => Object.freeze(block)))
-  state.shuffleFiles[shuffleFileId(task.shuffle, task.partition)] = file
-  return Object.freeze({ ...report, written: file.map(sampleOf), result: null })
+  const blocks = task.shuffle === null ? [paused.computeTaskResult(output)] : paused.writeShuffle(task.shuffle, output)
+  const written = task.shuffle === null ? [] : blocks.map(sampleOf)
+  return { computed, bytesRead, bytesShuffled, written, outputs: [...cached, ...blocks], warnings: paused.warnings }
 }

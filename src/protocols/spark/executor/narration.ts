@@ -10,14 +10,14 @@ import {
   joinSentences,
   sparkProgramLineId,
 } from '../phrases.ts'
-import { runSparkProgram } from '../program/programSandbox.ts'
+import { describePausedSparkProgram } from '../program/resultCache.ts'
 import type { Rdd, SparkProgram } from '../program/types.ts'
 import type { PlannedPartition, SparkExecutorState, SparkTask, TaskReport } from '../state.ts'
 
 type RddPartition = Pick<PlannedPartition, 'rdd' | 'partition'>
 
 function lineageOf(task: SparkTask, program: SparkProgram) {
-  const { rdds } = runSparkProgram(program, task.results)
+  const { rdds } = describePausedSparkProgram(program, task.results)
   const rddOf = ({ rdd }: RddPartition) => rdds[rdd] as Rdd
   return { rddOf, nameOf: (item: RddPartition) => formatRddPartition(rddOf(item), item.partition) }
 }

@@ -1,5 +1,6 @@
 export const SPARK_PROGRAM_LIMITS = {
   sourceCharacters: 20_000,
+  pathCharacters: 1000,
   rdds: 500,
   actions: 50,
   partitionsPerRdd: 64,

@@ -1,71 +1,92 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { findPositionInStack } from '../../../sandbox/failures.ts'
+import { matchInputFiles } from './inputPaths.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
-import { SPARK_PROGRAM_FILE_NAME } from './setupScript.ts'
-import type { Rdd, RddDependency, RddOperation, SparkProgram, SparkRecords } from './types.ts'
-import { findAssignedVariables } from './variableNames.ts'
+import type { Rdd, RddDependency, SparkProgram, SparkRecords, SparkWarning } from './types.ts'
 
 /** A transformation, as the sandbox recorded it. */
-export interface RddCall {
-  readonly operation: RddOperation
+export interface RddCall
+  extends Pick<Rdd, 'operation' | 'name' | 'line' | 'column' | 'isCached' | 'partitionFunction'> {
   readonly parents: readonly number[]
   /** The number of partitions, if the call gives one. */
   readonly partitions?: number
   readonly file?: string
   readonly records?: SparkRecords
-  readonly isCached: boolean
-  readonly stack: string
+  /** Whether another transformation or an action has read the RDD. */
+  readonly isUsed?: boolean
 }
 
-type RddShape = Pick<Rdd, 'partitions' | 'partitioner' | 'dependencies' | 'splits'>
+type Partitioning = Pick<Rdd, 'partitions' | 'partitioner' | 'partitionFunction'>
+type RddShape = Partitioning & Pick<Rdd, 'dependencies' | 'splits'>
 
 /** Spark's `defaultMinPartitions` is at most this number. */
 const DEFAULT_FILE_PARTITIONS = 2
 /** Spark does not reuse a partitioner if another parent has this many times as many partitions. */
 const MAX_PARTITIONER_RATIO = 10
+const UNION_ADVICE =
+  'A union has the partitions of both RDDs. In a loop, set their number after each union, for example with distinct(n).'
 
-export function buildLineage(calls: readonly RddCall[], program: SparkProgram): Rdd[] {
-  const names = findAssignedVariables(program.source)
+export function buildLineage(
+  calls: readonly RddCall[],
+  program: SparkProgram,
+): { rdds: Rdd[]; warnings: SparkWarning[] } {
   const iterations = new Map<string, number>()
   const rdds: Rdd[] = []
+  const warnings: SparkWarning[] = []
+  const fileNames = program.files.map(({ name }) => name)
+  /** The first path that has read each file alone. */
+  const pathsByFile = new Map<number | undefined, string>()
+  const findFiles = ({ file: path = '', line }: RddCall) => {
+    const { files, warning } = matchInputFiles(path, fileNames, line)
+    const [file] = files
+    const other = files.length === 1 ? (pathsByFile.get(file) ?? path) : path
+    if (files.length === 1) pathsByFile.set(file, other)
+    const repeated = other === path ? undefined : `The paths "${other}" and "${path}" read the same input file.`
+    const text = warning ?? repeated
+    if (text !== undefined) warnings.push({ code: 'inputPath', line, text })
+    return files
+  }
   let shuffles = 0
+  const shuffle = (parent: number): RddDependency => ({ kind: 'shuffle', parent, shuffle: shuffles++ })
   for (const [id, call] of calls.entries()) {
-    const { operation, isCached } = call
-    const { line = 1, column = 1 } = findPositionInStack(call.stack, SPARK_PROGRAM_FILE_NAME)
+    const { operation, name, line, column, isCached } = call
     const position = `${line}:${column}`
     const iteration = iterations.get(position) ?? 0
     iterations.set(position, iteration + 1)
     const parents = call.parents.map((parent) => rdds[parent] as Rdd)
-    const shape = shapeOf(call, parents, program, (parent) => ({ kind: 'shuffle', parent, shuffle: shuffles++ }))
+    const shape = shapeOf(call, parents, program, shuffle, findFiles)
     const max = SPARK_PROGRAM_LIMITS.partitionsPerRdd
-    if (shape.partitions === 0)
-      throw new UserCodeError('textFile has no file to read, because the scenario has no input.', { line, column })
-    if (shape.partitions > max)
-      throw new UserCodeError(`${operation} gives ${shape.partitions} partitions, but the limit is ${max}.`, {
-        line,
-        column,
-      })
-    rdds.push({ id, name: names.get(position) ?? null, operation, line, column, iteration, ...shape, isCached })
+    if (shape.partitions > max) {
+      const advice = operation === 'union' ? UNION_ADVICE : 'Ask for fewer partitions, or read fewer files.'
+      const reason = `${operation} gives ${shape.partitions} partitions, but the limit is ${max}. ${advice}`
+      throw new UserCodeError(reason, { line, column })
+    }
+    rdds.push({ id, name, operation, line, column, iteration, ...shape, isCached })
   }
-  return rdds
+  return { rdds, warnings }
 }
 
 const narrow = (parent: number, offset = 0): RddDependency => ({ kind: 'narrow', parent, offset })
-const hasPartitioner = (rdd: Rdd, partitions: number) => rdd.partitioner !== null && rdd.partitions === partitions
+
+const partitioningOf = ({ partitions, partitioner, partitionFunction }: Partitioning): Partitioning =>
+  partitionFunction === undefined ? { partitions, partitioner } : { partitions, partitioner, partitionFunction }
+
+const hasPartitioner = (rdd: Rdd, wanted: Partitioning) =>
+  rdd.partitioner !== null && rdd.partitions === wanted.partitions && rdd.partitionFunction === wanted.partitionFunction
 
 function shapeOf(
   call: RddCall,
   parents: readonly Rdd[],
   { files, defaultParallelism }: SparkProgram,
   shuffle: (parent: number) => RddDependency,
+  findFiles: (call: RddCall) => readonly number[],
 ): RddShape {
   const first = parents[0] as Rdd
   switch (call.operation) {
     case 'textFile': {
       const splits = splitFiles(
         files,
-        call.file,
+        findFiles(call),
         call.partitions ?? Math.min(defaultParallelism, DEFAULT_FILE_PARTITIONS),
       )
       return { partitions: splits.length, partitioner: null, dependencies: [], splits }
@@ -80,19 +101,19 @@ function shapeOf(
       return { partitions: first.partitions, partitioner: null, dependencies: [narrow(first.id)] }
     case 'filter':
     case 'mapValues':
-      return { partitions: first.partitions, partitioner: first.partitioner, dependencies: [narrow(first.id)] }
+      return { ...partitioningOf(first), dependencies: [narrow(first.id)] }
     case 'union': {
       const second = parents[1] as Rdd
-      const isAligned = parents.every((parent) => hasPartitioner(parent, first.partitions))
-      const offset = isAligned ? 0 : first.partitions
-      const dependencies = [narrow(first.id), narrow(second.id, offset)]
-      return { partitions: offset + second.partitions, partitioner: isAligned ? 'hash' : null, dependencies }
+      if (parents.every((parent) => hasPartitioner(parent, first)))
+        return { ...partitioningOf(first), dependencies: [narrow(first.id), narrow(second.id)] }
+      const dependencies = [narrow(first.id), narrow(second.id, first.partitions)]
+      return { partitions: first.partitions + second.partitions, partitioner: null, dependencies }
     }
     case 'distinct': {
       const partitions = call.partitions ?? first.partitions
       // Equal records have equal keys, so a partitioner has already put them in the same partition.
-      if (hasPartitioner(first, partitions))
-        return { partitions, partitioner: 'hash', dependencies: [narrow(first.id)] }
+      if (first.partitioner !== null && first.partitions === partitions)
+        return { ...partitioningOf(first), dependencies: [narrow(first.id)] }
       // Otherwise Spark runs map, reduceByKey and map. The last map drops the partitioner.
       return { partitions, partitioner: null, dependencies: [shuffle(first.id)] }
     }
@@ -100,27 +121,32 @@ function shapeOf(
     case 'reduceByKey':
     case 'join':
     case 'partitionBy': {
-      const partitions = call.partitions ?? defaultShufflePartitions(parents)
-      const dependencies = parents.map((rdd) => (hasPartitioner(rdd, partitions) ? narrow(rdd.id) : shuffle(rdd.id)))
-      return { partitions, partitioner: 'hash', dependencies }
+      const { partitions, partitionFunction } = call
+      const partitioner = partitionFunction === undefined ? 'hash' : 'custom'
+      const wanted = partitioningOf(
+        partitions === undefined ? defaultPartitioning(parents) : { ...call, partitions, partitioner },
+      )
+      const dependencies = parents.map((rdd) => (hasPartitioner(rdd, wanted) ? narrow(rdd.id) : shuffle(rdd.id)))
+      return { ...wanted, dependencies }
     }
   }
 }
 
 /** Spark's `Partitioner.defaultPartitioner`, without the setting `spark.default.parallelism`. */
-function defaultShufflePartitions(parents: readonly Rdd[]): number {
+function defaultPartitioning(parents: readonly Rdd[]): Partitioning {
   const largest = Math.max(...parents.map(({ partitions }) => partitions))
-  const reusable = Math.max(...parents.map(({ partitions, partitioner }) => (partitioner === null ? 0 : partitions)))
-  return largest < reusable * MAX_PARTITIONER_RATIO ? reusable : largest
+  const [reusable] = parents
+    .filter(({ partitioner }) => partitioner !== null)
+    .sort((a, b) => b.partitions - a.partitions)
+  return reusable !== undefined && largest < reusable.partitions * MAX_PARTITIONER_RATIO
+    ? reusable
+    : { partitions: largest, partitioner: 'hash' }
 }
 
 /** Like Hadoop's `FileInputFormat.getSplits`, this rounds the split size down, so there may be more splits than asked. */
-function splitFiles(files: SparkProgram['files'], name: string | undefined, minSplits: number) {
-  const named = [...files.entries()].filter(([, file]) => file.name === name)
-  const chosen = named.length > 0 ? named : [...files.entries()]
-  const bytes = chosen.reduce((sum, [, { data }]) => sum + data.length, 0)
+function splitFiles(files: SparkProgram['files'], chosen: readonly number[], minSplits: number) {
+  const sizeOf = (file: number) => files[file]?.data.length ?? 0
+  const bytes = chosen.reduce((sum, file) => sum + sizeOf(file), 0)
   const splitBytes = Math.max(1, Math.floor(bytes / minSplits))
-  return chosen.flatMap(([file, { data }]) =>
-    inputSplitRanges(data.length, splitBytes).map((range) => ({ file, ...range })),
-  )
+  return chosen.flatMap((file) => inputSplitRanges(sizeOf(file), splitBytes).map((range) => ({ file, ...range })))
 }

@@ -1,35 +1,49 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core'
-import type { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
 import {
+  findPositionInStack,
   parseSandboxReply,
   runWithinSandboxLimits,
   type SandboxFailure,
+  type SandboxWorkBudget,
   toUserCodeError,
 } from '../../../sandbox/failures.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
 import { limitForInputSize, WORK_UNITS_PER_SANDBOX_RESET } from '../../../sandbox/limits.ts'
+import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import type { RddCall } from './lineage.ts'
 import { SPARK_PROGRAM_FILE_NAME, SPARK_SETUP_SCRIPT } from './setupScript.ts'
-import type { Rdd, RddAction, SparkRecords } from './types.ts'
+import { type CheckedSource, checkSparkSource } from './source/checkedSource.ts'
+import { adviseOnProgramError } from './source/errorAdvice.ts'
+import type { Rdd, RddAction, SparkRecords, SparkWarning } from './types.ts'
+import { remainingQuickWork, spendQuickWork } from './workBudget.ts'
 
 /** The same rate as for the interpreter's own copying: see sandbox/metering.ts. */
 const SNAPSHOT_BYTES_PER_WORK_UNIT = 16
 /** The work that the interpreter may still do until it notices an interrupt. */
 const INTERRUPT_RESERVE = 10_000_000
+/** The real cost of preparing the memory, for a run of the driver and for a call of a function. */
+const QUICK_WORK = { perReplay: 2_000_000, perCall: 20_000 } as const
 const { memoryBytes, workPerCall } = SPARK_PROGRAM_LIMITS
 
 export interface PausedSparkProgram {
   readonly calls: readonly RddCall[]
-  readonly action?: Omit<RddAction, 'line'> & { readonly stack: string }
+  readonly action: RddAction | null
+  readonly source: string
+  readonly warnings: readonly SparkWarning[]
   /** The memory at the start of the action. Every task starts from it, so no task sees the changes of another. */
   readonly snapshot: SandboxSnapshot
   readonly replayWork: number
 }
 
 /** 'test' returns 1 or 0 for each item. 'fold' takes lists, and reduces each list to one value. */
-export type SparkFunctionMode = 'map' | 'flatMap' | 'test' | 'fold'
+export type SparkFunctionMode = 'map' | 'flatMap' | 'test' | 'fold' | 'partition'
+
+/** The sandbox reports a position as a stack trace. */
+type WithStack<T> = Omit<T, 'line' | 'column' | 'name'> & { readonly stack: string }
+type ErrorFactory = (failure: SandboxFailure) => UserCodeError
 
 /** Runs Spark programs and their functions. All methods throw a `UserCodeError` for bad code. */
 export class SparkInterpreter {
@@ -38,6 +52,7 @@ export class SparkInterpreter {
   readonly #withoutProgram: SandboxSnapshot
   #isPausing = false
   #isInDriverCode = false
+  #checked: (CheckedSource & { readonly source: string }) | undefined
 
   static async load(): Promise<SparkInterpreter> {
     return new SparkInterpreter(await loadInterpreter(''))
@@ -48,7 +63,10 @@ export class SparkInterpreter {
     interpreter.resetAndErase(memoryBytes)
     interpreter.addFuel(workPerCall.max)
     // An interrupt gives the line of an infinite loop. Running out of fuel gives only the line of the latest call.
-    const isNearLimit = () => this.#isInDriverCode && interpreter.fuel() < INTERRUPT_RESERVE
+    const isNearLimit = () =>
+      this.#isInDriverCode &&
+      remainingQuickWork() === Number.POSITIVE_INFINITY &&
+      interpreter.fuel() < INTERRUPT_RESERVE
     context.runtime.setInterruptHandler(() => this.#isPausing || isNearLimit())
     const requestInterrupt = context.newFunction('requestInterrupt', () => {
       this.#isPausing = true
@@ -62,51 +80,89 @@ export class SparkInterpreter {
   /** Runs the program from its start. Its first actions return the given results, and the next action pauses it. */
   runToNextAction(source: string, resultsJson: string): PausedSparkProgram {
     const { context } = this.#interpreter
+    spendQuickWork(QUICK_WORK.perReplay)
+    if (this.#checked?.source !== source) this.#checked = { ...checkSparkSource(source), source }
+    const { code, variableNames, nextLoopLine, toSourceColumn, warnings } = this.#checked
+    const toError: ErrorFactory = (failure) => {
+      const error = toSparkCodeError(failure, source)
+      // For the jump back to the start of a loop, the interpreter may name the statement before the loop.
+      if (failure.problem === 'InternalError: interrupted')
+        return new UserCodeError(error.reason, { line: nextLoopLine(error.line ?? 1) })
+      return explainPastedCode(source, error)
+    }
     this.#interpreter.resetAndErase(memoryBytes, this.#withoutProgram)
     const limit = limitForInputSize(workPerCall, resultsJson.length) + INTERRUPT_RESERVE
     const budget = { remaining: limit }
-    const reply = runWithinSandboxLimits(this.#interpreter, budget, toSparkCodeError, () => {
+    const reply = this.#runWithinLimits(budget, toError, () => {
       this.#enter('start', resultsJson)
       this.#isInDriverCode = true
       try {
-        const { error } = context.evalCode(source, SPARK_PROGRAM_FILE_NAME, { type: 'global', strict: true })
+        const { error } = context.evalCode(code, SPARK_PROGRAM_FILE_NAME, { type: 'global', strict: true })
         this.#isInDriverCode = false
         if (error !== undefined && !this.#isPausing) return this.#enter('rethrow', 'null', error)
       } finally {
         this.#isPausing = false
         this.#isInDriverCode = false
       }
-      if (context.runtime.hasPendingJob())
-        throw toSparkCodeError({
-          problem: 'A program cannot use await',
-          advice: 'An action returns its value.',
-          stack: '',
-        })
       return this.#enter('describe', 'null')
     })
-    const description = parseSandboxReply(reply, toSparkCodeError) as Omit<
-      PausedSparkProgram,
-      'snapshot' | 'replayWork'
-    >
-    return { ...description, snapshot: this.#interpreter.takeSnapshot(), replayWork: limit - budget.remaining }
+    const description = parseSandboxReply(reply, toError) as {
+      calls: WithStack<RddCall>[]
+      action?: WithStack<RddAction>
+      warnings: WithStack<SparkWarning>[]
+    }
+    const calls = description.calls.map(({ stack, ...call }) => {
+      const { line = 1, column: checkedColumn = 1 } = findPositionInStack(stack, SPARK_PROGRAM_FILE_NAME)
+      const column = toSourceColumn(line, checkedColumn)
+      return { ...call, line, column, name: variableNames.get(`${line}:${column}`) ?? null }
+    })
+    return {
+      calls,
+      action: description.action === undefined ? null : withLine(description.action, 1),
+      source,
+      warnings: [...warnings, ...description.warnings.map((warning) => withLine(warning, 1))],
+      snapshot: this.#interpreter.takeSnapshot(),
+      replayWork: limit - budget.remaining,
+    }
   }
 
   /** Applies the function of an RDD or of the paused action to all items, in one call. */
   apply(
-    snapshot: SandboxSnapshot,
+    { snapshot, source }: PausedSparkProgram,
     owner: Rdd | RddAction,
     mode: SparkFunctionMode,
     items: SparkRecords,
-  ): { output: SparkRecords; work: number } {
+  ): { output: SparkRecords; warnings: SparkWarning[]; work: number } {
+    spendQuickWork(QUICK_WORK.perCall)
     const json = JSON.stringify([mode, 'id' in owner ? owner.id : null, items])
     const toError = (failure: SandboxFailure) =>
-      toSparkCodeError(failure, `in the function passed to ${owner.operation}`, owner.line)
+      toSparkCodeError(failure, source, `in the function passed to ${owner.operation}`, owner.line)
     const limit = limitForInputSize(workPerCall, json.length)
     const budget = { remaining: limit }
     this.#interpreter.reset(memoryBytes, snapshot)
-    const reply = runWithinSandboxLimits(this.#interpreter, budget, toError, () => this.#enter('apply', json))
+    const reply = this.#runWithinLimits(budget, toError, () => this.#enter('apply', json))
     const resetWork = WORK_UNITS_PER_SANDBOX_RESET + Math.ceil(snapshot.heap.length / SNAPSHOT_BYTES_PER_WORK_UNIT)
-    return { output: parseSandboxReply(reply, toError) as SparkRecords, work: resetWork + limit - budget.remaining }
+    const { output, warnings } = parseSandboxReply(reply, toError) as {
+      output: SparkRecords
+      warnings: WithStack<SparkWarning>[]
+    }
+    const work = resetWork + limit - budget.remaining
+    return { output, warnings: warnings.map((warning) => withLine(warning, owner.line)), work }
+  }
+
+  /** Inside `finishesQuickly`, a limit is no error of the program: a worker then runs it with the real limits. */
+  #runWithinLimits(budget: SandboxWorkBudget, toError: ErrorFactory, work: () => string): string {
+    const allowed = remainingQuickWork()
+    if (allowed >= budget.remaining) return runWithinSandboxLimits(this.#interpreter, budget, toError, work)
+    const quick = { remaining: allowed }
+    const giveUp: ErrorFactory = (failure) => {
+      spendQuickWork(allowed + 1)
+      return toError(failure)
+    }
+    const reply = runWithinSandboxLimits(this.#interpreter, quick, giveUp, work)
+    budget.remaining -= allowed - quick.remaining
+    spendQuickWork(allowed - quick.remaining)
+    return reply
   }
 
   #enter(operation: string, json: string, value?: QuickJSHandle): string {
@@ -120,12 +176,24 @@ interface SparkFailure extends SandboxFailure {
   readonly unknownOperation?: { readonly name: string; readonly known: readonly string[] }
 }
 
-function toSparkCodeError(failure: SparkFailure, location?: string, fallbackLine?: number): UserCodeError {
-  return toUserCodeError({ ...failure, advice: adviceFor(failure) }, SPARK_PROGRAM_FILE_NAME, location, fallbackLine)
+function withLine<T extends { readonly stack: string }>({ stack, ...rest }: T, fallbackLine: number) {
+  return { ...rest, line: findPositionInStack(stack, SPARK_PROGRAM_FILE_NAME).line ?? fallbackLine }
 }
 
-function adviceFor({ problem, unknownOperation, advice }: SparkFailure): string | undefined {
-  if (problem === 'undefined is not JSON: record') return 'Look for a missing return statement or a missing field.'
+function toSparkCodeError(
+  failure: SparkFailure,
+  source: string,
+  location?: string,
+  fallbackLine?: number,
+): UserCodeError {
+  const sourceLine = source.split('\n')[withLine(failure, fallbackLine ?? 1).line - 1] ?? ''
+  const advice = adviseOnProgramError(failure.problem, sourceLine) ?? adviceFor(failure)
+  // A column would refer to the code with its inserted checks.
+  const stack = failure.stack.replace(/(:\d+):\d+/g, '$1')
+  return toUserCodeError({ ...failure, advice, stack }, SPARK_PROGRAM_FILE_NAME, location, fallbackLine)
+}
+
+function adviceFor({ unknownOperation, advice }: SparkFailure): string | undefined {
   if (unknownOperation === undefined) return advice
   const { name, known } = unknownOperation
   const similar = findSpellingCorrections(name, known)

@@ -1,22 +1,21 @@
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { findPositionInStack, type SandboxWorkBudget } from '../../../sandbox/failures.ts'
+import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { applyActionToPartition, choosePartitionsOfJob, mergeActionResults } from './actions.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { buildLineage } from './lineage.ts'
 import type { PausedSparkProgram, SparkInterpreter } from './programInterpreter.ts'
-import { SPARK_PROGRAM_FILE_NAME } from './setupScript.ts'
 import { checkRecordLimits, divideIntoBuckets, type SparkFunctionRunner, transformRecords } from './transformations.ts'
 import type { Rdd, RddAction, SparkProgram, SparkProgramState, SparkRecords } from './types.ts'
-import { chargeSparkWork } from './workBudget.ts'
+import { chargeSparkWork, spendQuickWork } from './workBudget.ts'
 
 /** Each entry holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
 const MAX_CACHED_PAUSES = 8
 /** The work that is charged for handling a partition outside the sandbox. */
 const HOST_WORK = { perPartition: 10_000, perCharacter: 10 } as const
 
-type Pause = Omit<PausedSparkProgram, 'action'> & Pick<SparkProgramState, 'rdds' | 'action'>
+type Pause = PausedSparkProgram & Pick<SparkProgramState, 'rdds'>
 
 let interpreter: SparkInterpreter | undefined
 let loading: Promise<SparkInterpreter> | undefined
@@ -46,7 +45,9 @@ export function runSparkProgram(
 ): SparkProgramState {
   const resultsJson = jsonByResults.get(results) ?? JSON.stringify(results)
   if (Object.isFrozen(results)) jsonByResults.set(results, resultsJson)
-  const { rdds, action, calls, snapshot, replayWork } = getPause(program, resultsJson)
+  const pause = getPause(program, resultsJson)
+  const { rdds, action, calls, replayWork } = pause
+  const warnings = [...pause.warnings]
   const charge = ({ line }: Rdd | RddAction, work: number) => {
     if (budget !== undefined) chargeSparkWork(budget, work, line)
   }
@@ -54,13 +55,15 @@ export function runSparkProgram(
     (owner: Rdd | RddAction): SparkFunctionRunner =>
     (mode, items) => {
       if (items.length === 0) return []
-      const { output, work } = getInterpreter().apply(snapshot, owner, mode, items)
-      charge(owner, work)
-      return output
+      const applied = getInterpreter().apply(pause, owner, mode, items)
+      charge(owner, applied.work)
+      warnings.push(...applied.warnings)
+      return applied.output
     }
   const checkSize = <T>(owner: Rdd | RddAction, value: T): T => {
     const characters = JSON.stringify(value).length
     checkRecordLimits(owner, Array.isArray(value) ? value.length : 1, characters)
+    spendQuickWork(HOST_WORK.perCharacter * characters)
     charge(owner, HOST_WORK.perPartition + HOST_WORK.perCharacter * characters)
     return value
   }
@@ -69,6 +72,7 @@ export function runSparkProgram(
     rdds,
     action,
     replayWork,
+    warnings,
     resultCharacters: resultsJson.length,
     computePartition(id, partition, inputs) {
       const rdd = rdds[id] as Rdd
@@ -79,7 +83,8 @@ export function runSparkProgram(
       const child = rdds.find(({ dependencies }) =>
         dependencies.some((dependency) => dependency.kind === 'shuffle' && dependency.shuffle === shuffle),
       ) as Rdd
-      return checkSize(child, divideIntoBuckets(child, records, runnerOf(child)))
+      const partitionerOwner = rdds[child.partitionFunction ?? child.id] as Rdd
+      return checkSize(child, divideIntoBuckets(child, records, runnerOf(child), runnerOf(partitionerOwner)))
     },
     nextJobPartitions: (taskResults) =>
       choosePartitionsOfJob(pending, (rdds[pending.rdd] as Rdd).partitions, taskResults),
@@ -127,11 +132,14 @@ function runToPause(program: SparkProgram, resultsJson: string): Pause | UserCod
     return new UserCodeError(`The results of the actions are larger than ${charactersPerPartition} characters of JSON.`)
   try {
     const paused = getInterpreter().runToNextAction(program.source, resultsJson)
-    const rdds = buildLineage(paused.calls, program)
-    if (paused.action === undefined) return { ...paused, rdds, action: null }
-    const { stack, ...action } = paused.action
-    const { line = 1 } = findPositionInStack(stack, SPARK_PROGRAM_FILE_NAME)
-    return { ...paused, rdds, action: { ...action, line } }
+    const { rdds, warnings } = buildLineage(paused.calls, program)
+    const isFinished = paused.action === null && resultsJson !== '[]'
+    const unused = paused.calls.filter(({ isUsed, name }) => isFinished && !isUsed && name === null)
+    for (const { operation, line } of unused) {
+      const text = `No action uses the result of ${operation}, so it never runs. A transformation does not change its RDD, but returns a new one.`
+      warnings.push({ code: 'unusedRdd', line, text })
+    }
+    return { ...paused, rdds, warnings: [...paused.warnings, ...warnings] }
   } catch (error) {
     if (error instanceof UserCodeError) return error
     throw error

@@ -1,6 +1,7 @@
 import { SANDBOX_FAILURE_SCRIPT, SANDBOX_FREEZE_SCRIPT } from '../../../sandbox/guardScripts.ts'
 import { SANDBOX_JSON_SCRIPT } from '../../../sandbox/jsonScript.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
+import { VALUE_CHECKS_SCRIPT } from './source/valueChecksScript.ts'
 
 /** The name of the user's program in stack traces. */
 export const SPARK_PROGRAM_FILE_NAME = 'program.js'
@@ -8,6 +9,8 @@ export const SPARK_PROGRAM_FILE_NAME = 'program.js'
 /** Defines `sc` and the RDDs. A transformation only records its call: lineage.ts derives everything else. */
 const DRIVER_SCRIPT = `
 const [calls, functions] = [[], []]
+// The methods that the program has read but not called yet, as in "const n = rdd.count".
+const uncalled = []
 let results, action, actionFunction
 let [finishedActions, isInTask] = [0, false]
 
@@ -22,6 +25,13 @@ const begin = (operation) => {
 }
 const checkFunction = (operation, value, example) => {
   if (typeof value !== 'function') refuse(operation + ' needs a function', 'For example: ' + operation + '(' + example + ')')
+  const isMerge = operation.startsWith('reduce')
+  // A built-in function such as parseInt has optional parameters.
+  if (value.length > (isMerge ? 2 : 1) && !String(value).includes('[native code]'))
+    refuse(
+      operation + ' passes ' + (isMerge ? 'two values' : 'one value') + ' to its function, but the function has ' + value.length + ' parameters',
+      'To unpack a pair, put its parts in brackets: ' + (isMerge ? '([a, b], [c, d])' : '([key, value])') + ' => ….',
+    )
   return value
 }
 const transform = (operation, parents, { partitions, apply, ...details } = {}) => {
@@ -32,10 +42,12 @@ const transform = (operation, parents, { partitions, apply, ...details } = {}) =
   if (calls.length === LIMITS.rdds) refuse('The program creates more than ' + LIMITS.rdds + ' RDDs', 'Use fewer iterations.')
   calls.push({ operation, parents: parents.map(RDD.idOf), partitions, ...details, isCached: false, stack: new Error().stack.slice(0, 500) })
   functions.push(apply)
+  for (const parent of parents) calls[RDD.idOf(parent)].isUsed = true
   return freeze(new RDD(calls.length - 1))
 }
 const act = (operation, rdd, { apply, count } = {}) => {
   begin(operation)
+  calls[RDD.idOf(rdd)].isUsed = true
   if (finishedActions < results.length) return results[finishedActions++]
   if (finishedActions === LIMITS.actions) refuse('The program runs more than ' + LIMITS.actions + ' actions')
   action = { operation, rdd: RDD.idOf(rdd), count, stack: new Error().stack.slice(0, 500) }
@@ -54,15 +66,18 @@ class RDD {
   mapValues(f) { return transform('mapValues', [this], { apply: checkFunction('mapValues', f, '(x) => x + 1') }) }
   keys() { return transform('keys', [this]) }
   values() { return transform('values', [this]) }
-  union(other, ...more) {
-    if (more.length > 0) refuse('union takes one RDD', 'To combine three RDDs, write a.union(b).union(c).')
-    return transform('union', [this, other])
-  }
+  union(other) { return transform('union', [this, other]) }
   distinct(partitions) { return transform('distinct', [this], { partitions }) }
   groupByKey(partitions) { return transform('groupByKey', [this], { partitions }) }
   reduceByKey(f, partitions) { return transform('reduceByKey', [this], { partitions, apply: checkFunction('reduceByKey', f, '(a, b) => a + b') }) }
   join(other, partitions) { return transform('join', [this, other], { partitions }) }
-  partitionBy(partitions = 0) { return transform('partitionBy', [this], { partitions }) }
+  partitionBy(partitions, f) {
+    if (f === undefined) return transform('partitionBy', [this], { partitions: partitions ?? 0 })
+    checkFunction('partitionBy', f, '2, (key) => key.length')
+    // Two partitioners are equal only if they have the same function.
+    const first = calls.findIndex((call, id) => call.operation === 'partitionBy' && functions[id] === f)
+    return transform('partitionBy', [this], { partitions: partitions ?? 0, apply: f, partitionFunction: first < 0 ? calls.length : first })
+  }
   cache() {
     begin('cache')
     calls[this.#id].isCached = true
@@ -78,7 +93,7 @@ class RDD {
 }
 class SparkContext {
   textFile(file, partitions) {
-    if (typeof file !== 'string') refuse('textFile needs a file name', "For example: sc.textFile('input.txt')")
+    if (typeof file !== 'string' || file.length > LIMITS.pathCharacters) refuse('textFile needs a file name', "For example: sc.textFile('input.txt')")
     return transform('textFile', [], { file, partitions })
   }
   parallelize(records, partitions) {
@@ -87,10 +102,38 @@ class SparkContext {
   }
 }
 
+const EXTRA_ARGUMENT_ADVICE = {
+  __proto__: null,
+  union: 'To combine three RDDs, write a.union(b).union(c).',
+  count: 'To count only some records, call filter first.',
+  reduce: 'Unlike the reduce of an array, it has no initial value.',
+  groupByKey: 'To use a partition function, write partitionBy(n, f).groupByKey().',
+  reduceByKey: 'To use a partition function, call partitionBy(n, f) first.',
+  textFile: 'To read several files, separate their names with commas in one string.',
+}
+const guardMethod = (prototype, name) => {
+  const method = prototype[name]
+  const guarded = function (...inputs) {
+    const index = uncalled.findLastIndex((read) => read.name === name)
+    if (index >= 0) uncalled.splice(index, 1)
+    if (inputs.length > method.length)
+      refuse(name + ' takes ' + ['no arguments', 'only one argument', 'at most two arguments'][method.length] + ' in this lab', EXTRA_ARGUMENT_ADVICE[name])
+    return Reflect.apply(method, this, inputs)
+  }
+  Object.defineProperty(prototype, name, {
+    get() {
+      if (isInTask) begin(name)
+      uncalled.push({ name, stack: new Error().stack })
+      return guarded
+    },
+  })
+}
+
 // A name that the class lacks is looked up in its parent, which is a proxy.
 for (const [{ prototype }, owner] of [[RDD, 'An RDD'], [SparkContext, 'sc']]) {
   delete prototype.constructor
   const known = Object.getOwnPropertyNames(prototype)
+  for (const name of known) guardMethod(prototype, name)
   freeze(Object.setPrototypeOf(prototype, new Proxy({}, {
     get(target, name) {
       if (typeof name === 'symbol' || name in target || name === 'toJSON' || name === 'then') return target[name]
@@ -114,10 +157,57 @@ const copyArrays = (value, depth) => {
 }
 const copyRecord = (value) => copyArrays(value, 4) ?? (RDD.isRdd(value) ? refuse('A record cannot be an RDD') : copyJson(value, 'record'))
 
+const isAlmostEqual = (a, b) => {
+  if (typeof a === 'number' && typeof b === 'number') return Math.abs(a - b) <= 1e-9 * (1 + Math.abs(a) + Math.abs(b))
+  if (!isObject(a) || !isObject(b)) return a === b
+  return Object.keys(a).length === Object.keys(b).length && Object.keys(a).every((key) => isAlmostEqual(a[key], b[key]))
+}
+// Merges three values in both groupings. The program never asked for these calls, so their errors do not count.
+const isAssociative = (f, json) => {
+  const [replyBefore, warningsBefore] = [earlyReply, warnings]
+  warnings = new Map()
+  try {
+    const [[a, b, c], [x, y, z]] = [parse(json), parse(json)]
+    return isAlmostEqual(f(f(a, b), c), f(x, f(y, z)))
+  } catch {
+    return true
+  } finally {
+    ;[earlyReply, warnings] = [replyBefore, warningsBefore]
+  }
+}
+
 const appliers = {
   map: (f, records) => records.map((record) => copyRecord(f(record))),
-  test: (f, records) => records.map((record) => (f(record) ? 1 : 0)),
-  fold: (f, groups) => groups.map((group) => copyRecord(group.reduce((a, b) => f(a, b)))),
+  test(f, records) {
+    let missing = 0
+    const passes = records.map((record) => {
+      const result = f(record)
+      if (typeof result === 'boolean') return +result
+      if (typeof result === 'function') refuse('The result is a function, which always counts as true', 'To call a function, add ().')
+      if (isArray(result) && result.length === 0) warn('filterResult', 'The function passed to filter returns an empty array, which counts as true in JavaScript. Write x.length > 0.')
+      if (result === undefined) missing++
+      return result ? 1 : 0
+    })
+    const source = missing === records.length ? String(f) : 'return'
+    if (!/\\breturn\\b/.test(source)) {
+      if (source.endsWith('}')) refuse('No value is returned', 'A function with braces needs a return statement.')
+      warn('filterResult', 'The function passed to filter returns undefined for every record of a partition. ' + MISSING_VALUE)
+    }
+    return passes
+  },
+  fold(f, groups) {
+    const [a, b, c = b] = groups.find((group) => group.length > 2) ?? groups[0]
+    const sample = stringify([a, b, c])
+    const merged = groups.map((group) => copyRecord(group.reduce((a, b) => f(a, b))))
+    if (!isAssociative(f, sample))
+      warn('notAssociative', 'The result depends on the partitions, because the function is not associative: f(f(a, b), c) differs from f(a, f(b, c)). Both a and b can be results of earlier calls.')
+    return merged
+  },
+  partition: (f, keys) =>
+    keys.map((key) => {
+      const result = f(key)
+      return Number.isInteger(result) ? result : refuse('The result must be a whole number, but it is ' + quote(result))
+    }),
   flatMap(f, records) {
     const output = []
     for (let i = 0; i < records.length; i++) {
@@ -138,10 +228,12 @@ export const SPARK_SETUP_SCRIPT = `'use strict'
 ;((requestInterrupt) => {
 const LIMITS = ${JSON.stringify(SPARK_PROGRAM_LIMITS)}
 // The program's top-level variables may hide globals.
-const { Array, Error, JSON, Number, Object, Reflect, String, isFinite } = globalThis
+const { Array, Error, JSON, Map, Math, Number, Object, Reflect, Set, String, isFinite } = globalThis
 let unknownOperation
 const failureDetails = () => ({ unknownOperation })
-${SANDBOX_FAILURE_SCRIPT}${SANDBOX_FREEZE_SCRIPT}${SANDBOX_JSON_SCRIPT}${TASK_SCRIPT}${DRIVER_SCRIPT}
+let warnings = new Map()
+const warn = (code, text) => warnings.has(code) || warnings.set(code, { code, text, stack: new Error().stack.slice(0, 500) })
+${SANDBOX_FAILURE_SCRIPT}${SANDBOX_FREEZE_SCRIPT}${SANDBOX_JSON_SCRIPT}${TASK_SCRIPT}${DRIVER_SCRIPT}${VALUE_CHECKS_SCRIPT}
 const REPEATABLE = 'A lost partition is recomputed, so the program must give the same records every time.'
 deny(Math, ['random'], REPEATABLE, 'Math.')
 deny(globalThis, ['Date', 'performance'], REPEATABLE)
@@ -160,10 +252,16 @@ const operations = {
   rethrow(_, error) {
     throw error
   },
-  describe: () => ({ calls, action }),
+  describe() {
+    const [read] = action === undefined ? uncalled : []
+    if (read !== undefined) stop(formatFailure(read.name + ' does nothing without parentheses', 'Write ' + read.name + '().', read.stack))
+    return { calls, action, warnings: [...warnings.values()] }
+  },
   apply([mode, rdd, items]) {
     isInTask = true
-    return appliers[mode](rdd === null ? actionFunction : functions[rdd], items)
+    warnings.clear()
+    const output = appliers[mode](rdd === null ? actionFunction : functions[rdd], items)
+    return { output, warnings: [...warnings.values()] }
   },
 }
 

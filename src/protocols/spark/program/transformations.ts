@@ -50,11 +50,22 @@ export function transformRecords(rdd: Rdd, inputs: readonly SparkRecords[], run:
   }
 }
 
-/** The map side of a shuffle into `child`. */
-export function divideIntoBuckets(child: Rdd, records: SparkRecords, run: SparkFunctionRunner): SparkRecords[] {
-  const buckets = Array.from({ length: child.partitions }, (): SparkRecord[] => [])
-  for (const pair of combineOnMapSide(child, records, run))
-    buckets[hashPartitionOfKey(pair[0], child.partitions)]?.push(pair)
+/** The map side of a shuffle into `child`. As in PySpark, the result of a partition function is taken modulo `n`. */
+export function divideIntoBuckets(
+  child: Rdd,
+  records: SparkRecords,
+  run: SparkFunctionRunner,
+  runPartitioner: SparkFunctionRunner,
+): SparkRecords[] {
+  const { partitions, partitioner } = child
+  const buckets = Array.from({ length: partitions }, (): SparkRecord[] => [])
+  const pairs = combineOnMapSide(child, records, run)
+  const keys = pairs.map(([key]) => key)
+  const indexes =
+    partitioner === 'custom'
+      ? (runPartitioner('partition', keys) as number[]).map((index) => ((index % partitions) + partitions) % partitions)
+      : keys.map((key) => hashPartitionOfKey(key, partitions))
+  for (const [i, pair] of pairs.entries()) buckets[indexes[i] as number]?.push(pair)
   return buckets
 }
 

@@ -11,10 +11,18 @@ export type SparkRecords = readonly SparkRecord[]
 
 export interface SparkProgram {
   readonly source: string
-  /** `data` has one character per UTF-8 byte. `sc.textFile` reads the file with the given name, or else all files. */
+  /** `data` has one character per UTF-8 byte. */
   readonly files: readonly { readonly name: string; readonly data: string }[]
   /** The default number of partitions of `sc.parallelize`. In Spark, it is the number of cores of all executors. */
   readonly defaultParallelism: number
+}
+
+/** A probable mistake in a program that still runs. */
+export interface SparkWarning {
+  /** The kind of mistake. A run reports each kind once for each line. */
+  readonly code: string
+  readonly line: number
+  readonly text: string
 }
 
 export type RddOperation =
@@ -53,7 +61,9 @@ export interface Rdd {
   readonly iteration: number
   readonly partitions: number
   /** 'hash' if each key is known to be in the partition that `HashPartitioner(partitions)` assigns to it. */
-  readonly partitioner: 'hash' | null
+  readonly partitioner: 'hash' | 'custom' | null
+  /** Only for a 'custom' partitioner: the `partitionBy` RDD that first used its function. */
+  readonly partitionFunction?: number
   readonly dependencies: readonly RddDependency[]
   /** Whether the program has called `cache()` on the RDD so far. */
   readonly isCached: boolean
@@ -80,6 +90,8 @@ export interface SparkProgramState {
   readonly action: RddAction | null
   /** The work of running the program from its start to this point. */
   readonly replayWork: number
+  /** The warnings about the driver's code, followed by those from the calls of this object's methods. */
+  readonly warnings: readonly SparkWarning[]
   /** The length of the earlier actions' results, as JSON. */
   readonly resultCharacters: number
   /**

@@ -1,5 +1,6 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
+import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 
 /**
  * For the driver and all executors together, however often the program is submitted. It takes a few seconds, and allows
@@ -29,4 +30,31 @@ export function chargeSparkWork(budget: SandboxWorkBudget, work: number, line: n
       'The run does too much computation in total. Use less data, fewer partitions or fewer iterations.',
       { line },
     )
+}
+
+/** Stops the work inside `finishesQuickly`. */
+class QuickWorkExceeded extends Error {}
+
+let quickWork = Number.POSITIVE_INFINITY
+
+/** The work that is still allowed inside `finishesQuickly`. Elsewhere it is infinite. */
+export const remainingQuickWork = (): number => quickWork
+
+export function spendQuickWork(work: number): void {
+  quickWork -= work
+  if (quickWork < 0) throw new QuickWorkExceeded()
+}
+
+/** Runs `task`, but stops it and returns false before it would block the page noticeably. */
+export function finishesQuickly(task: () => void): boolean {
+  quickWork = MAX_WORK_UNITS_ON_MAIN_THREAD
+  try {
+    task()
+    return true
+  } catch (error) {
+    if (error instanceof QuickWorkExceeded) return false
+    throw error
+  } finally {
+    quickWork = Number.POSITIVE_INFINITY
+  }
 }

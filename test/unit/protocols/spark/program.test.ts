@@ -147,6 +147,11 @@ describe('the lineage', () => {
     expect(lastRdd('const faces = sc.parallelize(["😀)"]).keys()').name).toBe('faces')
   })
 
+  test('has the columns of the source, although checks are inserted into it', () => {
+    const source = 'const n = 1 + 2 < 4, rdd = sc.parallelize([n === n]).filter((x) => x >= 1).keys()'
+    expect(lastRdd(source)).toMatchObject({ name: 'rdd', column: source.lastIndexOf('(') + 1 })
+  })
+
   test('cache() counts from the moment of its call', () => {
     const source = `${PAIRS}pairs.count(); pairs.cache(); pairs.count()`
     expect([[], [4]].map((results) => pause(source, results).rdds[0].isCached)).toEqual([false, true])
@@ -199,6 +204,7 @@ describe('errors', () => {
     'pairs.partitionBy()',
     'pairs.filter(() => false).reduce((a) => a)',
     'pairs.map(]',
+    'sc.textFile(“input”)',
     'Array.prototype.toJSON = () => 1',
     'async function main() { await pairs.count() } main()',
   ])('%s', (line) => {
@@ -242,8 +248,4 @@ test('PageRank over 10,000 links fits the limits, and its work grows linearly', 
     return createSparkWorkBudget().remaining - budget.remaining
   })
   expect(large / small).toBeLessThan(13)
-})
-
-test('union refuses a second argument instead of ignoring it', () => {
-  expect(() => run(`${PAIRS}pairs.union(pairs, pairs).count()`)).toThrow(UserCodeError)
 })

@@ -11,6 +11,7 @@ import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { sizeOfSparkRecords } from '../../../../src/protocols/spark/executor/recordBytes.ts'
 import { sparkDataStatusOf } from '../../../../src/protocols/spark/partitionStatus.ts'
 import { read, validationErrors } from '../../../support/scenarios.ts'
+import { sparkScenarioWithWrongResult } from '../../../support/sparkScenarios.ts'
 
 const SLOW = { tags: ['slow'] }
 const protocol = getLoadedProtocol('spark')
@@ -233,6 +234,41 @@ describe('invariants', () => {
     expect(verdictsWith(end, 'E2', { running: { task } })).toEqual([true, false])
   })
 
+  test('ResultsAreCorrect fails if a lost partition is recomputed with a changed variable', () => {
+    const scenario = sparkScenarioWithWrongResult()
+    expect(simulate(protocol, scenario)).toMatchObject({
+      results: [2, [1, 20]],
+      violations: [{ property: 'ResultsAreCorrect' }],
+    })
+    expect(simulate(protocol, { ...scenario, actions: [SUBMIT] })).toMatchObject({
+      results: [2, [1, 2]],
+      violations: [],
+    })
+  })
+
+  test.each(['cacheLocations', 'mapOutputs'])(
+    'OnlyLostDataIsRecomputed fails if the driver forgets its %s',
+    (field) => {
+      const behavior = (scenario) => {
+        const correct = protocol.behavior(scenario)
+        const driver = correct.role('driver')
+        const onTimer = (state, timer, ctx) => {
+          if (timer.kind === 'runProgram') state[field] = {}
+          driver.onTimer(state, timer, ctx)
+        }
+        return {
+          ...correct,
+          role: (address) => (address === 'driver' ? { ...driver, onTimer } : correct.role(address)),
+        }
+      }
+      const program = field === 'mapOutputs' ? CACHED_COUNTS.replace('.cache()', '') : CACHED_COUNTS
+      expect(simulate({ ...protocol, behavior }, read(documentOf(program)))).toMatchObject({
+        results: COUNTS,
+        violations: [{ property: 'OnlyLostDataIsRecomputed' }],
+      })
+    },
+  )
+
   test('hold if a variable changes between two actions, which only an uncached RDD notices', () => {
     const program = `let n = 1
       const create = () => sc.parallelize([1], 1).map(() => n)
@@ -278,7 +314,10 @@ describe('bad input', () => {
 
   const BUSY_LOOP = 'for (let i = 0; i < 1e5; i++);'
   test.for([
-    ['the tasks of all executors', `sc.parallelize(Array(8).fill(1), 8).filter(() => { ${BUSY_LOOP} }).count()`],
+    [
+      'the tasks of all executors',
+      `sc.parallelize(Array(8).fill(1), 8).filter(() => { ${BUSY_LOOP} return false }).count()`,
+    ],
     ['the replays of the driver', `${BUSY_LOOP.repeat(5)} sc.parallelize([], 1).count()`],
     ['tasks without records', 'sc.parallelize([], 64).count()'],
   ])('%s count toward one work limit for the run', SLOW, ([, program]) => {

@@ -1,0 +1,79 @@
+import type { Protocol } from '../../engine/run/protocol.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import type { UserCodeRunner } from '../../engine/scenario/parse.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import type { SparkConfig } from './config.ts'
+import type { SparkCommand, SparkMessage, SparkTimer } from './messages.ts'
+import { type SparkCacheEntry, sparkCacheOf, storeSparkCacheEntry } from './program/resultCache.ts'
+import { finishesQuickly, spendQuickWork } from './program/workBudget.ts'
+import { sparkProperties } from './properties.ts'
+import { sparkProgramOf } from './settings.ts'
+import { formatSparkWarning, type SparkDriverState, type SparkState, sparkDriverOf } from './state.ts'
+
+/** Simulating one step takes about as long as this many units of work in the sandbox. */
+const WORK_PER_STEP = 10_000
+/** A word count over more input than this is too slow for the page, so the page does not even try. */
+const MAX_QUICK_INPUT_BYTES = 20_000
+
+const programOf = ({ config, files }: Scenario) => sparkProgramOf(config as SparkConfig, files)
+const runKeyOf = ({ config, seed, network, actions, until_ms, choices }: Scenario) =>
+  JSON.stringify([(config as SparkConfig).executors, seed, network, actions, until_ms, choices])
+
+function formatProgress({ activeJob, tasks }: SparkDriverState): string {
+  const finished = Object.values(tasks).filter(({ status }) => status === 'done').length
+  const job = activeJob === null ? '' : `Job ${activeJob.id} is running. `
+  return `${job}${formatCount(finished, 'task')} finished so far.`
+}
+
+/** Fills the result cache by simulating the run, because the tasks depend on the scenario's faults. */
+export function createSparkUserCodeRunner(
+  getProtocol: () => Protocol<SparkState, SparkMessage, SparkTimer, SparkCommand>,
+): UserCodeRunner {
+  function fillCache(scenario: Scenario, onStep?: (driver: SparkDriverState) => void): void {
+    try {
+      const run = new ScenarioRun(getProtocol(), scenario)
+      while (run.step()) {
+        spendQuickWork(WORK_PER_STEP)
+        sparkProperties.checkProperty(run.kernel, 'ResultsAreCorrect')
+        onStep?.(sparkDriverOf(run.kernel))
+      }
+    } catch (error) {
+      // The error is cached too, so the recorded run stops at the same step.
+      if (!(error instanceof UserCodeError)) throw error
+    }
+  }
+  const markComplete = (scenario: Scenario) => sparkCacheOf(programOf(scenario)).completeRuns.add(runKeyOf(scenario))
+  return {
+    codeName: 'the Spark program',
+    isReady(scenario) {
+      if (sparkCacheOf(programOf(scenario)).completeRuns.has(runKeyOf(scenario))) return true
+      const inputBytes = programOf(scenario).files.reduce((sum, { data }) => sum + data.length, 0)
+      const isQuick = inputBytes <= MAX_QUICK_INPUT_BYTES && finishesQuickly(() => fillCache(scenario))
+      if (isQuick) markComplete(scenario)
+      return isQuick
+    },
+    precompute(scenario, report) {
+      // Each entry is posted on its own, because receiving all of them at once would block the page.
+      const entries: SparkCacheEntry[] = []
+      const cache = sparkCacheOf(programOf(scenario))
+      cache.onEntry = (entry) => entries.push(entry)
+      fillCache(scenario, (driver) => {
+        for (const entry of entries.splice(0)) report({ text: formatProgress(driver), results: [entry] })
+      })
+      cache.onEntry = undefined
+      return entries
+    },
+    warningsAfterRun(scenario) {
+      // All results are cached by now, so repeating the run is fast.
+      const run = new ScenarioRun(getProtocol(), scenario)
+      while (run.step());
+      return (sparkDriverOf(run.kernel).warnings ?? []).map(formatSparkWarning)
+    },
+    adopt(scenario, results, isPartial) {
+      for (const entry of (results ?? []) as SparkCacheEntry[]) storeSparkCacheEntry(programOf(scenario), entry)
+      if (!isPartial) markComplete(scenario)
+    },
+  }
+}

@@ -1,0 +1,98 @@
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { DEFAULT_INPUT_NAME } from '../../textInput.ts'
+import { spendQuickWork } from './workBudget.ts'
+
+export interface MatchedInputFiles {
+  /** Indexes into the list of names, in the order in which Spark reads the files. */
+  readonly files: readonly number[]
+  /** Set if the files are only a guess at what the path means. */
+  readonly warning?: string
+}
+
+const MAX_ALTERNATIVES = 64
+const WORK_PER_PATTERN = 2000
+const WILDCARD = /[*?[]/
+
+/**
+ * Finds the files that `sc.textFile(path)` reads. As in Spark, a path is a list of files, folders and patterns,
+ * separated by commas. The input has no absolute location, so leading folders that it lacks are skipped.
+ */
+export function matchInputFiles(path: string, names: readonly string[], line: number): MatchedInputFiles {
+  if (names.includes(path)) return { files: [names.indexOf(path)] }
+  const fail = (reason: string) => new UserCodeError(reason, { line })
+  if (names.length === 0) throw fail('textFile has no file to read, because the scenario has no input.')
+  const files: number[] = []
+  let warning: string | undefined
+  for (const part of path.split(/,(?![^{]*\})/)) {
+    const patterns = expandBraces(part)
+    if (patterns.length > MAX_ALTERNATIVES) throw fail(`A path can have at most ${MAX_ALTERNATIVES} alternatives.`)
+    const found = [...new Set(patterns.flatMap((pattern) => matchPattern(pattern, names)))].sort()
+    files.push(...found.map((name) => names.indexOf(name)))
+    if (found.length > 1 && /[^./]\/\*?$/.test(part) && !names.some((name) => name.includes('/')))
+      warning = `The input has no folders, so the path "${part}" reads all input files: ${found.join(', ')}.`
+    if (found.length > 0) continue
+    if (names.length > 1 || part !== path)
+      throw fail(`No input file matches the path "${part}". The input files are: ${names.join(', ')}.`)
+    if (names[0] === DEFAULT_INPUT_NAME) return { files: [0] }
+    return {
+      files: [0],
+      warning: `No input file matches the path "${path}", so textFile reads the only file, ${names[0]}.`,
+    }
+  }
+  return warning === undefined ? { files } : { files, warning }
+}
+
+/** Turns `{a,b}.txt` into `a.txt` and `b.txt`. Stops as soon as there are too many alternatives. */
+function expandBraces(pattern: string): string[] {
+  const patterns = [pattern]
+  for (let i = 0; i < patterns.length && patterns.length <= MAX_ALTERNATIVES; ) {
+    const [, before, choices, after] = /^(.*?)\{([^{}]*)\}(.*)$/.exec(patterns[i] as string) ?? []
+    if (choices === undefined) i++
+    else patterns.splice(i, 1, ...choices.split(',').map((choice) => `${before}${choice}${after}`))
+  }
+  return patterns
+}
+
+const splitPath = (path: string): string[] => path.split('/').filter((part) => part !== '' && part !== '.')
+
+function matchPattern(pattern: string, names: readonly string[]): string[] {
+  const segments = splitPath(pattern)
+  const hasFolders = names.some((name) => name.includes('/'))
+  // The current folder holds the files without a folder. If these are all files, so does any other folder.
+  if (/^\.\/?$/.test(pattern)) return names.filter((name) => /^[^_.][^/]*$/.test(name))
+  if (!hasFolders && pattern.endsWith('/')) segments.push('*')
+  const tests = segments.map(compileSegment)
+  const files = names.map((name) => ({ name, parts: splitPath(name) }))
+  for (const [skipped, first] of segments.entries()) {
+    // The path names a folder that the input lacks, so it does not mean the files of another folder.
+    const isAmbiguous = WILDCARD.test(first) || (skipped === segments.length - 1 && names.includes(first))
+    if (skipped > 0 && hasFolders && isAmbiguous) break
+    spendQuickWork(WORK_PER_PATTERN * names.length)
+    const rest = tests.slice(skipped)
+    // A folder stands for the files directly inside it. Hadoop hides the files whose names start with _ or a period.
+    const found = files.filter(
+      ({ parts }) =>
+        (parts.length === rest.length || parts.length === rest.length + 1) &&
+        rest.every((test, i) => test.test(parts[i] as string)) &&
+        !/^[_.]/.test(parts.at(-1) as string),
+    )
+    if (found.length > 0) return found.map(({ name }) => name)
+  }
+  return []
+}
+
+/** Compiles `*`, `?` and `[a-z]`. The lookaheads prevent backtracking, which many stars would make very slow. */
+function compileSegment(segment: string): Pick<RegExp, 'test'> {
+  const toSource = (token: string) =>
+    token === '?' ? '.' : token.length > 2 ? token.replace(/^\[!/, '[^') : token.replace(/[$(-+.?[-^{-}]/, '\\$&')
+  const [first, ...others] = segment
+    .split('*')
+    .map((piece) => piece.replace(/\[[^\]\\]+\]|\\?./g, (token) => toSource(token.replace(/^\\(?=.)/, ''))))
+  const middle = others.slice(0, -1).map((piece, i) => `(?=(.*?${piece}))\\${i + 1}`)
+  try {
+    return new RegExp(`^${first}${middle.join('')}${others.length > 0 ? `.*${others.at(-1)}` : ''}$`)
+  } catch {
+    // A range such as [z-a] is invalid.
+    return { test: () => false }
+  }
+}

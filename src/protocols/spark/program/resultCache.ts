@@ -1,0 +1,105 @@
+import { sha1 } from '@noble/hashes/legacy.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
+import { runSparkProgram } from './programSandbox.ts'
+import type { SparkProgram, SparkProgramState, SparkRecord, SparkRecords } from './types.ts'
+
+// Every step that runs the user's code or handles whole partitions caches its result here. A worker can therefore do
+// that work first and post the entries, so that the page only simulates the cluster.
+
+interface CachedValue {
+  /** The records that later steps read. A later key names them by their origin, which is faster than by content. */
+  readonly outputs?: readonly SparkRecord[]
+}
+
+export type SparkCacheEntry = { readonly key: string } & (
+  | { readonly value: CachedValue; readonly work: number }
+  | { readonly error: Pick<UserCodeError, 'reason' | 'line' | 'column'> }
+)
+
+interface ProgramCache {
+  readonly program: SparkProgram
+  readonly entries: Map<string, SparkCacheEntry>
+  /** The runs whose entries are all present. */
+  readonly completeRuns: Set<string>
+  onEntry?: ((entry: SparkCacheEntry) => void) | undefined
+}
+
+const MAX_RECENT_PROGRAMS = 3
+const recentCaches: ProgramCache[] = []
+/** Keeps the cache of an open run, however many other programs the editor tries. */
+const cachesByProgram = new WeakMap<SparkProgram, ProgramCache>()
+const origins = new WeakMap<object, string>()
+
+const hashText = (text: string): string => bytesToHex(sha1(utf8ToBytes(text)))
+
+const isSameProgram = (a: SparkProgram, b: SparkProgram) =>
+  a.source === b.source &&
+  a.defaultParallelism === b.defaultParallelism &&
+  a.files.length === b.files.length &&
+  a.files.every(({ name, data }, i) => name === b.files[i]?.name && data === b.files[i].data)
+
+export function sparkCacheOf(program: SparkProgram): ProgramCache {
+  let cache = cachesByProgram.get(program) ?? recentCaches.find((other) => isSameProgram(other.program, program))
+  if (cache === undefined) {
+    cache = { program, entries: new Map(), completeRuns: new Set() }
+    if (recentCaches.push(cache) > MAX_RECENT_PROGRAMS) recentCaches.shift()
+  }
+  cachesByProgram.set(program, cache)
+  return cache
+}
+
+export function storeSparkCacheEntry(program: SparkProgram, entry: SparkCacheEntry): void {
+  const { entries, onEntry } = sparkCacheOf(program)
+  entries.set(entry.key, entry)
+  for (const [i, output] of ('value' in entry ? (entry.value.outputs ?? []) : []).entries())
+    if (typeof output === 'object' && output !== null) origins.set(Object.freeze(output), `${entry.key}/${i}`)
+  onEntry?.(entry)
+}
+
+/** A short name for a part of a key. Equal names mean equal records. */
+export const identifySparkRecords = (records: SparkRecord): string =>
+  origins.get(records as object) ?? JSON.stringify(records)
+
+/** Returns the result of `compute`, which must depend only on `inputs`. A cached result costs the same `budget`. */
+export function computeWithSparkCache<T extends object>(
+  program: SparkProgram,
+  inputs: readonly unknown[],
+  budget: SandboxWorkBudget | undefined,
+  compute: () => T & CachedValue,
+): T {
+  const { entries } = sparkCacheOf(program)
+  const key = hashText(JSON.stringify(inputs))
+  const remaining = budget?.remaining ?? Number.MAX_SAFE_INTEGER
+  // Whether a step fails, and in which line, depends on the remaining budget.
+  const errorKey = `${key} with ${remaining}`
+  const known = entries.get(errorKey) ?? entries.get(key)
+  if (known !== undefined && 'error' in known) throw new UserCodeError(known.error.reason, known.error)
+  if (known !== undefined && known.work <= remaining) {
+    if (budget !== undefined) budget.remaining -= known.work
+    return known.value as T
+  }
+  try {
+    const value = compute()
+    storeSparkCacheEntry(program, { key, value, work: remaining - (budget?.remaining ?? remaining) })
+    return value
+  } catch (error) {
+    if (error instanceof UserCodeError) {
+      const { reason, line, column } = error
+      storeSparkCacheEntry(program, { key: errorKey, error: { reason, line, column } })
+    }
+    throw error
+  }
+}
+
+/** The lineage and the next action of the program, after its first actions have returned `results`. */
+export function describePausedSparkProgram(
+  program: SparkProgram,
+  results: SparkRecords,
+): Pick<SparkProgramState, 'rdds' | 'action' | 'replayWork' | 'warnings'> {
+  return computeWithSparkCache(program, ['pause', results.map(identifySparkRecords)], undefined, () => {
+    const { rdds, action, replayWork, warnings } = runSparkProgram(program, results)
+    return { rdds, action, replayWork, warnings }
+  })
+}

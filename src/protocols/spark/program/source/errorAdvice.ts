@@ -1,0 +1,35 @@
+/** Names from Python and Scala, with the code to write instead. */
+const REPLACEMENTS: Readonly<Record<string, string>> = {
+  _: 'a function such as (a, b) => a + b',
+  True: 'true',
+  False: 'false',
+  None: 'null',
+  len: 'x.length',
+  int: 'Number(x)',
+  float: 'Number(x)',
+  str: 'String(x)',
+  sum: 'x.reduce((a, b) => a + b, 0)',
+  add: '(a, b) => a + b',
+  range: 'Array.from({ length: n }, (_, i) => i)',
+  List: '[1, 2, 3]',
+  Seq: '[1, 2, 3]',
+  spark: 'sc',
+}
+
+const SYNTAX_ADVICE: readonly (readonly [RegExp, string])[] = [
+  [/\bval\s+[\w(]/, 'The program must be JavaScript, so write const instead of val.'],
+  [/\blambda\b[\w, ]*:/, 'The program must be JavaScript, so write (x) => … instead of lambda x: ….'],
+  [/\bcase\s*\(|\(\s*\(\w+,\s*\w+\)\s*\)\s*=>/, 'To unpack a pair, write ([key, value]) => ….'],
+]
+
+/** Returns advice for an error of the interpreter that a habit from Python or Scala has probably caused. */
+export function adviseOnProgramError(problem: string, sourceLine: string): string | undefined {
+  if (problem === 'undefined is not JSON: record') return 'Look for a missing return statement or a missing field.'
+  if (problem.startsWith('A function is not JSON')) return 'To call a function, add ().'
+  if (problem.startsWith('SyntaxError')) return SYNTAX_ADVICE.find(([pattern]) => pattern.test(sourceLine))?.[1]
+  const name = /^ReferenceError: '?(\w+)'? is not defined/.exec(problem)?.[1]
+  if (name === undefined) return undefined
+  if (Object.hasOwn(REPLACEMENTS, name) && !new RegExp(`\\b${name}\\s*=[^=>]`).test(sourceLine))
+    return `Write ${REPLACEMENTS[name]} instead.`
+  return `Check its spelling, or declare it where it gets its first value: const ${name} = … (or let, if it changes later).`
+}

@@ -1,0 +1,61 @@
+import type { AnyNode } from 'acorn'
+import { calledMethodOf, changedTargetOf, type SyntaxPath } from './syntaxTree.ts'
+
+/** Valid JavaScript that cannot mean what its author intended. A fatal mistake stops the program. */
+export interface SyntaxMistake {
+  readonly isFatal: boolean
+  readonly text: string
+}
+
+const fatal = (text: string): SyntaxMistake => ({ isFatal: true, text })
+const warning = (text: string): SyntaxMistake => ({ isFatal: false, text })
+
+const METHODS_WITHOUT_ARGUMENTS = ['cache', 'persist', 'collect', 'count', 'distinct', 'groupByKey', 'keys', 'values']
+const VALUES_WITHOUT_EFFECT = /^(Identifier|(Member|Binary|Array|ArrowFunction)Expression)$/
+/** A character class, or an escape such as `\s`. Scala's `split` reads its string as a regular expression. */
+const REGULAR_EXPRESSION = /\\[sSWd|.t]|^\[.+\][+*]?$|^ \+$/
+
+const hasEffect = (node: AnyNode): boolean =>
+  changedTargetOf(node) !== undefined || /^(sort|reverse|forEach)$/.test(calledMethodOf(node) ?? '')
+
+/** Finds the habits from Python and Scala that JavaScript would accept with another meaning. */
+export function findSyntaxMistake({ node, parent }: SyntaxPath): SyntaxMistake | undefined {
+  if ('async' in node && node.async)
+    return fatal('A program cannot use async or await. An action returns its value, so remove both words.')
+  if (node.type === 'SequenceExpression' && !node.expressions.slice(0, -1).every(hasEffect))
+    return fatal('In JavaScript, (x, y) is only y, and x is ignored. Write a pair as [x, y].')
+  if (node.type === 'ExpressionStatement') return findUnusedValue(node.expression)
+  if (
+    node.type === 'AssignmentExpression' &&
+    node.operator === '=' &&
+    parent !== undefined &&
+    isCondition(node, parent)
+  )
+    return warning('This condition assigns a value with =. To compare two values, write ===.')
+  if (node.type !== 'CallExpression') return undefined
+  const [method, [first]] = [calledMethodOf(node), node.arguments]
+  if (method === 'split' && first === undefined)
+    return fatal('In JavaScript, split() without a separator returns the whole text. Write split(/\\s+/).')
+  if (method === 'split' && first?.type === 'Literal' && typeof first.value === 'string')
+    return REGULAR_EXPRESSION.test(first.value)
+      ? warning(`split looks for the exact text ${first.raw}. For a regular expression, write /${first.value}/.`)
+      : undefined
+  const parameters = first !== undefined && 'params' in first ? first.params : []
+  if (/^reduce(ByKey)?$/.test(method ?? '') && parameters.length === 1 && parameters[0]?.type === 'ArrayPattern')
+    return fatal(`${method} passes two values to its function, not one pair. Write (a, b) => … without brackets.`)
+  return undefined
+}
+
+function findUnusedValue(node: AnyNode): SyntaxMistake | undefined {
+  const name = node.type === 'MemberExpression' && node.property.type === 'Identifier' ? node.property.name : ''
+  if (METHODS_WITHOUT_ARGUMENTS.includes(name))
+    return fatal(`${name} does nothing without parentheses. Write ${name}().`)
+  return VALUES_WITHOUT_EFFECT.test(node.type)
+    ? warning('The value of this line is not used. In a function with braces, write return before the value.')
+    : undefined
+}
+
+function isCondition(node: AnyNode, { node: outer, parent }: SyntaxPath): boolean {
+  if (outer.type === 'IfStatement') return outer.test === node
+  return outer.type === 'ArrowFunctionExpression' && parent !== undefined && calledMethodOf(parent.node) === 'filter'
+}
