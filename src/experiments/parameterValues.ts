@@ -1,4 +1,5 @@
 import { type ValidationError, validationError } from '../engine/scenario/validationError.ts'
+import { parsePastedNumber } from '../engine/text/pastedNumber.ts'
 import type {
   Experiment,
   ExperimentParameter,
@@ -14,6 +15,7 @@ import type {
 export function validateParameters(
   experiment: Experiment,
   given: Readonly<Record<string, ParameterValue>>,
+  parseNumber: (text: string) => number | undefined = parseTypedNumber,
 ): { readonly values: ParameterValues } | { readonly faults: readonly ParameterValidationError[] } {
   const known = experiment.parameters.map(({ name }) => name)
   const errors = Object.keys(given)
@@ -27,7 +29,7 @@ export function validateParameters(
   const values: Record<string, ParameterValue> = {}
   for (const parameter of experiment.parameters) {
     const value = Object.hasOwn(given, parameter.name)
-      ? parseValue(parameter, given[parameter.name])
+      ? parseValue(parameter, given[parameter.name], parseNumber)
       : parameter.default
     if (value === undefined)
       errors.push({
@@ -45,7 +47,8 @@ export function validateCliParameters(
   experiment: Experiment,
   given: Readonly<Record<string, ParameterValue>>,
 ): { readonly values: ParameterValues } | { readonly faults: readonly ValidationError[] } {
-  const checked = validateParameters(experiment, given)
+  // On a command line, `10,100` is more likely a list than one number, so only plain numbers are valid.
+  const checked = validateParameters(experiment, given, Number)
   return 'faults' in checked ? { faults: checked.faults.map(({ path, text }) => ({ path, text })) } : checked
 }
 
@@ -53,14 +56,23 @@ export function defaultParameterValues({ parameters }: Experiment): ParameterVal
   return Object.fromEntries(parameters.map((parameter) => [parameter.name, parameter.default]))
 }
 
+function parseTypedNumber(text: string): number | undefined {
+  const parsed = parsePastedNumber(text)
+  return parsed.ok ? parsed.value : undefined
+}
+
 /**
  * Converts a value, which may be text from the command line, to the parameter's type. Returns undefined if it is
  * invalid.
  */
-function parseValue(parameter: ExperimentParameter, given: ParameterValue | undefined): ParameterValue | undefined {
+function parseValue(
+  parameter: ExperimentParameter,
+  given: ParameterValue | undefined,
+  parseNumber: (text: string) => number | undefined,
+): ParameterValue | undefined {
   switch (parameter.kind) {
     case 'number': {
-      const number = typeof given === 'string' && given.trim() !== '' ? Number(given) : given
+      const number = typeof given === 'string' && given.trim() !== '' ? parseNumber(given) : given
       if (typeof number !== 'number' || !Number.isFinite(number)) return undefined
       if (number < parameter.min || number > parameter.max) return undefined
       return parameter.integer && !Number.isInteger(number) ? undefined : number

@@ -3,6 +3,7 @@ import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../engine/logical-time/shi
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
+import { pasteInteger } from '../../ui/controls/pasteHandlers.ts'
 import { createStandaloneHtml } from '../standalone/standaloneRun.ts'
 import {
   captureAnimationFrames,
@@ -79,6 +80,7 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
       {label}{' '}
       <input
         type="number"
+        onPaste={pasteInteger}
         min={0}
         max={opened.length}
         value={value}

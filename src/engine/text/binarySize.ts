@@ -28,22 +28,3 @@ export function formatExactBinarySize(bytes: number): string {
   )
   return `${(bytes / UNIT_FACTOR ** power).toLocaleString('en', { maximumFractionDigits: 2 })} ${UNITS[power]}`
 }
-
-const MAX_SIZE_TEXT_LENGTH = 100
-const NUMBER = String.raw`\d{1,3}(?:[, ]\d{3})+(?:\.\d+)?|\d*[.,]?\d+`
-const UNIT = '(?:[kmgtp]i?|kilo|kibi|mega|mebi|giga|gibi|tera|tebi|peta)?(?:b|bytes?)?'
-const SIZE = new RegExp(`^(${NUMBER})[ -]?(${UNIT})[.,;]?$`)
-
-/**
- * Reads a size as a problem sheet writes it, such as "300 MB", "1.5GiB" or "1,024 megabytes". A number without a unit is
- * in MB. Returns whole bytes, or undefined if the text is not a size.
- */
-export function parseBinarySize(text: string): number | undefined {
-  if (text.length > MAX_SIZE_TEXT_LENGTH) return undefined
-  const [, digits, unit = ''] = SIZE.exec(text.trim().replace(/\s+/g, ' ').toLowerCase()) ?? []
-  if (digits === undefined) return undefined
-  // A comma before exactly three digits separates thousands. Any other comma is a decimal comma.
-  const plain = /^[1-9]\d{0,2}([, ]\d{3})+(\.|$)/.test(digits) ? digits.replace(/[, ]/g, '') : digits.replace(',', '.')
-  const bytes = Number(plain) * UNIT_FACTOR ** 'bkmgtp'.indexOf(unit[0] ?? 'm')
-  return Number.isFinite(bytes) ? Math.round(bytes) : undefined
-}

@@ -1,9 +1,5 @@
-import type { UrlField } from './urlCodec.ts'
-
-/** The value of a text that the user entered, or an error message that names the invalid entry. */
-export type ParsedInput<Value> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly error: string }
+import { invalidInput, type ParsedInput, quoteEntry } from './parsedInput.ts'
+import { normalizePastedText, parsePastedNumber, removeDigitGrouping } from './pastedNumber.ts'
 
 export interface IntegerRange {
   readonly min: number
@@ -18,96 +14,167 @@ interface IntegerListRules extends IntegerRange {
   readonly isDistinct?: boolean
 }
 
-const MAX_QUOTED_LENGTH = 20
+/** A name and the numbers that follow it. The numbers before the first name have no name. */
+export interface NamedIntegers {
+  readonly name: string | undefined
+  readonly values: number[]
+}
 
-/** Puts the user's text in quotation marks for an error message, and shortens it if it is long. */
-export const quoteEntry = (entry: string): string =>
-  `“${entry.length > MAX_QUOTED_LENGTH ? `${entry.slice(0, MAX_QUOTED_LENGTH)}…` : entry}”`
+/** No form needs more, and the patterns below would be slow for a whole document. */
+export const MAX_PASTED_CHARACTERS = 10_000
 
-export const invalidInput = (error: string): ParsedInput<never> => ({ ok: false, error })
+const BULLET = /(?<=^|;)[ \t]*(?:[-*+–—][ \t]|[•◦▪·])/gm
+const ITEM_NUMBER = /(?<=^|[\s,;:])\(?(\d{1,3})[.)][ \t]+(?!\(\d+\)|\d+[.)][ \t])(?=\S)/g
+const STARTS_WITH_ITEM_NUMBER = /(?:^|[;:])[ \t]*\(?\d{1,3}[.)][ \t]/m
+
+/** Removes the bullets of a list, and the numbers of its items if they count upward or are all 1, as in Markdown. */
+export function removeListMarkers(text: string): string {
+  const plain = text.replace(BULLET, ' ')
+  const numbers = Array.from(plain.matchAll(ITEM_NUMBER), ([, number]) => Number(number))
+  const [first = 0] = numbers
+  const isCounting = numbers.every((n) => n === 1) || (numbers.length > 1 && numbers.every((n, i) => n === first + i))
+  return isCounting && STARTS_WITH_ITEM_NUMBER.test(plain) ? plain.replace(ITEM_NUMBER, ' ') : plain
+}
 
 /** Splits a list as a problem sheet prints it, such as "{N8, N14 and N21}." or one entry to a line. */
 export function splitPastedList(text: string): string[] {
-  return text
-    .normalize('NFKC')
-    .replace(/^[ \t]*[-*•][ \t]/gm, '')
-    .split(/[\s,;、{}[\]()<>⟨⟩]+/)
-    .map((entry) => entry.replace(/\.$/, ''))
-    .filter((entry) => entry !== '' && !/^(and|&)$/i.test(entry))
+  return removeListMarkers(normalizePastedText(text))
+    .split(/[\s,;、|"“”{}[\]()<>⟨⟩〈〉]+/)
+    .map((entry) => entry.replace(/^['‘]|['’.]$/g, ''))
+    .filter((entry) => !/^(|and|&|:?-{3,}:?)$/i.test(entry))
+}
+
+/** A run of digits and commas that could be one number. */
+const COMMA_GROUPS = /(?<![\d.]|\d,)[1-9]\d{0,2}(?:,\d{3})+(?!,?\d)/g
+const hasZeroGroup = (digits: string) => digits.includes(',0')
+
+const askAboutGroups = (digits: string) =>
+  invalidInput(
+    `${quoteEntry(digits)} could be one number or a list. Write ${digits.replace(/\D/g, '')} or ${digits.replace(/\D/g, ', ')}.`,
+  )
+
+/**
+ * Removes the separators of thousands from a list. "12,000" is one number, because nobody writes 0 as "000". "21,500"
+ * is one number if the list also has such a number, and two numbers if 21500 is above `max`. Otherwise it is ambiguous.
+ */
+function joinThousands(text: string, max: number): ParsedInput<string> {
+  const runs: readonly string[] = text.match(COMMA_GROUPS) ?? []
+  const isGrouped = runs.some(hasZeroGroup)
+  const value = isGrouped ? text.replace(COMMA_GROUPS, removeDigitGrouping) : text
+  const ambiguous = isGrouped ? undefined : runs.find((run) => Number(removeDigitGrouping(run)) <= max)
+  const unclear = ambiguous ?? /(?<![\d\p{L}])[1-9]\d{0,2}[ ,]0\d\d(?!\d)/u.exec(value)?.[0]
+  return unclear === undefined ? { ok: true, value } : askAboutGroups(unclear)
+}
+
+/** Finds numbers that may only count the items, such as a spreadsheet's first column. */
+function findItemNumberError(text: string): string | undefined {
+  const [marker] = /(?<![\d\p{L}])\d+\.(?=[ \t]+\S)|(?<=^|;)[ \t]*\d+\)(?=[ \t]+\S)/mu.exec(text) ?? []
+  if (marker !== undefined)
+    return `${quoteEntry(marker.trim())} could be a value or the number of an item. Separate the values with commas.`
+  const rows = text.split(/[\r\n;]+/).filter((line) => /^[\s|]*\d+[\s|,]+\d+[\s|]*$/.test(line))
+  const firsts = rows.map((row) => Number(/\d+/.exec(row)?.[0]))
+  const isCounting = [0, 1].some((start) => firsts.every((first, i) => first === start + i))
+  return rows.length > 1 && (isCounting || rows.every((row) => /\d *[\t|] *\d/.test(row)))
+    ? 'The first column may number or name the rows. Enter only the values, separated by commas.'
+    : undefined
 }
 
 /** A word that says what the numbers are, as in "nodes 8 and 14" or "N 8". */
-const NOUN = /^(n|k|nodes?|keys?|ids?):?$/i
-const INTEGER = /^(?:(?:node|key|n|k)_?)?(?:(-?\d+)|0x([\da-f]+)|([\da-f]+)h)$/i
+const NOUN = /^(?:[nk]|(?:node|key|id|server|position|hashe?|value|vote)s?|at)$/i
+/** The nouns that form a label with the next number, as in "key 1". */
+const LABEL_NOUN = /^(?:[nk]|node|key|server)$/i
+const LABEL = /^(?:node|key|n|k)_?(?=-?\d)/i
+const NAME_SEPARATOR = /[)"”'’]?[ \t]*(?:[=-]+>|[:=→@]|\bat\b)/g
 
-function parseEntry(entry: string, { min, max }: IntegerRange): ParsedInput<number> {
-  const [, decimal, prefixedHex, suffixedHex] = INTEGER.exec(entry) ?? []
-  const hex = prefixedHex ?? suffixedHex
-  if (decimal === undefined && hex === undefined) {
-    const advice = /^(?=.*\d)[\da-f]{1,8}$/i.test(entry) ? ` For a hexadecimal number, write 0x${entry}.` : ''
-    return invalidInput(`${quoteEntry(entry)} is not a whole number.${advice}`)
-  }
-  // Adding 0 turns "-0" into 0.
-  const value = hex === undefined ? Number(decimal) + 0 : Number.parseInt(hex, 16)
-  return value < min || value > max
+function parseIntegerEntry(entry: string, { min, max }: IntegerRange): ParsedInput<number> {
+  const digits = entry.replace(LABEL, '').replace(/^([\da-f]+)h$/i, '0x$1')
+  const isBinary = /^0b[01]+$/.test(digits)
+  if (!isBinary && /^(?=.*\d)(?=.*[a-f])[\da-f]{1,8}$/i.test(digits))
+    return invalidInput(`${quoteEntry(entry)} is not a whole number. For a hexadecimal number, write 0x${digits}.`)
+  const parsed = parsePastedNumber(isBinary ? String(Number(digits)) : digits)
+  // "12.000" could be 12 or 12000.
+  if (!parsed.ok || !Number.isInteger(parsed.value) || /^\d+\.\d{3}$/.test(digits))
+    return invalidInput(`${quoteEntry(entry)} is not a whole number.`)
+  return parsed.value < min || parsed.value > max
     ? invalidInput(`${quoteEntry(entry)} is not between ${min} and ${max}.`)
-    : { ok: true, value }
+    : parsed
 }
 
-/** Parses a list of whole numbers in the given order. An entry may look like `8`, `N8`, `K8`, `0x2c` or `2Ch`. */
-export function parsePastedIntegers(text: string, rules: IntegerListRules): ParsedInput<number[]> {
-  const { minCount = 0, maxCount = Number.POSITIVE_INFINITY, isDistinct = false } = rules
-  const entries = splitPastedList(text).filter((entry) => !NOUN.test(entry))
-  if (entries.length > maxCount)
-    return invalidInput(maxCount === 1 ? 'Enter only one number.' : `Enter at most ${maxCount} numbers.`)
-  const values: number[] = []
-  for (const entry of entries) {
-    const parsed = parseEntry(entry, rules)
-    if (!parsed.ok) return parsed
-    if (isDistinct && values.includes(parsed.value)) return invalidInput(`${quoteEntry(entry)} appears twice.`)
-    values.push(parsed.value)
+/** A `label`, such as "N8" or "key 1", is a number in "N8, N14" but a name in "key 1 12000". */
+interface ListEntry {
+  readonly text: string
+  readonly kind: 'number' | 'name' | 'label'
+}
+
+function classifyEntries(text: string, names: RegExp | undefined): ListEntry[] {
+  const entries: ListEntry[] = []
+  let followsNoun = false
+  for (const entry of splitPastedList(text.replace(/\bh(?:ash)?\(/gi, '').replace(NAME_SEPARATOR, ': '))) {
+    const word = entry.replace(/:$/, '')
+    const isName = names?.test(word) === true
+    if (isName || (word !== '' && !NOUN.test(word))) {
+      const isNumber = /^\P{L}|^[\dA-F]+h$/u.test(word)
+      const kind = isNumber ? (followsNoun ? 'label' : 'number') : LABEL.test(word) ? 'label' : 'name'
+      entries.push({ text: word, kind: isName || word !== entry ? 'name' : kind })
+    }
+    followsNoun = !isName && LABEL_NOUN.test(entry)
   }
-  if (values.length < minCount)
-    return invalidInput(minCount === 1 ? 'Enter a number.' : `Enter at least ${minCount} numbers.`)
-  return { ok: true, value: values }
+  // In "N8, 14, 21", the only label applies to the whole list.
+  const isHeading =
+    /^\D*\d+[ \t|]*(?:[,;\r\n]|and)/.test(text) && entries.slice(1).every(({ kind }) => kind === 'number')
+  const areNames = !isHeading && entries.some(({ kind }) => kind === 'number')
+  return entries.map(({ text, kind }) => ({ text, kind: kind !== 'label' ? kind : areNames ? 'name' : 'number' }))
+}
+
+/**
+ * Parses whole numbers that may have names, such as "A: 10, 55; B: 25" or "key1 12000, key2 40000". A word, or anything
+ * before a colon or an equals sign, is a name. A number may look like `8`, `N8`, `0x2c` or `2Ch`.
+ *
+ * @param names matches further words that are always names.
+ */
+export function parseNamedIntegers(
+  text: string,
+  rules: IntegerListRules,
+  names?: RegExp,
+): ParsedInput<NamedIntegers[]> {
+  const { minCount = 0, maxCount = Number.POSITIVE_INFINITY, isDistinct = false } = rules
+  if (text.length > MAX_PASTED_CHARACTERS) return invalidInput('The list is too long.')
+  const plain = removeListMarkers(normalizePastedText(text))
+  const itemNumberError = findItemNumberError(plain)
+  const joined = itemNumberError === undefined ? joinThousands(plain, rules.max) : invalidInput(itemNumberError)
+  if (!joined.ok) return joined
+  const groups: NamedIntegers[] = []
+  const seen = new Set<number>()
+  let count = 0
+  for (const { text: entry, kind } of classifyEntries(joined.value, names)) {
+    if (kind === 'name' || groups.length === 0) groups.push({ name: kind === 'name' ? entry : undefined, values: [] })
+    if (kind === 'name') continue
+    if (++count > maxCount)
+      return invalidInput(maxCount === 1 ? 'Enter only one number.' : `Enter at most ${maxCount} numbers.`)
+    const parsed = parseIntegerEntry(entry, rules)
+    if (!parsed.ok) return parsed
+    if (isDistinct && seen.has(parsed.value)) return invalidInput(`${quoteEntry(entry)} appears twice.`)
+    seen.add(parsed.value)
+    groups.at(-1)?.values.push(parsed.value)
+  }
+  return count < minCount && groups.every(({ name }) => name === undefined)
+    ? invalidInput(minCount === 1 ? 'Enter a number.' : `Enter at least ${minCount} numbers.`)
+    : { ok: true, value: groups }
+}
+
+/** Parses a list of whole numbers without names, in the given order. */
+export function parsePastedIntegers(text: string, rules: IntegerListRules): ParsedInput<number[]> {
+  const parsed = parseNamedIntegers(text, rules)
+  if (!parsed.ok) return parsed
+  const name = parsed.value.find((group) => group.name !== undefined)?.name
+  if (name === undefined) return { ok: true, value: parsed.value[0]?.values ?? [] }
+  const asNumber = parseIntegerEntry(name, rules)
+  return asNumber.ok ? invalidInput(`${quoteEntry(name)} seems to be a name. Enter only the numbers.`) : asNumber
 }
 
 /** Parses exactly one whole number, in any form that `parsePastedIntegers` accepts. */
 export function parsePastedInteger(text: string, range: IntegerRange): ParsedInput<number> {
-  const parsed = parsePastedIntegers(text, { ...range, minCount: 1, maxCount: 1 })
+  const entry = removeDigitGrouping(normalizePastedText(text).trim())
+  const parsed = parsePastedIntegers(entry, { ...range, minCount: 1, maxCount: 1 })
   return parsed.ok ? { ok: true, value: parsed.value[0] as number } : parsed
-}
-
-/**
- * Splits a table from a spreadsheet, a PDF or Markdown into rows of cells. Tabs and bars separate cells. A line that
- * has neither is split like a list.
- */
-export function splitPastedTable(text: string): string[][] {
-  return text
-    .split(/\r\n?|\n/)
-    .filter((line) => !/^[\s|:-]*$/.test(line))
-    .map((line) =>
-      /[\t|]/.test(line)
-        ? line
-            .replace(/^ *\||\| *$/g, '')
-            .split(/[\t|]/)
-            .map((cell) => cell.trim())
-        : splitPastedList(line),
-    )
-}
-
-/** Declares a value in a page's URL that is read by the parser of its form field. */
-export function urlFieldFromParser<Value>(
-  defaultValue: Value,
-  parse: (text: string) => ParsedInput<Value>,
-  format: (value: Value) => string = String,
-): UrlField<Value> {
-  return {
-    default: defaultValue,
-    parse: (text) => {
-      const parsed = parse(text)
-      return parsed.ok ? parsed.value : undefined
-    },
-    format,
-  }
 }

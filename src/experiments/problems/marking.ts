@@ -1,8 +1,9 @@
+import { invalidInput, type ParsedInput } from '../../engine/text/parsedInput.ts'
+import { parsePastedIntegers } from '../../engine/text/pastedList.ts'
+import { normalizePastedText, parsePastedNumber } from '../../engine/text/pastedNumber.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue } from './problem.ts'
 
-export type ParsedPartValue =
-  | { readonly ok: true; readonly value: ProblemPartValue }
-  | { readonly ok: false; readonly error: string }
+export type ParsedPartValue = ParsedInput<ProblemPartValue>
 
 export interface PartMark {
   readonly isCorrect: boolean
@@ -19,43 +20,42 @@ export interface ProblemMarks {
 
 /** A name before a number, as in "N49", "key 5" or "w3". */
 const NAME_BEFORE_NUMBER = /\b(?:(?:nodes?|keys?|replicas?|reducers?|racks?|blocks?|datanodes?|rdds?)\s*|[a-z])(?=\d)/g
-const UNIT_AFTER_NUMBER = /\s*(?:%|mb|hops?|tasks?|blocks?|nodes?|replicas?|racks?|failures?|votes?|pairs?|stages?)$/
-const LIST_SEPARATOR = /(?:[\s,;>→⟶⇒➔➜{}()[\]]|[-–—=]+\s*>|\band\b|\bthen\b|(?<=\d)\s*[-–](?=\s*\d))+/
+const UNIT = /^(?:%|mb|hops?|tasks?|blocks?|nodes?|replicas?|racks?|failures?|votes?|pairs?|stages?)$/
+const PATH_SEPARATOR = /[→⟶⇒➔➜]|[-–—=]+\s*>|\bthen\b|(?<=\d)\s*[-–](?=\s*\d)/g
+const ITEM_RANGE = { min: 0, max: Number.MAX_SAFE_INTEGER }
 const EMPTY_LIST = /^(?:none|no \w+|nothing|empty|∅|[-–—]|\{\s*\}|\[\s*\])$/
 
 const accept = (value: ProblemPartValue): ParsedPartValue => ({ ok: true, value })
-const reject = (error: string): ParsedPartValue => ({ ok: false, error })
 
 /** Reads a student's entry. Only the value counts, so "N49", " 49 " and "node 49" are the same answer. */
 export function parsePartValue({ input }: Pick<ProblemPart, 'input'>, text: string): ParsedPartValue {
-  const entry = text.normalize('NFKC').trim().toLowerCase()
+  const entry = normalizePastedText(text).trim().toLowerCase()
   if (input.kind === 'choice') {
-    const option = input.options.find((candidate) => candidate.normalize('NFKC').trim().toLowerCase() === entry)
-    return option === undefined ? reject('Choose an answer.') : accept(option)
+    const option = input.options.find((candidate) => normalizePastedText(candidate).trim().toLowerCase() === entry)
+    return option === undefined ? invalidInput('Choose an answer.') : accept(option)
   }
   const numbers = entry.replace(/\.$/, '').replace(NAME_BEFORE_NUMBER, ' ').trim()
   return input.kind === 'number' ? parseNumberEntry(numbers) : parseListEntry(numbers, input.kind)
 }
 
 function parseNumberEntry(entry: string): ParsedPartValue {
-  if (entry === '') return reject('Enter a number.')
-  const digits = entry
-    .replace(UNIT_AFTER_NUMBER, '')
-    .replace(/^[1-9]\d{0,2}(?:,\d{3})+$/, (all) => all.replace(/,/g, ''))
-  return /^-?(?:\d{1,15}(?:\.\d+)?|\.\d+)$/.test(digits)
-    ? accept(Number(digits))
-    : reject('Enter one number, written in digits.')
+  if (entry === '') return invalidInput('Enter a number.')
+  const parsed = parsePastedNumber(entry, [[UNIT, 1]])
+  // "4,9" could also be two numbers.
+  const isClear = parsed.ok && (Number.isInteger(parsed.value) || !/,\d+(?![\d.])/.test(entry))
+  return isClear ? parsed : invalidInput('Enter one number, written in digits.')
 }
 
 function parseListEntry(entry: string, kind: 'list' | 'set'): ParsedPartValue {
   if (EMPTY_LIST.test(entry)) return accept([])
   // In a set, "3-5" could mean a range, so only a list accepts a hyphen between its items.
-  if (kind === 'set' && /\d\s*[-–]\s*\d/.test(entry)) return reject('Write out every number, separated by commas.')
-  const items = entry.split(LIST_SEPARATOR).filter((item) => item !== '')
-  if (items.length === 0) return reject('Enter numbers separated by commas, or “none”.')
-  const unreadable = items.find((item) => !/^\d{1,15}$/.test(item))
-  if (unreadable !== undefined) return reject(`“${unreadable.slice(0, 20)}” is not a whole number.`)
-  const values = items.map(Number)
+  if (kind === 'set' && /\d\s*[-–]\s*\d/.test(entry))
+    return invalidInput('Write out every number, separated by commas.')
+  if (!/[\p{L}\d]/u.test(entry)) return invalidInput('Enter numbers separated by commas, or “none”.')
+  // The items are small numbers, so a comma never separates thousands.
+  const parsed = parsePastedIntegers(entry.replace(PATH_SEPARATOR, ',').replaceAll(',', ', '), ITEM_RANGE)
+  if (!parsed.ok) return parsed
+  const values = parsed.value
   return accept(kind === 'set' ? toSortedSet(values) : values)
 }
 

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Experiment, ParameterValues } from '../../experiments/experiment.ts'
-import { defaultParameterValues, validateCliParameters } from '../../experiments/parameterValues.ts'
+import { defaultParameterValues, validateParameters } from '../../experiments/parameterValues.ts'
 import { useNotices } from '../../store/notices.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import type { LabPageProps } from '../lab.ts'
@@ -55,7 +55,7 @@ export function ExperimentWorkbench({
   const narrow = useMediaQuery(NARROW_QUERY)
   const result = useRef<HTMLDivElement>(null)
   const run = (sweep?: number) => {
-    const checked = validateCliParameters(experiment, drafts)
+    const checked = validateParameters(experiment, drafts)
     if (!('values' in checked)) return
     start(experiment, checked.values, sweep)
     // On a narrow screen, the result is below the form and out of view.
@@ -142,7 +142,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
 
   const { experiment, drafts } = current
   useEffect(() => {
-    const checked = validateCliParameters(experiment, drafts)
+    const checked = validateParameters(experiment, drafts)
     if (!('values' in checked)) return
     const next = formatExperimentUrlState(experiment, checked.values)
     // Skip the update if the URL is already correct. An empty URL state is correct for the first experiment with its

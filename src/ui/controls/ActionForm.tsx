@@ -8,6 +8,7 @@ import styles from './ActionForm.module.css'
 import { type ActionFormField, type ClarifyingQuestion, toActionArguments } from './actionFields.ts'
 import { Button } from './Button.tsx'
 import { useActionFormOpenState } from './openActionForm.ts'
+import { pasteInteger } from './pasteHandlers.ts'
 import { refuseTextLongerThan } from './TooLongNote.tsx'
 
 export interface ActionFormProps {
@@ -210,6 +211,7 @@ function FieldInput({ field, id }: { field: Exclude<ActionFormField, { kind: 'se
       id={id}
       name={field.name}
       type="number"
+      onPaste={pasteInteger}
       inputMode="numeric"
       min={field.min}
       max={field.max}

@@ -1,6 +1,7 @@
 import { Minus, Plus } from 'lucide-react'
-import { type ClipboardEvent, type ReactNode, useId } from 'react'
+import { type ReactNode, useId } from 'react'
 import { type IntegerRange, parsePastedInteger } from '../../engine/text/pastedList.ts'
+import { pasteLinesAsList } from '../controls/pasteHandlers.ts'
 import { SegmentedControl } from '../controls/SegmentedControl.tsx'
 import styles from './ExerciseFields.module.css'
 import { type DraftConversion, useInputDraft } from './useInputDraft.ts'
@@ -30,17 +31,6 @@ export function ExerciseTextField<Value>(props: ExerciseTextFieldProps<Value>) {
   const { draft, setDraft, error } = useInputDraft(props)
   const id = useId()
   const attributes = { ...inputAttributes(id, error), className: styles.input, value: draft, placeholder }
-
-  // Some browsers join pasted lines without a separator, which would turn 8 and 14 into 814.
-  function pasteLinesAsList(event: ClipboardEvent<HTMLInputElement>): void {
-    const pasted = event.clipboardData.getData('text').trim()
-    if (!/[\r\n]/.test(pasted)) return
-    event.preventDefault()
-    const input = event.currentTarget
-    const list = pasted.split(/[\r\n]+/).map((line) => line.trim().replace(/^[-*•]\s+|[,;]$/g, ''))
-    input.setRangeText(list.join(', '), input.selectionStart ?? 0, input.selectionEnd ?? 0, 'end')
-    setDraft(input.value)
-  }
 
   return (
     <div className={`${styles.field} ${styles.text}`} style={{ width }}>

@@ -1,6 +1,6 @@
 import { Plus, X } from 'lucide-react'
 import { type ClipboardEvent, useId, useRef, useState } from 'react'
-import { splitPastedTable } from '../../engine/text/pastedList.ts'
+import { type PastedTableColumn, parsePastedTable } from '../../engine/text/pastedTable.ts'
 import { Button } from '../controls/Button.tsx'
 import styles from './ExerciseFields.module.css'
 import { ExerciseFieldError } from './ExerciseFields.tsx'
@@ -8,11 +8,17 @@ import { type DraftConversion, useInputDraft } from './useInputDraft.ts'
 
 type Cells = readonly (readonly string[])[]
 
+interface ExerciseTableColumn extends PastedTableColumn {
+  /** The width in pixels. */
+  readonly width?: number
+  /** The cell's text if a pasted row has none. Without it, the cell stays empty, and `parse` can ask for a value. */
+  readonly fallback?: string
+}
+
 /** `format` and `parse` convert between the value and rows of cells. An error should name its row and column. */
 interface ExerciseTableFieldProps<Value> extends DraftConversion<Value, Cells> {
   label: string
-  /** Each column's width is in pixels. */
-  columns: readonly { readonly title: string; readonly width?: number }[]
+  columns: readonly ExerciseTableColumn[]
   /** The noun for one row, such as "framework". */
   rowNoun: string
   maxRows: number
@@ -34,27 +40,20 @@ export function ExerciseTableField<Value>(props: ExerciseTableFieldProps<Value>)
   }
 
   function pasteTable(event: ClipboardEvent, top: number, left: number): void {
-    const lines = splitPastedTable(event.clipboardData.getData('text'))
-    if (lines.flat().length < 2 || (lines.length === 1 && !/\d/.test(lines.flat().join()))) return
+    const parsed = parsePastedTable(event.clipboardData.getData('text'), columns, left)
+    if (parsed === undefined) return
     event.preventDefault()
-    // A first line without numbers holds the column titles.
-    const pasted =
-      lines.length > 1 && !lines[0]?.some((cell) => /^\d/.test(cell)) && lines[0]?.length !== 1 ? lines.slice(1) : lines
+    if (!parsed.ok) return setPasteError(parsed.error)
+    const pasted = parsed.value
     const rowLimit = createRow ? maxRows : rows.length
     if (top + pasted.length > rowLimit)
       return setPasteError(`The pasted table has too many rows. The limit is ${rowLimit}.`)
-    if (pasted.some((cells) => left + cells.length > columns.length))
-      return setPasteError(
-        `The pasted table has too many columns. Paste ${columns
-          .slice(left)
-          .map(({ title }) => title)
-          .join(', ')}.`,
-      )
-    const replacesAllRows = createRow && top === 0 && left === 0 && pasted.length > 1
+    const [name, ...values] = pasted[0] ?? []
+    const replacesAllRows = createRow && top === 0 && pasted.length > 1 && name !== undefined && values.some(Boolean)
     const next = replacesAllRows ? [] : [...rows]
     for (const [i, cells] of pasted.entries()) {
-      const old = next[top + i] ?? createRow?.(next) ?? []
-      next[top + i] = old.map((cell, column) => cells[column - left] ?? cell)
+      const old = next[top + i] ?? createRow?.(next).slice(0, 1)
+      next[top + i] = columns.map(({ fallback = '' }, column) => (cells[column] ?? old?.[column]) || fallback)
     }
     setRows(next)
   }

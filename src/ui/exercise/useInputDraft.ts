@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { ParsedInput } from '../../engine/text/pastedList.ts'
+import type { ParsedInput } from '../../engine/text/parsedInput.ts'
 
 /** How a field converts between a valid value and the draft that the user edits. */
 export interface DraftConversion<Value, Draft> {

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { create } from 'zustand'
 import { createJSONStorage, persist } from 'zustand/middleware'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { pasteInteger } from '../../../ui/controls/pasteHandlers.ts'
 import styles from './SpeakerView.module.css'
 import {
   computeTimeAheadOfSchedule,
@@ -58,6 +59,7 @@ export function SpeakerClock({ progress }: { progress: ScreenProgress | undefine
           Planned length
           <input
             type="number"
+            onPaste={pasteInteger}
             min={1}
             max={MAX_PLANNED_MINUTES}
             defaultValue={minutes}

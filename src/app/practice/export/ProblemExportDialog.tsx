@@ -1,4 +1,5 @@
 import { type ReactElement, useId, useState } from 'react'
+import { parsePastedInteger } from '../../../engine/text/pastedList.ts'
 import {
   formatVariantsTitle,
   MAX_FIRST_VARIANT_SEED,
@@ -62,9 +63,8 @@ export function ProblemExportDialog(): ReactElement {
 }
 
 function parseInteger(text: string, min: number, max: number): { value: number; error?: string } {
-  const value = Number(text)
-  if (/^\d+$/.test(text.trim()) && value >= min && value <= max) return { value }
-  return { value, error: `Enter a whole number from ${min} to ${max}.` }
+  const parsed = parsePastedInteger(text, { min, max })
+  return parsed.ok ? parsed : { value: min, error: `Enter a whole number from ${min} to ${max}.` }
 }
 
 interface IntegerFieldProps {

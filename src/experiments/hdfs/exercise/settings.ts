@@ -1,5 +1,6 @@
-import { BYTES_PER_MB, formatExactBinarySize, parseBinarySize } from '../../../engine/text/binarySize.ts'
-import { invalidInput, type ParsedInput, quoteEntry, urlFieldFromParser } from '../../../engine/text/pastedList.ts'
+import { BYTES_PER_MB, formatExactBinarySize } from '../../../engine/text/binarySize.ts'
+import { invalidInput, type ParsedInput, quoteEntry, urlFieldFromParser } from '../../../engine/text/parsedInput.ts'
+import { binarySizeUnits, parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
 
@@ -21,13 +22,14 @@ export interface HdfsExerciseSettings {
   readonly writer: 'client' | 'w1'
 }
 
-/** Reads the size of a file or block, from 1 byte to `max`. */
+/** Reads the size of a file or block, from 1 byte to `max`. A number without a unit is in MB. */
 export function parseSizeEntry(text: string, max: number): ParsedInput<number> {
   const entry = text.trim()
   if (entry === '') return invalidInput('Enter a size, such as 300 MB.')
   const quoted = quoteEntry(entry)
-  const bytes = parseBinarySize(entry)
-  if (bytes === undefined) return invalidInput(`${quoted} is not a size. Use a number with B, KB, MB, GB or TB.`)
+  const parsed = parsePastedNumber(entry, binarySizeUnits(BYTES_PER_MB))
+  if (!parsed.ok) return invalidInput(`${quoted} is not a size. Use a number with B, KB, MB, GB or TB.`)
+  const bytes = Math.round(parsed.value * BYTES_PER_MB)
   if (bytes < 1) return invalidInput(`${quoted} is less than 1 byte.`)
   if (bytes > max) return invalidInput(`${quoted} is above the limit of ${formatExactBinarySize(max)}.`)
   return { ok: true, value: bytes }
@@ -36,7 +38,8 @@ export function parseSizeEntry(text: string, max: number): ParsedInput<number> {
 /** Formats a size so that `parseSizeEntry` returns the same number of bytes. */
 export function formatSizeEntry(bytes: number): string {
   const text = formatExactBinarySize(bytes).replaceAll(',', '')
-  return parseBinarySize(text) === bytes ? text : `${bytes} B`
+  const parsed = parseSizeEntry(text, bytes)
+  return parsed.ok && parsed.value === bytes ? text : `${bytes} B`
 }
 
 const sizeField = (urlName: string, defaultMegabytes: number, max: number): UrlField<number> => ({

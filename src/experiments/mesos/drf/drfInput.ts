@@ -1,4 +1,5 @@
-import { invalidInput, type ParsedInput, quoteEntry, urlFieldFromParser } from '../../../engine/text/pastedList.ts'
+import { invalidInput, type ParsedInput, quoteEntry, urlFieldFromParser } from '../../../engine/text/parsedInput.ts'
+import { binarySizeUnits, type NumberUnits, parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields, type UrlField } from '../../../engine/text/urlCodec.ts'
 import { type DrfExercise, MAX_DRF_FRAMEWORKS } from './drfRounds.ts'
 
@@ -29,21 +30,28 @@ const NUMBER_FIELDS = {
   weight: { title: 'Weight', min: 0.01, max: 100 },
 } as const
 
-const UNITS = { cpus: /\s*(?:cpus?|cores?)$/i, mem_gb: /\s*gi?b$/i, gpus: /\s*gpus?$/i, weight: /\s*[x×]$/i }
+/** The units that may follow an amount of each resource, or a weight. */
+export const MESOS_AMOUNT_UNITS = {
+  cpus: [[/^(?:v?cpus?|cores?)$/i, 1]],
+  mem_gb: binarySizeUnits(2 ** 30),
+  gpus: [[/^gpus?$/i, 1]],
+  net_mbps: [[/^(?:Mb\/s|Mbps|Mbit\/s)$/, 1]],
+  weight: [[/^[x×]$/i, 1]],
+} as const satisfies Record<string, NumberUnits>
 
 /** Parses an amount or a weight. The unit may follow the number, as in "4 GB". */
 export function parseDrfNumber(field: DrfNumberField, text: string): ParsedInput<number> {
   const { min, max } = NUMBER_FIELDS[field]
-  const digits = text.trim().replace(UNITS[field], '')
-  if (digits === '') return field === 'gpus' ? { ok: true, value: 0 } : invalidInput('Enter a number.')
-  const value = Number(digits)
-  if (/^0+(\.0*)?$/.test(digits) && (field === 'cpus' || field === 'mem_gb'))
+  if (text.trim() === '') return field === 'gpus' ? { ok: true, value: 0 } : invalidInput('Enter a number.')
+  const parsed = parsePastedNumber(text.replace(/(?<=b) (?:of )?(?:ram|memory)$/i, ''), MESOS_AMOUNT_UNITS[field])
+  const value = parsed.ok ? parsed.value : Number.NaN
+  if (value === 0 && (field === 'cpus' || field === 'mem_gb'))
     return invalidInput(`In Mesos, every task needs some CPU and some memory, so the smallest amount is ${min}.`)
-  return /^\d*\.?\d{0,3}$/.test(digits) && value >= min && value <= max
-    ? { ok: true, value }
-    : invalidInput(
-        `${quoteEntry(text.trim())} is not a number from ${min} to ${max.toLocaleString('en-US')} with at most 3 decimal places.`,
-      )
+  if (!(value >= min && value <= max))
+    return invalidInput(`${quoteEntry(text.trim())} is not a number from ${min} to ${max.toLocaleString('en-US')}.`)
+  return Number(value.toFixed(3)) === value
+    ? parsed
+    : invalidInput(`Round ${quoteEntry(text.trim())} to 3 decimal places: ${value.toFixed(3)}.`)
 }
 
 function findNameError(name: string, earlier: readonly DrfFrameworkRow[]): string | undefined {

@@ -4,6 +4,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
+import { pasteLinesAsList } from '../../../ui/controls/pasteHandlers.ts'
 import { refuseTextLongerThan } from '../../../ui/controls/TooLongNote.tsx'
 import { sortRingIds } from '../model/ringSnapshot.ts'
 import { createStableRingScenario, parseNodeList } from './customRing.ts'
@@ -67,6 +68,7 @@ function Fields({ opened: { scenario, frame } }: { opened: LoadedRun }) {
         spellCheck={false}
         enterKeyHint="go"
         onInput={refuseTextLongerThan(5000)}
+        onPaste={pasteLinesAsList}
         aria-invalid={draft?.error !== undefined}
         aria-describedby={`${id}-error`}
         // The error stays while the user types, so that the controls below do not move under the pointer.

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { parsePastedIntegers } from '../../../engine/text/pastedList.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { listNamedIdentifiers, withIdentifierBits } from '../../../protocols/dht/hashedNames.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { isHexOrBinaryNumber } from '../../../protocols/dht/nameHashing.ts'
 import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
 
 export const MAX_CUSTOM_RING_BITS = 32
@@ -12,25 +12,19 @@ export const MAX_CUSTOM_RING_BITS = 32
  */
 const MAX_TITLE_LIST_LENGTH = 30
 
-/** Parses identifiers separated by commas, semicolons or spaces. Returns the nodes in ascending order. */
+/** Parses a list of identifiers. Returns the nodes in ascending order. */
 export function parseNodeList(text: string, bits: number): { readonly nodes: DhtId[] } | { readonly error: string } {
-  const tokens = text.split(/[\s,;]+/).filter(Boolean)
-  if (tokens.length === 0) return { error: 'Enter at least one node, for example 1, 4, 7.' }
   const range = `With m = ${bits}, identifiers range from 0 to ${2 ** bits - 1}.`
-  const nodes = new Set<DhtId>()
-  for (const token of tokens) {
-    const quoted = token.length > 20 ? `${token.slice(0, 20)}…` : token
-    if (!/^\d+$/.test(token) && !isHexOrBinaryNumber(token))
-      return { error: `“${quoted}” is not an identifier. ${range}` }
-    const id = Number(token)
-    if (id >= 2 ** bits) {
-      const advice = id < 2 ** MAX_CUSTOM_RING_BITS ? ` Increase m to ${id.toString(2).length}.` : ''
-      return { error: `Node ${quoted} is too large. ${range}${advice}` }
-    }
-    if (nodes.has(id)) return { error: `Node ${id} is listed twice. Each node needs its own identifier.` }
-    nodes.add(id)
+  const parseBelow = (size: number) => parsePastedIntegers(text, { min: 0, max: size - 1, isDistinct: true })
+  const parsed = parseBelow(2 ** bits)
+  if (parsed.ok) {
+    const nodes = parsed.value.sort((a, b) => a - b)
+    return nodes.length > 0 ? { nodes } : { error: 'Enter at least one node, for example 1, 4, 7.' }
   }
-  return { nodes: [...nodes].sort((a, b) => a - b) }
+  const withMoreBits = parseBelow(2 ** MAX_CUSTOM_RING_BITS)
+  if (!withMoreBits.ok) return { error: parsed.error }
+  const largest = Math.max(...withMoreBits.value)
+  return { error: `Node ${largest} is too large. ${range} Increase m to ${largest.toString(2).length}.` }
 }
 
 /**

@@ -1,7 +1,10 @@
 import { useState } from 'react'
+import { parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
+import { MESOS_AMOUNT_UNITS } from '../../../experiments/mesos/drf/drfInput.ts'
 import { type ResourceKind, resourceAmount, resourceKindsOf, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../store/notices.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import styles from './AgentResourceParameters.module.css'
@@ -39,7 +42,7 @@ export function AgentResourceParameters({ config }: { config: MesosConfig }) {
         return (
           <AmountField
             key={kind}
-            label={LABELS[kind]}
+            kind={kind}
             amount={amounts.size === 1 ? [...amounts][0] : undefined}
             onChange={(amount) =>
               editScenarioConfig<MesosConfig>('the agents’ resources', (old) =>
@@ -54,27 +57,28 @@ export function AgentResourceParameters({ config }: { config: MesosConfig }) {
 }
 
 interface AmountFieldProps {
-  label: string
+  kind: ResourceKind
   /** Undefined if the agents have different amounts. */
   amount: number | undefined
   onChange(amount: number): void
 }
 
 /** Applies its value on Enter or when it loses the focus, so that typing "16" does not first run the scenario with 1. */
-function AmountField({ label, amount, onChange }: AmountFieldProps) {
+function AmountField({ kind, amount, onChange }: AmountFieldProps) {
   const [draft, setDraft] = useState<string>()
   const apply = () => {
+    const parsed = draft ? parsePastedNumber(draft, MESOS_AMOUNT_UNITS[kind]) : undefined
     setDraft(undefined)
-    if (draft !== undefined && draft !== '' && Number(draft) !== amount) onChange(Number(draft))
+    if (parsed?.ok === false)
+      showErrorNotice(`Could not change “${LABELS[kind]}”`, [parsed.error], SHOW_UNTIL_NAVIGATION)
+    else if (parsed !== undefined && parsed.value !== amount) onChange(parsed.value)
   }
   return (
     <label className={styles.amount}>
-      {label}
+      {LABELS[kind]}
       <input
-        type="number"
+        type="text"
         inputMode="decimal"
-        min={0}
-        step="any"
         placeholder="varies"
         value={draft ?? amount ?? ''}
         onChange={({ target }) => setDraft(target.value)}

@@ -3,6 +3,7 @@ import { RandomStream } from '../../../../src/engine/kernel/random.ts'
 import {
   hashingExerciseUrlCodec as codec,
   parseAddedServer,
+  parseHashedKeys,
   parseHashRingServers,
 } from '../../../../src/labs/chord/pages/hashing-exercise/hashingInput.ts'
 import { createHashingScenario } from '../../../../src/labs/chord/pages/hashing-exercise/hashingScenario.ts'
@@ -25,6 +26,25 @@ test.each(['A: 10, 55; B: 25', 'Server A at 10 and 55\nServer B at 25', 'A=10, B
 
 test.each(['', 'A: 10; B: 10', 'A: 100', 'A: 10; B', 'A: 4x'])('rejects the servers %j', (text) => {
   expect(parseHashRingServers(text, 100).ok).toBe(false)
+})
+
+test.each(['N1 10, N2 50', 'Server 1 at 10, Server 2 at 50', 'Server 1\t10\nServer 2\t50', 'K: 10; N: 50'])(
+  'reads no position from the names in %j',
+  (text) => expect(parseHashRingServers(text, 100).value.map(({ positions }) => positions)).toEqual([[10], [50]]),
+)
+
+test('keys keep their names in the URL and in the answer', () => {
+  const keys = parseHashedKeys('key1 12000, key2 400', 65_536).value
+  const { rows } = solveHashingExercise(codec.read(codec.formatWith({ keys, size: 65_536 })))
+  expect(rows).toMatchObject([
+    { name: 'key2', key: 400 },
+    { name: 'key1', key: 12_000 },
+  ])
+  expect(['12000 key1, 400 key2', 'ann 5 6', 'ann, bob'].filter((text) => parseHashedKeys(text, 65_536).ok)).toEqual([])
+})
+
+test('a comma in a URL always separates keys', () => {
+  expect(codec.read('keys=21,500&size=65536').keys).toEqual([{ hash: 21 }, { hash: 500 }])
 })
 
 test('an added server needs a new name and free positions', () => {
@@ -59,7 +79,7 @@ test('the run stores each key where the answer says, and reaches every key step'
     const question = (['owners', 'add', 'remove'] as const)[seed % 3]
     const servers = ['A', 'B', 'C'].slice(0, 1 + random.below(3)).map(take)
     const keys = [...pickDistinctRandomIntegers(8, size, random)]
-    const exercise = { size, servers, keys, question, added: take('D'), removed: 'A' }
+    const exercise = { size, servers, keys: keys.map((hash) => ({ hash })), question, added: take('D'), removed: 'A' }
     expect(codec.parse(codec.format(exercise))).toEqual({ state: exercise, errors: [] })
     const answer = solveHashingExercise(exercise)
     const scenario = read(createHashingScenario(exercise, answer))

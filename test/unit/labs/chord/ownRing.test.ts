@@ -42,12 +42,12 @@ describe('the node list', () => {
     expect(errors.map(({ error }) => error)).toMatchInlineSnapshot(`
       [
         "Enter at least one node, for example 1, 4, 7.",
-        "“x” is not an identifier. With m = 6, identifiers range from 0 to 63.",
-        "“-2” is not an identifier. With m = 6, identifiers range from 0 to 63.",
-        "“1.5” is not an identifier. With m = 6, identifiers range from 0 to 63.",
+        "“x” is not a whole number.",
+        "“-2” is not between 0 and 63.",
+        "“1.5” is not a whole number.",
         "Node 64 is too large. With m = 6, identifiers range from 0 to 63. Increase m to 7.",
-        "Node 8 is listed twice. Each node needs its own identifier.",
-        "Node 99999999999 is too large. With m = 6, identifiers range from 0 to 63.",
+        "“8” appears twice.",
+        "“99999999999” is not between 0 and 63.",
       ]
     `)
   })

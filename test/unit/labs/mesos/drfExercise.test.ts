@@ -107,6 +107,7 @@ describe('the DRF exercise', () => {
 describe('the fields of the DRF exercise', () => {
   it('accept an amount with its unit', () => {
     expect(parseDrfNumber('mem_gb', ' 4.5 GB')).toEqual({ ok: true, value: 4.5 })
+    expect(parseDrfNumber('mem_gb', '512 MB')).toEqual({ ok: true, value: 0.5 })
   })
 
   it.each(['cpus', 'mem_gb'])('explain why %s cannot be 0, and name an accepted amount', (field) => {
@@ -115,7 +116,7 @@ describe('the fields of the DRF exercise', () => {
     expect(parseDrfNumber(field, /\d+\.\d+/.exec(error)[0]).ok).toBe(true)
   })
 
-  it.each(['', '.', '0', '-1', '1e3', '0.1234', '512 MB', '100001'])('reject “%s” as memory', (text) => {
+  it.each(['', '.', '0', '-1', '1e9', '0.1234', '512 CPUs', '100001'])('reject “%s” as memory', (text) => {
     expect(parseDrfNumber('mem_gb', text).ok).toBe(false)
   })
 

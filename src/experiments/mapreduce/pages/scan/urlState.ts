@@ -1,3 +1,4 @@
+import { parsePastedNumber } from '../../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields } from '../../../../engine/text/urlCodec.ts'
 import type { DatabaseUpdateWorkload } from './accessTimes.ts'
 
@@ -5,10 +6,10 @@ import type { DatabaseUpdateWorkload } from './accessTimes.ts'
 export const MIN_UPDATED_PERCENT = 0.0001
 
 /** A number in the URL and in an input field. It accepts forms such as 1e10 and 10,000,000,000. */
-function workloadField(title: string, min: number, max: number, defaultValue: number) {
+function workloadField(title: string, min: number, max: number, defaultValue: number, unit: RegExp) {
   const parse = (text: string) => {
-    const value = text.trim() === '' ? Number.NaN : Number(text.replace(/[\s,]/g, ''))
-    return value >= min && value <= max ? value : undefined
+    const parsed = parsePastedNumber(text, [[unit, 1]])
+    return parsed.ok && parsed.value >= min && parsed.value <= max ? parsed.value : undefined
   }
   return { title, min, max, default: defaultValue, parse }
 }
@@ -18,11 +19,11 @@ function workloadField(title: string, min: number, max: number, defaultValue: nu
  * database in which 1% of the records change.
  */
 export const DATABASE_WORKLOAD_FIELDS = {
-  records: workloadField('Number of records', 1, 1e15, 1e10),
-  bytes: workloadField('Record size (bytes)', 1, 1e9, 100),
-  percent: workloadField('Records updated (%)', MIN_UPDATED_PERCENT, 100, 1),
-  seek_ms: workloadField('Seek time (ms)', 0.001, 1000, 10),
-  rate_mb_s: workloadField('Transfer rate (MB/s)', 0.1, 1e6, 100),
+  records: workloadField('Number of records', 1, 1e15, 1e10, /^records?$/i),
+  bytes: workloadField('Record size (bytes)', 1, 1e9, 100, /^(?:B|[Bb]ytes?)$/),
+  percent: workloadField('Records updated (%)', MIN_UPDATED_PERCENT, 100, 1, /^%$/),
+  seek_ms: workloadField('Seek time (ms)', 0.001, 1000, 10, /^ms$/),
+  rate_mb_s: workloadField('Transfer rate (MB/s)', 0.1, 1e6, 100, /^MB\/s$/),
 }
 
 interface SequentialAccessPageState extends DatabaseUpdateWorkload {

@@ -1,4 +1,5 @@
-import { type ParsedInput, parsePastedInteger, parsePastedIntegers } from '../../../../engine/text/pastedList.ts'
+import { type ParsedInput, urlListFieldFromParser } from '../../../../engine/text/parsedInput.ts'
+import { parsePastedInteger, parsePastedIntegers } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import type { ChordFingerRule } from '../../../../protocols/chord/settings.ts'
 import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
@@ -37,16 +38,10 @@ export const parseExerciseKeys = (text: string): ParsedInput<readonly DhtId[]> =
 export const parseExerciseNodes = (text: string): ParsedInput<readonly DhtId[]> =>
   parsePastedIntegers(text, { ...ID_RANGE, minCount: 1, maxCount: MAX_LIST_LENGTH, isDistinct: true })
 
-function optionalUrlField<Value>(parse: (text: string) => ParsedInput<Value>): UrlField<Value | undefined> {
-  return {
-    default: undefined,
-    parse: (text) => {
-      const parsed = parse(text)
-      return parsed.ok ? parsed.value : undefined
-    },
-    format: (value) => (value === undefined ? undefined : String(value)),
-  }
-}
+const optionalUrlField = <Value>(parse: (text: string) => ParsedInput<Value>): UrlField<Value | undefined> =>
+  urlListFieldFromParser<Value | undefined>(undefined, parse, (value) =>
+    value === undefined ? undefined : String(value),
+  )
 
 const ALL_BITS = Array.from(
   { length: CHORD_EXERCISE_BITS.max - CHORD_EXERCISE_BITS.min + 1 },

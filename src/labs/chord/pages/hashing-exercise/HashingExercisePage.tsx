@@ -10,6 +10,7 @@ import { HashingRing } from './HashingRing.tsx'
 import { HashingTables } from './HashingTables.tsx'
 import {
   formatAddedServer,
+  formatHashedKey,
   formatHashRingServers,
   HASHING_EXERCISE_LIMITS,
   hashingExerciseUrlCodec,
@@ -59,7 +60,7 @@ export function HashingExercisePage(props: LabPageProps) {
             label={`Hashes of the keys (up to ${HASHING_EXERCISE_LIMITS.keys})`}
             width={260}
             value={keys}
-            format={(list) => list.join(', ')}
+            format={(list) => list.map(formatHashedKey).join(', ')}
             parse={(text) => parseHashedKeys(text, size)}
             onChange={(to) => update({ keys: to })}
           />

@@ -56,9 +56,9 @@ export function HashingTables({ answer }: { answer: HashingAnswer }) {
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ key, before, after }) => (
+            {rows.map(({ key, name, before, after }) => (
               <tr key={key} data-hashed-key={key}>
-                <th scope="row">{key}</th>
+                <th scope="row">{name === undefined ? key : `${name} (${key})`}</th>
                 <td className={styles.scheme}>{formatChange(before.position, after.position)}</td>
                 <td data-field="ring">{renderValueChange(before.ringServer, after.ringServer)}</td>
                 <td className={styles.scheme}>{formatChange(before.remainder, after.remainder)}</td>

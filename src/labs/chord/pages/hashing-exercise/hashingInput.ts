@@ -1,12 +1,11 @@
 import {
   invalidInput,
   type ParsedInput,
-  parsePastedInteger,
-  parsePastedIntegers,
   quoteEntry,
-  splitPastedList,
   urlFieldFromParser,
-} from '../../../../engine/text/pastedList.ts'
+  urlListFieldFromParser,
+} from '../../../../engine/text/parsedInput.ts'
+import { parseNamedIntegers, parsePastedInteger } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import { formatMachineLabel } from '../../layout/virtualNodeMachines.ts'
 
@@ -15,12 +14,17 @@ export interface HashRingServer {
   readonly positions: readonly number[]
 }
 
+export interface HashedKey {
+  readonly name?: string
+  readonly hash: number
+}
+
 /** The inputs of the consistent hashing exercise. */
 export interface HashingExercise {
   /** Positions range from 0 to `size` - 1. */
   readonly size: number
   readonly servers: readonly HashRingServer[]
-  readonly keys: readonly number[]
+  readonly keys: readonly HashedKey[]
   readonly question: 'owners' | 'add' | 'remove'
   readonly added: HashRingServer
   readonly removed: string
@@ -29,38 +33,30 @@ export interface HashingExercise {
 export const HASHING_EXERCISE_LIMITS = { size: 2 ** 32, positions: 32, addedPositions: 8, keys: 30 } as const
 
 const SERVER_NAME = /^[\p{L}\d][\p{L}\d._-]{0,11}$/u
-const FILLER_WORD = /^(servers?|nodes?|at|positions?)$/i
+/** These words would be nouns or numbers in a list of nodes. */
+const ALWAYS_SERVER_NAME = /^(?:[nk]|node_?\d+)$/i
+
+const invalidName = (name: string) => invalidInput(`${quoteEntry(name)} is not a name of up to 12 letters and digits.`)
 
 /**
- * Parses servers such as "A: 10, 55; B: 30". A word, or anything before a colon or an equals sign, is a name. A number
- * that follows no name is a server of its own, and gets the first letter that is not in `takenNames`.
+ * Parses servers such as "A: 10, 55; B: 30". A number that follows no name is a server of its own, and gets the first
+ * letter that is not in `takenNames`.
  */
 function parseServerList(text: string, size: number, takenNames: readonly string[]): ParsedInput<HashRingServer[]> {
+  const rules = { min: 0, max: size - 1, maxCount: HASHING_EXERCISE_LIMITS.positions, isDistinct: true }
+  const parsed = parseNamedIntegers(text, rules, ALWAYS_SERVER_NAME)
+  if (!parsed.ok) return parsed
   const positionsByName = new Map<string, number[]>()
   const unnamed: number[] = []
-  const taken = new Set<number>()
-  let current = unnamed
-  for (const entry of splitPastedList(text.replace(/\s*(?:[:=→@]|->)/g, ': '))) {
-    const word = entry.replace(/:$/, '')
-    if (word === '' || FILLER_WORD.test(word)) continue
-    if (entry.endsWith(':') || /^(?![nk]\d+$)\p{L}/iu.test(entry)) {
-      if (!SERVER_NAME.test(word))
-        return invalidInput(`${quoteEntry(word)} is not a name of up to 12 letters and digits.`)
-      current = positionsByName.get(word) ?? []
-      positionsByName.set(word, current)
-      continue
-    }
-    const position = parsePastedInteger(entry, { min: 0, max: size - 1 })
-    if (!position.ok) return position
-    if (taken.has(position.value)) return invalidInput(`Position ${position.value} appears twice.`)
-    if (taken.size === HASHING_EXERCISE_LIMITS.positions) return invalidInput(`Enter at most ${taken.size} positions.`)
-    taken.add(position.value)
-    current.push(position.value)
+  for (const { name, values } of parsed.value) {
+    if (name === undefined) unnamed.push(...values)
+    else if (SERVER_NAME.test(name)) positionsByName.set(name, [...(positionsByName.get(name) ?? []), ...values])
+    else return invalidName(name)
   }
   const named = [...positionsByName].map(([name, positions]) => ({ name, positions }))
   const empty = named.find(({ positions }) => positions.length === 0)
   if (empty) return invalidInput(`Server ${quoteEntry(empty.name)} has no position.`)
-  if (taken.size === 0) return invalidInput('Enter a server and its positions, such as “A: 1, 5”.')
+  if (parsed.value.length === 0) return invalidInput('Enter a server and its positions, such as “A: 1, 5”.')
   const letters = Array.from({ length: 3 * HASHING_EXERCISE_LIMITS.positions }, (_, i) => formatMachineLabel(i)).filter(
     (name) => !positionsByName.has(name) && !takenNames.includes(name),
   )
@@ -105,14 +101,25 @@ export function parseRemovedServer(text: string, servers: readonly HashRingServe
   return servers.length === 1 ? invalidInput('The last server cannot be removed.') : { ok: true, value: server.name }
 }
 
-export const parseHashedKeys = (text: string, size: number) =>
-  parsePastedIntegers(text, {
-    min: 0,
-    max: size - 1,
-    minCount: 1,
-    maxCount: HASHING_EXERCISE_LIMITS.keys,
-    isDistinct: true,
-  })
+/** Parses keys such as "5, 18" or "ann: 12, bob: 40". */
+export function parseHashedKeys(text: string, size: number): ParsedInput<HashedKey[]> {
+  const rules = { min: 0, max: size - 1, minCount: 1, maxCount: HASHING_EXERCISE_LIMITS.keys, isDistinct: true }
+  const parsed = parseNamedIntegers(text, rules)
+  if (!parsed.ok) return parsed
+  const keys: HashedKey[] = []
+  for (const { name, values } of parsed.value) {
+    if (name !== undefined && !SERVER_NAME.test(name)) return invalidName(name)
+    if (name !== undefined && values.length !== 1)
+      return invalidInput(`Key ${quoteEntry(name)} needs exactly one hash, as in “${name}: 12”.`)
+    keys.push(...values.map((hash) => (name === undefined ? { hash } : { name, hash })))
+  }
+  return { ok: true, value: keys }
+}
+
+export const formatHashedKey = ({ name, hash }: HashedKey): string => (name ? `${name}: ${hash}` : String(hash))
+
+const largestPosition = ({ servers, keys }: Pick<HashingExercise, 'servers' | 'keys'>): number =>
+  Math.max(...keys.map(({ hash }) => hash), ...servers.flatMap(({ positions }) => positions))
 
 /** Parses the size of the ring, which must be large enough for the given servers and keys. */
 export function parseHashRingSize(
@@ -120,7 +127,7 @@ export function parseHashRingSize(
   { servers, keys }: Pick<HashingExercise, 'servers' | 'keys'>,
 ): ParsedInput<number> {
   const size = parsePastedInteger(text, { min: 2, max: HASHING_EXERCISE_LIMITS.size })
-  const largest = Math.max(...keys, ...servers.flatMap(({ positions }) => positions))
+  const largest = largestPosition({ servers, keys })
   return size.ok && size.value <= largest ? invalidInput(`Position ${largest} does not fit in this ring.`) : size
 }
 
@@ -135,24 +142,22 @@ const DEFAULT_SERVERS = [
 // The size comes last, because it must fit the servers and keys. A link may hold a change that does not fit the
 // servers: its field then shows the error, as it did for the user who made the link.
 export const hashingExerciseUrlCodec = createUrlCodecFromFields<HashingExercise>({
-  servers: urlFieldFromParser<readonly HashRingServer[]>(
+  servers: urlListFieldFromParser<readonly HashRingServer[]>(
     DEFAULT_SERVERS,
     (text) => parseHashRingServers(text, MAX_SIZE),
     formatHashRingServers,
   ),
-  keys: urlFieldFromParser<readonly number[]>([5, 18, 31, 42, 59, 62, 77, 97], (text) =>
-    parseHashedKeys(text, MAX_SIZE),
+  keys: urlListFieldFromParser<readonly HashedKey[]>(
+    [5, 18, 31, 42, 59, 62, 77, 97].map((hash) => ({ hash })),
+    (text) => parseHashedKeys(text, MAX_SIZE),
+    (keys) => keys.map(formatHashedKey).join(),
   ),
   size: (earlier) =>
-    urlFieldFromParser(
-      Math.max(
-        DEFAULT_SIZE,
-        ...[...earlier.keys, ...earlier.servers.flatMap(({ positions }) => positions)].map((at) => at + 1),
-      ),
-      (text) => parseHashRingSize(text, earlier),
+    urlFieldFromParser(Math.max(DEFAULT_SIZE, largestPosition(earlier) + 1), (text) =>
+      parseHashRingSize(text, earlier),
     ),
   question: urlChoiceField(['owners', 'add', 'remove'], 'add'),
-  added: urlFieldFromParser(
+  added: urlListFieldFromParser(
     { name: 'D', positions: [35, 80] },
     (text) => parseAddedServer(text, { size: MAX_SIZE, servers: [] }),
     formatAddedServer,

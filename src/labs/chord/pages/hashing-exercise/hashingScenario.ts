@@ -98,7 +98,7 @@ export function createHashingScenario({ size, keys }: HashingExercise, answer: H
     config: {
       bits,
       nodes: sortedServerPositions(serversBefore),
-      keys: Object.fromEntries(keys.map((key) => [key, `V${key}`])),
+      keys: Object.fromEntries(keys.map(({ hash }) => [hash, `V${hash}`])),
     },
     actions: parts.flatMap(({ actions }) => actions),
     beats: [

@@ -24,7 +24,12 @@ export interface HashingAnswer {
   readonly serversBefore: readonly HashRingServer[]
   readonly serversAfter: readonly HashRingServer[]
   /** One row for each key, in ascending order. */
-  readonly rows: readonly { readonly key: number; readonly before: KeyServers; readonly after: KeyServers }[]
+  readonly rows: readonly {
+    readonly key: number
+    readonly name: string | undefined
+    readonly before: KeyServers
+    readonly after: KeyServers
+  }[]
   readonly movedOnRing: readonly number[]
   readonly movedByModulo: readonly number[]
 }
@@ -55,11 +60,14 @@ export function solveHashingExercise(exercise: HashingExercise): HashingAnswer {
   const change = findChange(exercise)
   const serversAfter =
     change?.kind === 'add' ? [...servers, change.server] : servers.filter((server) => server !== change?.server)
-  const rows = sortIdsAscending(keys).map((key) => ({
-    key,
-    before: locateKey(key, servers),
-    after: locateKey(key, serversAfter),
-  }))
+  const rows = keys
+    .toSorted((a, b) => a.hash - b.hash)
+    .map(({ name, hash: key }) => ({
+      key,
+      name,
+      before: locateKey(key, servers),
+      after: locateKey(key, serversAfter),
+    }))
   const movedKeys = (scheme: 'ringServer' | 'moduloServer') =>
     rows.filter(({ before, after }) => before[scheme] !== after[scheme]).map(({ key }) => key)
   return {

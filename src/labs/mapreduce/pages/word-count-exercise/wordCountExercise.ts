@@ -1,11 +1,7 @@
 import { range } from 'd3-array'
 import { decodeUtf8, encodeUtf8 } from '../../../../engine/input/utf8.ts'
-import {
-  invalidInput,
-  type ParsedInput,
-  parsePastedInteger,
-  urlFieldFromParser,
-} from '../../../../engine/text/pastedList.ts'
+import { invalidInput, type ParsedInput, urlFieldFromParser } from '../../../../engine/text/parsedInput.ts'
+import { parsePastedInteger } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import { parsePairs } from '../../../../protocols/mapreduce/data/pairs.ts'
 import { executeMapTask, executeReduceTask, wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'

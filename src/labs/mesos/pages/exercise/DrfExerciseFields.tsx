@@ -8,19 +8,13 @@ import {
 import { MAX_DRF_FRAMEWORKS } from '../../../../experiments/mesos/drf/drfRounds.ts'
 import { ExerciseTextField } from '../../../../ui/exercise/ExerciseFields.tsx'
 import { ExerciseTableField } from '../../../../ui/exercise/ExerciseTableField.tsx'
+import { drfTableColumns } from './drfTableColumns.ts'
 
 const CAPACITY_FIELDS = [
   { field: 'cpus', label: 'Total CPUs', width: 84 },
   { field: 'mem_gb', label: 'Total memory (GB)', width: 124 },
   { field: 'gpus', label: 'Total GPUs', width: 84 },
 ] as const
-
-const COLUMNS = {
-  cpus: { title: 'CPUs per task', width: 100 },
-  mem_gb: { title: 'GB per task', width: 100 },
-  gpus: { title: 'GPUs per task', width: 100 },
-  weight: { title: 'Weight' },
-} as const
 
 interface DrfExerciseFieldsProps {
   input: DrfExerciseInput
@@ -45,7 +39,7 @@ export function DrfExerciseFields({ input, onChange }: DrfExerciseFieldsProps) {
       ))}
       <ExerciseTableField
         label={`Frameworks (at most ${MAX_DRF_FRAMEWORKS})`}
-        columns={[{ title: 'Framework name', width: 116 }, ...fields.map((field) => COLUMNS[field])]}
+        columns={drfTableColumns(fields)}
         rowNoun="framework"
         maxRows={MAX_DRF_FRAMEWORKS}
         createRow={(rows) => [

@@ -1,11 +1,12 @@
 import {
   invalidInput,
   type ParsedInput,
-  parsePastedInteger,
-  parsePastedIntegers,
   quoteEntry,
   urlFieldFromParser,
-} from '../../../../engine/text/pastedList.ts'
+  urlListFieldFromParser,
+} from '../../../../engine/text/parsedInput.ts'
+import { parsePastedInteger, parsePastedIntegers } from '../../../../engine/text/pastedList.ts'
+import { parsePastedNumber } from '../../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import { numberedReplicaNames, type SingleKeyQuorumSystem } from '../../../../experiments/quorum/requestRun.ts'
 import { type QuorumPairRule, sumOfVotes } from '../../../../experiments/quorum/voting.ts'
@@ -60,10 +61,9 @@ export function parseVoteList(text: string): ParsedInput<number[]> {
 
 /** Parses "0.02" or "2%". */
 export function parseFailureProbability(text: string): ParsedInput<number> {
-  const [, digits, percent] = /^\s*(\d*[.,]?\d+(?:e-\d+)?)\s*(%?)\s*$/i.exec(text.slice(0, 40)) ?? []
-  const value = Number((Number(digits?.replace(',', '.')) / (percent ? 100 : 1)).toPrecision(12))
-  return value <= 1
-    ? { ok: true, value }
+  const parsed = parsePastedNumber(text, [[/^%$/, 0.01]])
+  return parsed.ok && parsed.value >= 0 && parsed.value <= 1
+    ? parsed
     : invalidInput(`${quoteEntry(text)} is not a probability, such as 0.02 or 2%.`)
 }
 
@@ -78,10 +78,7 @@ const DEFAULT_REQUESTS = 'crash N3\nput v1 ALL\nput v2 QUORUM\nrecover N3\nget O
 export const quorumExerciseUrlCodec = createUrlCodecFromFields<QuorumExerciseState>({
   question: urlChoiceField(['pairs', 'availability', 'requests'], 'pairs'),
   n: urlFieldFromParser(5, (text) => parsePastedInteger(text, { min: 1, max: QUORUM_EXERCISE_LIMITS.replicas })),
-  votes: {
-    ...urlFieldFromParser<readonly number[]>([], parseVoteList),
-    format: (votes) => votes.join(' ') || undefined,
-  },
+  votes: urlListFieldFromParser<readonly number[]>([], parseVoteList, (votes) => votes.join(' ') || undefined),
   rule: urlChoiceField(['readWrite', 'both'], 'both'),
   w: sizeField(),
   r: sizeField(),

@@ -1,4 +1,5 @@
-import { invalidInput, type ParsedInput, quoteEntry, splitPastedList } from '../../../../engine/text/pastedList.ts'
+import { invalidInput, type ParsedInput, quoteEntry } from '../../../../engine/text/parsedInput.ts'
+import { parsePastedInteger, splitPastedList } from '../../../../engine/text/pastedList.ts'
 import type { QuorumListEntry } from '../../../../experiments/quorum/requestRun.ts'
 import { QUORUM_LEVEL_NAMES, type QuorumLevel } from '../../../../protocols/quorum/votes.ts'
 
@@ -84,8 +85,8 @@ function parseLevel(
 ): ParsedInput<QuorumLevel | undefined> {
   if (words.length === 0) return { ok: true, value: undefined }
   const text = words.join(' ').replace(new RegExp(`^(?:(?:at|with) )?(?:${letter}=)?`, 'i'), '')
-  const size = /^\d+$/.test(text) ? Number(text) : 0
-  const value = findLevelName(text) ?? (size >= 1 && size <= totalVotes ? size : undefined)
+  const size = parsePastedInteger(text, { min: 1, max: totalVotes })
+  const value = findLevelName(text) ?? (size.ok && /^\d/.test(text) ? size.value : undefined)
   return value === undefined
     ? invalidInput(`${quoteEntry(words.join(' '))} is not ONE, QUORUM, ALL or a number from 1 to ${totalVotes}.`)
     : { ok: true, value }

@@ -1,5 +1,6 @@
 import { Minus, Plus } from 'lucide-react'
 import { useState } from 'react'
+import { parsePastedInteger } from '../../../../../engine/text/pastedList.ts'
 import {
   canApplyMembershipChange,
   DIRECTORY_KEY_COUNT_LIMITS,
@@ -84,7 +85,8 @@ export function getMembershipChangeLabels({ do: verb, id }: RingMembershipChange
 /** A form that takes a node identifier. It removes the node if it exists and adds it otherwise. */
 function NodeIdForm({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(change: RingMembershipChange): void }) {
   const [text, setText] = useState('26')
-  const id = /^\d{1,2}$/.test(text) && Number(text) < DIRECTORY_RING_SIZE ? Number(text) : undefined
+  const parsed = parsePastedInteger(text, { min: 0, max: DIRECTORY_RING_SIZE - 1 })
+  const id = parsed.ok ? parsed.value : undefined
   const change: RingMembershipChange | undefined =
     id === undefined ? undefined : { do: nodes.includes(id) ? 'remove' : 'add', id }
   const possible = change !== undefined && canApplyMembershipChange(nodes, change)

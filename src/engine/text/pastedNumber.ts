@@ -1,0 +1,56 @@
+import { invalidInput, type ParsedInput, quoteEntry } from './parsedInput.ts'
+
+/** The units that may follow a number, each with its factor. */
+export type NumberUnits = readonly (readonly [pattern: RegExp, factor: number])[]
+
+const MAX_NUMBER_TEXT_LENGTH = 100
+const SUPERSCRIPT = /[⁰¹²³⁴-⁹⁻]+/g
+/** Digits in groups of three, as in "10,000.5", "10 000", "10'000" and the Indian "1,00,000". */
+const GROUPED = /^[1-9]\d{0,2}(?:(?:,\d\d)*(?:,\d{3})+(?:\.\d+)?|(?:[ '’_]\d{3})+(?:[.,]\d+)?)$/
+/** "1.000.000" and "1.000,5". In "1.000", the point is a decimal point. */
+const GROUPED_WITH_POINTS = /^[1-9]\d{0,2}(?:(?:\.\d{3}){2,}|(?:\.\d{3})+,\d+)$/
+const NUMBER_AND_UNIT = /^([-+]?)(0x[\da-f]+|[.,]?\d(?:[.,'’_ ]?\d)*)(?:\.?e([-+]?\d+)|\^(-?\d+))?[ -]?(.*?)[.,;]?$/i
+
+/** Replaces full-width digits, special spaces and minus signs. Unicode's normalization alone would turn 2⁵ into 25. */
+export const normalizePastedText = (text: string): string =>
+  text
+    .replace(SUPERSCRIPT, '^$&')
+    .normalize('NFKC')
+    .replaceAll('−', '-')
+    .replace(/[\u200b\u200e\u200f\ufeff]/g, '')
+
+/** Removes the separators of thousands, if the whole text is a number that has them. */
+export function removeDigitGrouping(digits: string): string {
+  if (GROUPED_WITH_POINTS.test(digits)) return digits.replaceAll('.', '')
+  if (!GROUPED.test(digits)) return digits
+  return digits.replace(/^\d+,/.test(digits) ? /,/g : /[ '’_]/g, '')
+}
+
+/**
+ * Parses one number with an optional unit, such as "1.5", "1,5", "10,000", "1e10", "2^32" or "512 MB". A comma before
+ * exactly three digits separates thousands, and any other comma is a decimal comma.
+ */
+export function parsePastedNumber(text: string, units: NumberUnits = []): ParsedInput<number> {
+  const entry = normalizePastedText(text).trim().replace(/\s+/g, ' ')
+  if (entry === '') return invalidInput('Enter a number.')
+  const match = entry.length > MAX_NUMBER_TEXT_LENGTH ? null : NUMBER_AND_UNIT.exec(entry)
+  const [, sign, digits = '?', exponent, power = 1, unit = ''] = match ?? []
+  const base = Number(removeDigitGrouping(digits).replace(',', '.') + (exponent ? `e${exponent}` : ''))
+  const factor = unit === '' ? 1 : (units.find(([pattern]) => pattern.test(unit))?.[1] ?? Number.NaN)
+  const size = base ** Number(power) * factor
+  if (!Number.isFinite(size)) return invalidInput(`${quoteEntry(entry)} is not a number.`)
+  // Rounding keeps 7% from becoming 0.07000000000000001.
+  const value = factor < 1 ? Number(size.toPrecision(15)) : size
+  return { ok: true, value: sign === '-' ? 0 - value : value }
+}
+
+const SIZE_UNITS = [
+  /^(?:b|bytes?)$/i,
+  ...['k|kilo|kibi', 'm|mega|mebi', 'g|giga|gibi', 't|tera|tebi', 'p|peta'].map(
+    (prefixes) => new RegExp(`^(?:${prefixes})i?(?:b|bytes?)?$`, 'i'),
+  ),
+]
+
+/** The units from bytes to PB, for a field whose own unit has `unitBytes` bytes. 1 KB is 1,024 bytes. */
+export const binarySizeUnits = (unitBytes: number): NumberUnits =>
+  SIZE_UNITS.map((pattern, power) => [pattern, 1024 ** power / unitBytes])

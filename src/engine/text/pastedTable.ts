@@ -1,0 +1,129 @@
+import { invalidInput, type ParsedInput, quoteEntry } from './parsedInput.ts'
+import { MAX_PASTED_CHARACTERS, removeListMarkers, splitPastedList } from './pastedList.ts'
+import { normalizePastedText, parsePastedNumber } from './pastedNumber.ts'
+
+export interface PastedTableColumn {
+  readonly title: string
+  /** Matches the titles that a pasted header may have for this column. */
+  readonly header: RegExp
+}
+
+/** Rows with one item for each column. An item is undefined if the pasted text has no cell for it. */
+type PastedRows = (string | undefined)[][]
+
+const NUMBER = /(?<![\p{L}\d])\d+/gu
+const DECIMAL_COMMA = /^\d+,\d+/
+const HEADER_UNIT = /\b(?:[kmgt]i?b|bytes|milli\w*)\b|%/i
+/** Brackets around numbers, or a space between two cells, as in "A (1,4)" and "A 1,5 4". */
+const NOT_CSV = /[<⟨〈{:]|[([] *\d|\d +\d|^(?!(?:user|framework|job) )[^,]* \d/iu
+const ANY_UNIT = [[/^\p{L}+$/u, 1]] as const
+const isNumeric = (cell: string) => /^[-+.,]?\d/.test(cell)
+const filled = (cells: readonly string[]) => cells.filter((cell) => cell !== '')
+
+/** Splits a line at each delimiter that is outside quotation marks. */
+const splitAt = (line: string, delimiter: string): string[] =>
+  Array.from(
+    line.matchAll(new RegExp(`(?<=^|[${delimiter}])(?: *"([^"]*)" *(?=[${delimiter}]|$)|[^${delimiter}]*)`, 'g')),
+    ([cell, quoted]) => (quoted ?? cell).trim(),
+  )
+
+/** Splits a line of text such as "User A: <1,5 CPUs, 4 GB>". A name keeps its words, and a number keeps its unit. */
+function splitWords(line: string): string[] {
+  if (line.match(NUMBER) === null) return line.match(/[^\s(]+(?:\s*\([^)]*\))?/g) ?? []
+  // If a space separates two numbers, a comma without a space is part of a number.
+  const keepsCommas = /(?<![\p{L}\d])\d+(?: ?\p{L}+)?,?\s+\d|^\s*\d+,\d+\s*$/u.test(line)
+  const cells: string[] = []
+  for (const word of splitPastedList(line.replace(/(?<=\d),(?=\d)/g, keepsCommas ? '\0' : ',').replace(/[:=]/g, ' '))) {
+    const cell = word.replaceAll('\0', ',')
+    cells.push(isNumeric(cell) || cells.length === 0 ? cell : `${cells.pop()} ${cell}`)
+  }
+  return cells
+}
+
+function splitCells(lines: readonly string[]): { rows: string[][]; delimiter: string | undefined } {
+  const unquoted = lines.map((line) => line.replace(/"[^"]*"/g, '').replace(/; *$/, ''))
+  const isCsv = unquoted.every((line) => line.includes(',') && !NOT_CSV.test(line))
+  const delimiter = [...'\t|;'].find((char) => unquoted.join().includes(char)) ?? (isCsv ? ',' : undefined)
+  return { rows: lines.map((line) => (delimiter ? splitAt(line, delimiter) : splitWords(line))), delimiter }
+}
+
+/** Returns the index in `columns` of each title. The first column may have any title, or none. */
+function matchHeader(titles: readonly string[], columns: readonly PastedTableColumn[]): ParsedInput<number[]> {
+  const indexes: number[] = []
+  for (const [i, title] of titles.entries()) {
+    const found = columns.findLastIndex(({ header }) => header.test(title))
+    const index = found < 0 && i === 0 ? 0 : found
+    if (index < 0 || indexes.includes(index))
+      return invalidInput(`The pasted column ${quoteEntry(title)} does not fit. ${listColumns(columns)}`)
+    indexes.push(index)
+  }
+  return { ok: true, value: indexes }
+}
+
+const listColumns = (columns: readonly PastedTableColumn[]) =>
+  `The columns are: ${columns.map(({ title }) => title).join(', ')}.`
+
+function findAmbiguity(rows: readonly string[][], delimiter: string | undefined): string | undefined {
+  const total = rows.flat().find((cell) => /^(?:total|sum|capacity|cluster)\b/i.test(cell))
+  if (total !== undefined) return `The row ${quoteEntry(total)} seems to hold totals. Paste the table without it.`
+  const cells = rows.flat().filter((cell) => DECIMAL_COMMA.test(cell))
+  const grouped = cells.filter((cell) => /^[1-9]\d{0,2},\d{3}(?![\d,.])/.test(cell))
+  // Spreadsheets that separate cells with semicolons write decimal commas.
+  if (grouped[0] !== undefined && (delimiter === ';' || grouped.length < cells.length))
+    return `The comma in ${quoteEntry(grouped[0])} is ambiguous. Remove it, or use a decimal point.`
+  const isLoose = delimiter === undefined || delimiter === ','
+  const isRagged = rows.some(({ length }) => length !== rows[0]?.length)
+  const isOneColumn = delimiter === ',' && rows.every((cells) => /^\d+,\d+$/.test(cells.join()))
+  return isLoose && (isRagged || isOneColumn)
+    ? 'The columns of the pasted table are unclear. Give every row the same cells, and use decimal points.'
+    : undefined
+}
+
+/**
+ * Reads a table from a spreadsheet, a CSV file, a PDF or Markdown. A header decides the order of the columns and their
+ * units. Without a header, the cells start in the column `firstColumn`. Returns undefined if the text is only one cell.
+ */
+export function parsePastedTable(
+  text: string,
+  columns: readonly PastedTableColumn[],
+  firstColumn = 0,
+): ParsedInput<PastedRows> | undefined {
+  if (text.length > MAX_PASTED_CHARACTERS) return invalidInput('The pasted table is too large.')
+  const lines = removeListMarkers(normalizePastedText(text))
+    .split(/\r\n?|\n/)
+    .filter((line) => !/^[\s|:,;-]*$|^sep=.$/.test(line))
+  const [only = ''] = lines
+  const isOneCell = /^[^\t|;,:]*$/.test(only) && (only.match(NUMBER)?.length ?? 0) < 2
+  if (lines.length < 2 && (isOneCell || (!only.includes('\t') && parsePastedNumber(only, ANY_UNIT).ok)))
+    return undefined
+  const { rows: all, delimiter } = splitCells(lines)
+  // A title above the table has only one cell.
+  const start = all.findIndex((cells) => filled(cells).length > 1 || cells.some(isNumeric))
+  const table = all.slice(all[start]?.some(isNumeric) ? 0 : Math.max(0, start))
+  const width = table.reduce((widest, { length }) => Math.max(widest, length), 0)
+  const used = Array.from({ length: width }, (_, i) => i).filter((i) => table.some((cells) => cells[i]))
+  const hasHeader = !table[0]?.some(isNumeric) && table.some((cells) => cells.some(isNumeric))
+  const body = table.slice(hasHeader ? 1 : 0)
+  const isTransposed =
+    body.length > 1 &&
+    body.every(([name = '']) => !isNumeric(name) && columns.slice(1).some(({ header }) => header.test(name)))
+  if (isTransposed)
+    return invalidInput(`The pasted table seems to have its titles in the rows. ${listColumns(columns)}`)
+  const ambiguity = findAmbiguity(body, delimiter)
+  if (ambiguity !== undefined) return invalidInput(ambiguity)
+  const titles = used.map((i) => (hasHeader ? (table[0]?.[i] ?? '') : ''))
+  const targets = hasHeader
+    ? matchHeader(titles, columns)
+    : { ok: true as const, value: used.map((i) => firstColumn + i - (used[0] ?? 0)) }
+  if (!targets.ok) return targets
+  if (targets.value.some((index) => index >= columns.length))
+    return invalidInput(`The pasted table has too many columns. ${listColumns(columns)}`)
+  const toRow = (cells: readonly string[]) =>
+    columns.map((_, column) => {
+      const position = targets.value.indexOf(column)
+      const cell = position < 0 ? undefined : (cells[used[position] as number] ?? '')
+      const [unit] = HEADER_UNIT.exec(titles[position] ?? '') ?? []
+      return unit && cell && /\d$/.test(cell) ? `${cell} ${unit}` : cell
+    })
+  return { ok: true, value: body.map(toRow) }
+}
