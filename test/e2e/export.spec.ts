@@ -82,6 +82,9 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     const textOf = (name: string) => Buffer.from(parts[name] ?? []).toString()
     const { question, notes } = model.keySteps[1].beat
     expect(textOf('ppt/slides/slide2.xml')).toContain(question)
+    const altText = /descr="([^"]+)"/.exec(textOf('ppt/slides/slide3.xml'))?.[1]
+    expect(altText).toMatch(/4, 8, 15, 20, 32, 35, 44, 50, 58.*58\D+50/)
+    expect(altText).not.toContain(/<a:t>([^<]+)/.exec(textOf('ppt/slides/slide3.xml'))?.[1])
     expect(textOf('ppt/notesSlides/notesSlide2.xml')).toContain(`${question} ${notes}`)
     const countPages = async (button) =>
       (await PDFDocument.load((await downloadExport(page, button)).content)).getPageCount()

@@ -1,3 +1,5 @@
+import { getVisibleRun } from '../../store/activeLayer.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { getViewportRect } from '../../ui/dom/cssZoom.ts'
 import { EXCLUDED_FROM_IMAGES } from './domToSvg.ts'
@@ -56,7 +58,7 @@ export async function captureShownScreen(title: string): Promise<CapturedScreen>
   const parts = findContentParts(main, [...main.querySelectorAll(FRAME_SELECTOR), ...(narration ? [narration] : [])])
   if (parts.length === 0) throw new Error('this page has no figure.')
   const picture = await captureAreaImage(parts, surroundingArea(parts.map((part) => getViewportRect(part))), title)
-  return { headline, highlights, picture, altText: describePicture(main, headline) }
+  return { headline, highlights, picture, altText: describePicture(main, picture) }
 }
 
 /** Returns the largest visible elements that contain none of the `omitted` elements. */
@@ -77,9 +79,38 @@ function surroundingArea(boxes: readonly DOMRect[]): DOMRect {
   return new DOMRect(left, top, right - left, bottom - top)
 }
 
-/** Joins the figure's description for screen readers and the headline. Keyboard hints do not apply to a picture. */
-function describePicture(main: Element, headline: string): string {
-  const figure = main.querySelector('svg[aria-label]:not([data-presenter-footer] *)')
-  const description = figure?.ariaLabel?.replace(/\. Use the .*|\.$/s, '')
-  return description ? `${description}. ${headline}` : headline
+const FIGURE_SELECTOR = ':is(svg, [role="group"]:has(> svg, > div > table))[aria-label]:not([data-presenter-footer] *)'
+
+/** Returns the alt text of the picture of `main`. It leaves out the headline, which every export has as text. */
+function describePicture(main: Element, picture: SvgImage): string {
+  // Keyboard hints do not apply to a picture.
+  const description = main.querySelector(FIGURE_SELECTOR)?.ariaLabel?.replace(/\. Use the .*|\.$/s, '')
+  const run = useView.getState().page === undefined ? getVisibleRun() : undefined
+  const details = run === undefined ? [describeText(picture)] : describeRun(main, run)
+  return [description && `${description}.`, ...details].filter(Boolean).join(' ') || 'A figure.'
+}
+
+function describeRun(main: Element, { frame, protocol }: LoadedRun): string[] {
+  const drawn = (attribute: string) =>
+    new Set(Array.from(main.querySelectorAll(`[${attribute}]`), (shape) => shape.getAttribute(attribute)))
+  const [drawnNodes, drawnMessages] = [drawn('data-node'), drawn('data-message')]
+  const nodes = frame.addresses
+    .filter((node) => drawnNodes.has(String(node)))
+    .sort((a, b) => String(a).localeCompare(String(b), 'en', { numeric: true }))
+    .map((node) => (frame.status(node) === 'crashed' ? `${node} (crashed)` : String(node)))
+  const messages = frame.inFlight
+    .filter(({ id }) => drawnMessages.has(String(id)))
+    .map(({ message, from, to }) => `“${protocol.label(message)}” from ${from} to ${to}`)
+  return [formatList('Nodes', nodes, 20), formatList('Messages in flight', messages, 5)]
+}
+
+function describeText({ svg }: SvgImage): string {
+  const texts = new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text')
+  const labels = new Set(Array.from(texts, ({ textContent }) => textContent?.trim() ?? ''))
+  return formatList('Text in the picture', [...labels].filter(Boolean), 40)
+}
+
+function formatList(title: string, items: readonly string[], max: number): string {
+  const more = items.length > max ? `, and ${items.length - max} more` : ''
+  return items.length === 0 ? '' : `${title}: ${items.slice(0, max).join(', ')}${more}.`
 }

@@ -24,7 +24,7 @@ export async function createSlideDeck(
   defineMaster(file, KEY_STEP_MASTER, SLIDE_BOXES.headline, 'top')
   defineMaster(file, SECTION_MASTER, SLIDE_BOXES.sectionTitle, 'middle')
   for (const screen of screens) addSlide(file, screen)
-  return withOwnApplicationName((await file.write({ outputType: 'uint8array' })) as Uint8Array)
+  return repairArchive((await file.write({ outputType: 'uint8array' })) as Uint8Array)
 }
 
 const toInches = ({ x, y, width, height }: PageBox) => ({
@@ -64,12 +64,19 @@ function addSlide(file: PptxGenJS, screen: ExportedScreen): void {
   slide.addNotes(stripControlCharacters(formatSpeakerNotes(screen)))
 }
 
-/** The library has no option for the application's name, and always claims to be PowerPoint. */
-function withOwnApplicationName(archive: Uint8Array): Uint8Array<ArrayBuffer> {
-  const { 'docProps/app.xml': properties = new Uint8Array(), ...parts } = unzipSync(archive)
-  const renamed = strFromU8(properties).replace(/(?<=<Application>)[^<]*/, EXPORT_CREATOR)
-  const files = Object.entries(parts).filter(([name]) => !name.endsWith('/'))
-  return zipSync({ ...Object.fromEntries(files), 'docProps/app.xml': strToU8(renamed) }) as Uint8Array<ArrayBuffer>
+/**
+ * The library always claims to be PowerPoint, and lists a slide master for every slide although the file has only one.
+ */
+function repairArchive(archive: Uint8Array): Uint8Array<ArrayBuffer> {
+  const parts = Object.fromEntries(Object.entries(unzipSync(archive)).filter(([name]) => !name.endsWith('/')))
+  const edit = (name: string, change: (xml: string) => string) => {
+    parts[name] = strToU8(change(strFromU8(parts[name] ?? new Uint8Array())))
+  }
+  edit('docProps/app.xml', (xml) => xml.replace(/(?<=<Application>)[^<]*/, EXPORT_CREATOR))
+  edit('[Content_Types].xml', (xml) =>
+    xml.replace(/<Override [^>]*PartName="\/([^"]*)"[^>]*>/g, (entry, name: string) => (name in parts ? entry : '')),
+  )
+  return zipSync(parts) as Uint8Array<ArrayBuffer>
 }
 
 function base64(bytes: Uint8Array): string {

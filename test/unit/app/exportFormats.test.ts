@@ -40,6 +40,9 @@ test('the slide deck has one slide per screen, with its text and our metadata', 
   expect(read('docProps/core.xml')).toContain('a &lt;b&gt; &amp; &quot;c&quot;')
   expect(read('docProps/app.xml')).toContain('<Application>Clusterscope</Application>')
   expect(Object.keys(parts).filter((name) => /PptxGenJS/i.test(read(name)))).toEqual([])
+  const listed = Array.from(read('[Content_Types].xml').matchAll(/PartName="\/([^"]*)"/g), ([, name]) => name)
+  expect(listed).toContain('ppt/slideMasters/slideMaster1.xml')
+  expect(listed.filter((name) => !(name in parts))).toEqual([])
   // Every part that a relationships file refers to must exist.
   for (const name of Object.keys(parts).filter((item) => item.endsWith('.rels'))) {
     const folder = name.replace(/_rels\/[^/]+$/, '')
