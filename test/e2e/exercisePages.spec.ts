@@ -1,5 +1,6 @@
 import { exercisePages } from './locators/exercisePages.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { paste } from './support/paste.ts'
 
 test('an invalid entry keeps the last answer, and Back returns from the run to the inputs', async ({ page }) => {
   await open(page, '')
@@ -17,6 +18,12 @@ test('an invalid entry keeps the last answer, and Back returns from the run to t
   await expect(page.locator('[data-stage] [data-node="60"]').first()).toBeVisible()
   await exercisePages.backToExercise(page).click()
   await expect(exercisePages.keys(page)).toHaveValue('38, 120')
+})
+
+test('a pasted numbered list has no entries for its numbering', async ({ page }) => {
+  await open(page, '#/chord/hashing-exercise')
+  await paste(exercisePages.keys(page), '1. 8\n2. 14\n3. 21\n')
+  await expect(page.locator('[data-hashed-key] th')).toHaveText(['8', '14', '21'])
 })
 
 test('the MapReduce exercise groups the words of the splits, and opens as a run', async ({ page }) => {

@@ -2,6 +2,7 @@ import { mesosDocument } from '../unit/protocols/mesos/support.ts'
 import { common } from './locators/common.ts'
 import { drfExercise as exercise, mesos } from './locators/mesos.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { paste } from './support/paste.ts'
 import { setTableView } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -34,6 +35,15 @@ test('an invalid entry is named, and the last answer stays', async ({ page }) =>
   await exercise.cpus(page, 2).fill('three')
   await expect(exercise.cpus(page, 2)).toHaveAccessibleDescription(/B.*three/)
   await expect(exercise.taskCounts(page)).toHaveText(['3', '2'])
+})
+
+test('a pasted table follows its header, and a missing amount is not invented', async ({ page }) => {
+  await open(page, '#/mesos/exercise')
+  await paste(exercise.name(page, 1), 'Name;RAM (GB);CPU\r\nX;4;1,5\r\nY;1;3\r\n')
+  await expect(page).toHaveURL(/X%2C1.5%2C4%2C1%2C0%3BY%2C3%2C1%2C1%2C0/)
+  await paste(exercise.name(page, 1), 'P\t2\nQ\t3')
+  await expect(exercise.memory(page, 1)).toHaveValue('')
+  await expect(exercise.memory(page, 1)).toHaveAccessibleDescription(/\bP\b/)
 })
 
 test('the summary offers to register together if the first framework got everything', async ({ page }) => {
