@@ -9,7 +9,7 @@ import { readInputText } from './input.ts'
 import { listBuiltInScenarioNames, resolvePublicFile } from './installation.ts'
 import { writeJsonLine } from './output.ts'
 import { InputError } from './portable/inputError.ts'
-import { loadScenarioFromText } from './portable/loadScenario.ts'
+import { loadScenarioFromText, printScenarioWarnings } from './portable/loadScenario.ts'
 
 /** A character takes at most 4 bytes in any encoding that the reader accepts. */
 const MAX_FILE_BYTES = 4 * LECTURE_LIMITS.characters
@@ -22,7 +22,8 @@ export async function runLectureCommand(file: string): Promise<number> {
     loadKeySteps: async (name) => (await loadStopScenario(name)).beats,
   })
   if (!read.ok) throw new InputError(read.errors)
-  const { lecture } = read
+  const { lecture, warnings } = read
+  printScenarioWarnings(warnings)
   const failures = await checkLectureClaims(lecture, loadStopScenario)
   const { title } = lecture
   await writeJsonLine({

@@ -1,14 +1,15 @@
+import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
 import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
 import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
 import { Recorder } from '../engine/record/recorder.ts'
+import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
 import { findFailedResultChecks, type RunResultSnapshot, resultSnapshotOfFrame } from '../engine/run/runFacts.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
+import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { formatValueForError } from '../engine/scenario/validationError.ts'
+import { describeScenarioTooLargeForPage } from '../protocols/pageLimits.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
 import { PAGE_FACT_LOADERS } from './pageFacts.ts'
-
-/** A recording keeps every step in memory, so the check refuses longer runs. */
-const MAX_RECORDED_STEPS = 200_000
 
 export interface FailedLectureClaim {
   /** The position of the key step in the file, such as `sections[0].stops[2].beats[1]`. */
@@ -30,24 +31,34 @@ export async function checkLectureClaims(
   const failures: FailedLectureClaim[] = []
   for (const [i, { stops }] of sections.entries()) {
     for (const [j, stop] of stops.entries()) {
-      const reasons = stop.scenario ? checkRun(await loadScenario(stop.scenario), stop.beats) : await checkPage(stop)
+      const path = `sections[${i}].stops[${j}]`
+      const reasons = await checkStop(stop, loadScenario).catch((error: unknown) => {
+        if (!(error instanceof UserCodeError || error instanceof PendingEventLimitError)) throw error
+        throw new UserCodeError(`${path}.scenario (the stop ${JSON.stringify(stop.title)}): ${error.message}`)
+      })
       for (const [k, { claim }] of stop.beats.entries()) {
         const reason = reasons[k]
-        if (reason) failures.push({ path: `sections[${i}].stops[${j}].beats[${k}]`, stop: stop.title, claim, reason })
+        if (reason) failures.push({ path: `${path}.beats[${k}]`, stop: stop.title, claim, reason })
       }
     }
   }
   return failures
 }
 
+const checkStop = async (stop: LectureStop, loadScenario: ScenarioLoader) =>
+  stop.scenario ? checkRun(await loadScenario(stop.scenario), stop.beats) : checkPage(stop)
+
 /** Returns, for each key step, the reason why its claim fails, or undefined if the claim holds. */
 function checkRun(scenario: Scenario, keySteps: readonly ScenarioKeyStep[]): (string | undefined)[] {
   const protocol = getLoadedProtocol(scenario.lab)
+  const tooLarge = describeScenarioTooLargeForPage(protocol, scenario)
+  if (tooLarge !== undefined) return keySteps.map(() => tooLarge)
+  const maxSteps = recordingStepLimit(protocol)
   const recorder = new Recorder(protocol, scenario)
-  recorder.advance(MAX_RECORDED_STEPS)
+  recorder.advance(maxSteps)
   const { recording } = recorder
   const steps = findStepNumbersOfKeySteps(recording, keySteps, true)
-  const searched = recording.complete ? 'the run' : `the first ${MAX_RECORDED_STEPS} steps of the run`
+  const searched = recording.complete ? 'the run' : `the first ${maxSteps} steps of the run`
   return keySteps.map((keyStep, i) => {
     const step = steps[i]
     if (step === undefined) return `${JSON.stringify(keyStep.at)} does not occur in ${searched}`

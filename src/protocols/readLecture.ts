@@ -1,9 +1,12 @@
 import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
 import { parseLectureFile } from '../engine/lecture/parseLectureFile.ts'
+import { duplicateFieldWarnings } from '../engine/scenario/duplicateFields.ts'
 import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import { type ValidationError, validationError, withSpellingSuggestions } from '../engine/scenario/validationError.ts'
+import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 import { readScenario } from './readScenario.ts'
+import { findScenarioWarnings } from './scenarioWarnings.ts'
 
 /** The built-in scenarios and pages that a lecture can refer to. The app and the command line load them differently. */
 export interface LectureCatalog {
@@ -15,7 +18,7 @@ export interface LectureCatalog {
 }
 
 export type LectureReadResult =
-  | { readonly ok: true; readonly lecture: LectureDocument }
+  | { readonly ok: true; readonly lecture: LectureDocument; readonly warnings: readonly ScenarioLintWarning[] }
   | { readonly ok: false; readonly errors: readonly ValidationError[] }
 
 type FileStop = LectureFile['sections'][number]['stops'][number]
@@ -33,7 +36,14 @@ export async function readLecture(text: string, catalog: LectureCatalog): Promis
   const errors = read.flat().flatMap((stop) => (Array.isArray(stop) ? stop : []))
   if (errors.length > 0) return { ok: false, errors: withSpellingSuggestions(errors) }
   const sections = file.sections.map((section, i) => ({ ...section, stops: read[i] as LectureStop[] }))
-  return { ok: true, lecture: { ...file, sections } }
+  const warnings = sections.flatMap(({ stops }, i) =>
+    stops.flatMap(({ scenario }, j) =>
+      typeof scenario === 'object'
+        ? inScenarioOfStop(`sections[${i}].stops[${j}]`, findScenarioWarnings(scenario))
+        : [],
+    ),
+  )
+  return { ok: true, lecture: { ...file, sections }, warnings: [...duplicateFieldWarnings(text), ...warnings] }
 }
 
 async function readStop(
@@ -62,5 +72,8 @@ async function readStop(
   }
   const read = await readScenario(JSON.stringify(scenario))
   if (read.ok) return withKeySteps({ scenario: read.scenario }, beats ?? read.scenario.beats)
-  return read.faults.map((error) => ({ ...error, path: [`${path}.scenario`, error.path].filter(Boolean).join('.') }))
+  return inScenarioOfStop(path, read.faults)
 }
+
+const inScenarioOfStop = <Item extends { readonly path: string }>(stopPath: string, items: readonly Item[]): Item[] =>
+  items.map((item) => ({ ...item, path: [`${stopPath}.scenario`, item.path].filter(Boolean).join('.') }))

@@ -14,6 +14,9 @@ export const isEmbedded = embedOption !== null
 /** Whether the page is the iframe of a `LectureScreenPreview`. */
 export const isLecturePreview = new URLSearchParams(globalThis.location?.search).has('preview')
 
+/** Whether the page is the iframe from which a lecture is exported. */
+export const isCaptureFrame = new URLSearchParams(globalThis.location?.search).get('preview') === 'capture'
+
 /** The theme at page load. `?embed=light` forces the light theme, for slides that are always white. */
 export const initialTheme = embedOption === 'light' || embedOption === 'dark' ? embedOption : 'system'
 

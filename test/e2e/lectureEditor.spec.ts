@@ -331,3 +331,30 @@ test('editing a lecture again offers the changed draft, even if it was renamed',
   await editor.continueEarlierDraft(page).click()
   await expect(editor.lectureTitle(page)).toHaveValue('Mine')
 })
+
+const LOOP = "export default { nodes: ['A', 'B'], init: () => ({}), onStart() { for (;;) {} }, onMessage() {} }"
+
+for (const [name, lab, config, cause] of [
+  ['a million nodes', 'chord', { bits: 30, nodes: { count: 1_000_000 } }, /1,000,000\D+100,000/],
+  ['100,000 nodes', 'chord', { bits: 30, nodes: { count: 100_000 } }, /100,000\D+10,000/],
+  ['an infinite loop', 'custom', { source: LOOP }, /node A\b.*onStart/],
+] as const) {
+  test(`the form and the preview say why a stop with ${name} does not run`, async ({ page }) => {
+    const scenario = { schema: 'clusterscope/1', lab, title: 'Run', config, actions: [] }
+    const stops = [{ ...stop('Alpha', keyStep('end', 'Last')), scenario }]
+    await page.goto('./#/editor')
+    await openLectureFile(page, JSON.stringify({ ...SAMPLE, sections: [{ title: 'One', stops }] }))
+    await expect(page.getByText(cause)).toBeVisible()
+    await expect(editor.preview(page).getByText(cause).first()).toBeVisible()
+  })
+}
+
+test('a repeated field gets a warning, which the next file dismisses', async ({ page }) => {
+  await open(page, '')
+  await openLectureFile(page, JSON.stringify(SAMPLE).replace('"claim"', '"claim":"Lost","claim"'))
+  const warning = page.getByText('sections[0].stops[0].beats[0].claim')
+  await expect(editor.lectureTitle(page)).toHaveValue(SAMPLE.title)
+  await expect(warning.first()).toBeVisible()
+  await openLectureFile(page, JSON.stringify(SAMPLE))
+  await expect(warning).toHaveCount(0)
+})

@@ -1,11 +1,12 @@
 import { useEffect, useState } from 'react'
+import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
+import { assertScenarioFitsInBrowser } from '../../protocols/pageLimits.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { recordRunIncrementally } from '../../store/session/recordInSlices.ts'
-import { assertScenarioFitsInBrowser, recordingStepLimit } from '../../store/session/session.ts'
 import { resolveLink } from '../../store/url/resolveLink.ts'
 import { type LinkOpeningError, loadLinkTarget } from '../routing/linkTarget.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
@@ -52,7 +53,6 @@ async function loadSide(
   if ('title' in target) return { error: target }
   const { link, source } = target
   const protocol = getLoadedProtocol(target.scenario.lab)
-  assertScenarioFitsInBrowser(protocol, target.scenario)
   const named = LABS.find(({ id }) => id === protocol.lab) as Lab
   const [lab, views, place] = await Promise.all([
     loadLabWithContents(named),
@@ -61,6 +61,8 @@ async function loadSide(
   ])
   if ('kind' in place) return { error: place }
   signal.throwIfAborted()
+  const { scenario } = place.tree.branch(place.branch)
+  assertScenarioFitsInBrowser(protocol, scenario)
   const recorder = place.tree.recorder(place.branch)
   const { recording } = recorder
   await new Promise<void>((done, failed) => {
@@ -74,7 +76,6 @@ async function loadSide(
     })
     signal.addEventListener('abort', stop)
   })
-  const { scenario } = place.tree.branch(place.branch)
   const { length } = recording
   const cursor = Math.min(place.cursor, length)
   const shown = { length, cursor, frame: recording.frame(cursor), listing: protocol.listing(scenario) }

@@ -10,7 +10,7 @@ import { navigateToPath } from '../routing/openPath.ts'
 import { connectLecture } from './connectLecture.ts'
 import { formatLecturePath } from './lectureLink.ts'
 import { OWN_LECTURE_ID, useLecture } from './lectureStore.ts'
-import { loadBuiltInLecture, readLectureText } from './loadLecture.ts'
+import { loadBuiltInLecture, readLectureText, showLectureWarnings } from './loadLecture.ts'
 
 const LINK_PROBLEMS = {
   truncated: 'The link is incomplete.',
@@ -67,5 +67,6 @@ export async function openLectureFile(text: string, isCurrent: () => boolean): P
   const id = link.length <= MAX_LINK_LENGTH ? link.slice(1) : OWN_LECTURE_ID
   useLecture.setState({ id, lecture: read.lecture, screen: undefined, isActive: false })
   navigateToPath(`/${id}`)
+  showLectureWarnings(read.warnings, (page) => page?.kind === 'lecture' && page.id === id)
   return []
 }

@@ -3,10 +3,13 @@ import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { keyStepSchema } from '../../engine/scenario/schema.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import { PAGE_FACT_LOADERS } from '../../experiments/pageFacts.ts'
 import { LABS } from '../../labs/registry.ts'
 import { type LectureReadResult, readLecture } from '../../protocols/readLecture.ts'
 import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
+import { showInfoNotice } from '../../store/notices.ts'
+import { type PageRoute, useView } from '../../store/view.ts'
 
 /** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
 export async function readLectureText(text: string): Promise<LectureReadResult> {
@@ -15,6 +18,22 @@ export async function readLectureText(text: string): Promise<LectureReadResult> 
     scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...scenarios.map(({ name }) => name), blankScenario]),
     pages: Object.keys(PAGE_FACT_LOADERS),
     loadKeySteps,
+  })
+}
+
+/** Shows the probable mistakes in a lecture file once its page is open, because a page change dismisses the notice. */
+export function showLectureWarnings(
+  warnings: readonly ScenarioLintWarning[],
+  isPageOfLecture: (page: PageRoute | undefined) => boolean,
+): void {
+  if (warnings.length === 0) return
+  const options = { clearsOnNavigation: true, isPersistent: true }
+  const show = () => void showInfoNotice('This lecture has warnings', formatErrorLines(warnings), options)
+  if (isPageOfLecture(useView.getState().page)) return show()
+  const unsubscribe = useView.subscribe(({ page }, before) => {
+    if (page === before.page) return
+    unsubscribe()
+    if (isPageOfLecture(page)) queueMicrotask(show)
   })
 }
 

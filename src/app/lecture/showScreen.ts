@@ -2,10 +2,8 @@ import type { LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { LABS } from '../../labs/registry.ts'
-import { loadProtocol } from '../../protocols/registry.ts'
 import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
-import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
-import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
+import { isCaptureFrame, isLecturePreview } from '../../store/embedded.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { isRunOfStop } from '../../store/player/lectureKeySteps.ts'
@@ -19,6 +17,7 @@ import { openScenario } from '../routing/openScenario.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
 import { keyStepOfScreen } from './lectureScreens.ts'
 import { stopOfScreen, useLecture } from './lectureStore.ts'
+import { loadScenarioOfStop } from './loadScenarioOfStop.ts'
 
 /** Returns the number of the step that a key step shows, or undefined if that step is not recorded. */
 export function findStepOfKeyStep(run: LoadedRun, keyStep: ScenarioKeyStep | undefined): number | undefined {
@@ -90,14 +89,10 @@ async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, 
 }
 
 async function openRunOfStop({ scenario }: LectureStop, isCurrent: () => boolean): Promise<void> {
-  if (typeof scenario === 'object') await loadProtocol(scenario.lab)
-  const loaded = await (typeof scenario === 'object'
-    ? prepareScenarioInBrowser(scenario)
-    : loadBuiltInScenario(scenario ?? ''))
-  if (!loaded.ok) throw new Error(loaded.lines.join(' '))
-  const lab = findLab(loaded.scenario.lab)
+  const loaded = await loadScenarioOfStop(scenario ?? '', { isPreview: isLecturePreview && !isCaptureFrame })
+  const lab = findLab(loaded.lab)
   await Promise.all([loadLabWithContents(lab), loadLabViews(lab)])
   if (!isCurrent()) return
   const source = typeof scenario === 'string' ? { builtIn: scenario } : { builtIn: undefined }
-  if ((await openScenario(loaded.scenario, source)) === undefined) throw new Error('The scenario cannot be run.')
+  await openScenario(loaded, source, undefined, undefined, { throwsErrors: true })
 }

@@ -24,7 +24,8 @@ export async function showScenarioWarnings(source?: string): Promise<void> {
 }
 
 /**
- * Opens a scenario. If it cannot be run, keeps the current content and shows an error.
+ * Opens a scenario. If it cannot be run, keeps the current content and shows an error, or throws it
+ * with `throwsErrors`.
  *
  * @param onCodeError is called if the scenario's code throws an error before any step can be shown.
  * @returns whether the step given by `place` exists, or undefined if the scenario cannot be run.
@@ -34,6 +35,7 @@ export async function openScenario(
   source: ScenarioSource,
   place?: SessionPosition,
   onCodeError?: () => void,
+  { throwsErrors = false } = {},
 ): Promise<{ readonly stepExists: boolean } | undefined> {
   stopPlayback()
   try {
@@ -68,6 +70,7 @@ export async function openScenario(
   } catch (error) {
     if (error instanceof UserCodeError && useSession.getState().opened?.scenario.config !== scenario.config)
       onCodeError?.()
+    if (throwsErrors) throw error
     showErrorNotice(`Could not run ${scenario.title === '' ? 'this scenario' : `“${scenario.title}”`}`, [
       thrownErrorMessage(error),
     ])

@@ -3,8 +3,9 @@ import { validateScenario } from '../../engine/scenario/parse.ts'
 import { withScenarioFiles } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { LABS } from '../../labs/registry.ts'
+import { assertScenarioFitsInBrowser } from '../../protocols/pageLimits.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
-import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
+import { getLoadedProtocol, loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { connectStores } from '../../store/connectStores.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import styles from '../embed/MinimalRunPage.module.css'
@@ -32,6 +33,7 @@ async function start(): Promise<void> {
   const checked = validateScenario(run.scenario, scenarioFormats)
   if (!checked.ok) throw new Error(formatErrorLines(checked.faults).join('\n'))
   const scenario = withScenarioFiles(checked.scenario, run.files)
+  assertScenarioFitsInBrowser(getLoadedProtocol(lab), scenario)
   await prepareScenario(scenario, { now: () => performance.now() })
   const views = await LABS.find(({ id }) => id === lab)?.load()
   root.render(<MinimalRunPage views={views} home={PRODUCT_NAME} />)

@@ -1,9 +1,9 @@
+import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import { type ChallengeGoalVerdict, evaluateChallengeGoal } from '../../engine/run/goal.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { countChallengeActionsLeft, userActionsInBranch } from '../../store/session/allowedMoves.ts'
 import type { Branch, BranchId } from '../../store/session/branchTree.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
-import { recordingStepLimit } from '../../store/session/session.ts'
 
 /** A branch, evaluated as an attempt to reach the goal of a challenge. */
 export interface ChallengeAttempt extends ChallengeGoalVerdict {

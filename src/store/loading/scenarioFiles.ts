@@ -1,7 +1,9 @@
 import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import { assertScenarioFitsInBrowser } from '../../protocols/pageLimits.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { precomputeUserFunctions } from '../user-code/precompute.ts'
 import { readResponseText } from './readResponseText.ts'
 
@@ -11,10 +13,14 @@ export type ScenarioLoadResult =
 
 const texts = new Map<string, string>()
 
-/** Loads the files that a scenario refers to, and precomputes the results of its user functions. */
+/**
+ * Loads the files that a scenario refers to, and precomputes the results of its user functions. Every file, link and
+ * lecture passes through here before anything is simulated, so this function also applies the page's limits.
+ */
 export async function prepareScenarioInBrowser(scenario: Scenario): Promise<ScenarioLoadResult> {
   try {
     const prepared = await prepareScenario(scenario, { readFile: fetchTextFile, now: () => performance.now() })
+    assertScenarioFitsInBrowser(getLoadedProtocol(prepared.lab), prepared)
     const controller = new AbortController()
     await precomputeUserFunctions(prepared, controller)
     if (controller.signal.aborted) return { ok: false, lines: ['You canceled the run before its code finished.'] }

@@ -1,11 +1,13 @@
 import { createContext } from 'react'
 import { createStore } from 'zustand'
 import type { Recording } from '../../engine/record/recording.ts'
+import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { type AnyProtocol, getLoadedProtocol } from '../../protocols/registry.ts'
+import { assertScenarioFitsInBrowser } from '../../protocols/pageLimits.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { getCachedBuiltInScenario, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../notices.ts'
 import { type ReadableRunStore, useRunStore } from '../runStore.ts'
@@ -31,29 +33,6 @@ import {
   type SessionChangeResult,
   toSessionSnapshot,
 } from './userEdits.ts'
-
-/**
- * Returns the number of steps that the page records automatically. A longer run pauses there until the user asks for
- * more.
- */
-export function recordingStepLimit({ recordedSteps = 200_000 }: AnyProtocol): number {
-  return recordedSteps
-}
-
-/** The maximum number of initial nodes. Creating more would block the page for seconds. */
-const MAX_NODES = 100_000
-
-/** Throws a RangeError with a user-facing message if the scenario is too large for the page. */
-export function assertScenarioFitsInBrowser(protocol: AnyProtocol, scenario: Scenario): void {
-  const reason = protocol.describeTooLargeForPage?.(scenario)
-  if (reason !== undefined) throw new RangeError(reason)
-  const count = protocol.format.nodeCount?.(scenario) ?? 0
-  if (count <= MAX_NODES) return
-  const [found, limit] = [count, MAX_NODES].map((number) => number.toLocaleString('en'))
-  throw new RangeError(
-    `The scenario has ${found} nodes, but the page can show at most ${limit}. Run it with the command-line tool instead.`,
-  )
-}
 
 /** To save memory, the undo history discards a recording with more steps than this. Undo then records the run again. */
 const MAX_KEPT_STEPS = 5_000
@@ -174,7 +153,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
       undoHistory: UndoHistory,
       maxSteps = recordingStepLimit(shown.protocol),
     ): Promise<boolean> {
-      assertScenarioFitsInBrowser(shown.protocol, shown.scenario)
+      assertScenarioFitsInBrowser(shown.protocol, shown.tree.branch(shown.branch).scenario)
       const controller = restartWaiting()
       const pending = precomputeUserFunctions(shown.tree.branch(shown.branch).scenario, controller)
       if (pending !== undefined) await pending

@@ -1,9 +1,9 @@
 import { Recorder } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
+import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { recordRunIncrementally } from './recordInSlices.ts'
-import { recordingStepLimit } from './session.ts'
 
 /**
  * Records a scenario without showing it, in short time slices so that the user can keep typing. Rejects if the user's

@@ -36,6 +36,28 @@ describe('lecture', { tags: ['slow'] }, () => {
     ])
   })
 
+  const ownStop = (lab, config) => ({
+    title: 'Own run',
+    scenario: { schema: 'clusterscope/1', lab, title: 't', config, actions: [] },
+    beats: [{ at: 'end', claim: 'c' }],
+  })
+
+  test('fails a stop that is too large for the page', () => {
+    const { status, result } = lecture('-', [ownStop('chord', { bits: 30, nodes: { count: 1_000_000 } })])
+    expect(status).toBe(1)
+    expect(result.failures).toMatchObject([{ reason: expect.stringContaining('100,000') }])
+  })
+
+  test('names the stop whose code never ends', () => {
+    const source = "export default { nodes: ['A', 'B'], init: () => ({}), onStart() { for (;;) {} }, onMessage() {} }"
+    const { status, stderr } = lecture('-', [
+      { title: 'Join', scenario: 'chord-join-50' },
+      ownStop('custom', { source }),
+    ])
+    expect(status).toBe(2)
+    expect(stderr).toMatch(/sections\[0\]\.stops\[1\]\.scenario.*Own run.*onStart/)
+  })
+
   test('refuses an invalid file with the path of the field, and prints no result', () => {
     const { status, result, stderr } = lecture('-', [{ title: 5, scenario: 'chord-join-50' }])
     expect({ status, result }).toEqual({ status: 2, result: '' })

@@ -23,6 +23,15 @@ const lectureOf = (...sections) => ({
 const read = (value) => readLecture(typeof value === 'string' ? value : JSON.stringify(value), catalog)
 
 describe('a valid lecture', () => {
+  test('has a warning for a repeated field, and the warnings of its scenarios', async () => {
+    const scenario = chordDocument([{ do: 'lookup', from: 4, key: 'K14' }])
+    const text = JSON.stringify(lectureOf([stop(), stop({ scenario })])).replace('"claim"', '"claim":"First.","claim"')
+    expect((await read(`\uFEFF${text}`)).warnings.map(({ path }) => path)).toEqual([
+      'sections[0].stops[0].beats[0].claim',
+      'sections[0].stops[1].scenario.actions[0].key',
+    ])
+  })
+
   test('has a title screen for each section with an included stop, and a screen for each key step', async () => {
     const optional = stop({ optional: true })
     const { lecture } = await read(lectureOf([optional], [optional, stop({ beats: [keyStep, keyStep] })], []))
@@ -43,7 +52,7 @@ describe('a valid lecture', () => {
     const page = stop({ scenario: undefined, page: 'mesos/sharing', beats: [{ at: '', claim: '<b>&' }] })
     const { lecture } = await read(lectureOf([stop({ scenario: chordDocument([]) }), page, stop()]))
     const saved = `\uFEFF${serializeLecture(lecture).replaceAll('\n', '\r\n')}`
-    expect(await read(saved)).toEqual({ ok: true, lecture })
+    expect(await read(saved)).toEqual({ ok: true, lecture, warnings: [] })
   })
 })
 

@@ -1,6 +1,7 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
 import { findStepNumbersOfKeySteps } from '../../../engine/record/keySteps.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
+import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { remapUserActionsByEventName } from '../../../engine/run/realignActions.ts'
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
@@ -8,12 +9,10 @@ import type { ExpectedResultValue, Scenario } from '../../../engine/scenario/sce
 import { PAGE_FACT_LOADERS } from '../../../experiments/pageFacts.ts'
 import { LABS } from '../../../labs/registry.ts'
 import { getLoadedProtocol } from '../../../protocols/registry.ts'
-import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import { prepareScenarioInBrowser } from '../../../store/loading/scenarioFiles.ts'
 import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
-import { recordingStepLimit } from '../../../store/session/session.ts'
 import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
 import { loadLabViews } from '../../shell/labLoaders.ts'
+import { loadScenarioOfStop } from '../loadScenarioOfStop.ts'
 import { proposeChecks } from './model/proposeChecks.ts'
 import { proposeChecksAtStep, resultAtStep } from './model/runKeyStep.ts'
 
@@ -31,13 +30,6 @@ export interface StopAnalysis {
   readonly keySteps: ReadonlyMap<string, KeyStepAnalysis>
   readonly layers: readonly ToggleableFigureLayer[]
   readonly invariantLabels: ReadonlyMap<string, string>
-}
-
-/** Loads a stop's scenario and the files that it refers to. Throws an error with a message for the user. */
-export async function loadScenarioOfStop(source: string | Scenario): Promise<Scenario> {
-  const loaded = await (typeof source === 'string' ? loadBuiltInScenario(source) : prepareScenarioInBrowser(source))
-  if (!loaded.ok) throw new Error(loaded.lines.join(' '))
-  return loaded.scenario
 }
 
 export async function listLayersOfScenario(scenario: Scenario): Promise<readonly ToggleableFigureLayer[]> {
@@ -63,7 +55,7 @@ export async function analyzeStop(stop: LectureStop, signal: AbortSignal): Promi
     }
     return { keySteps, layers: [], invariantLabels: new Map() }
   }
-  const loaded = await loadScenarioOfStop(stop.scenario)
+  const loaded = await loadScenarioOfStop(stop.scenario, { isPreview: true })
   const layers = await listLayersOfScenario(loaded)
   signal.throwIfAborted()
   const protocol = getLoadedProtocol(loaded.lab)

@@ -6,7 +6,7 @@ import { captionBeforeFirstStep } from '../../../scene/caption.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { LECTURE_1, LECTURE_2 } from '../lectureTitles.ts'
 import { loadBuiltInLecture } from '../loadLecture.ts'
-import { loadScenarioOfStop } from './analyzeStop.ts'
+import { loadScenarioOfStop } from '../loadScenarioOfStop.ts'
 import { narrationToHeadline } from './model/headlineMarkup.ts'
 
 /** A built-in scenario or page that the user can add as a stop. */

@@ -6,7 +6,7 @@ import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
-import { loadBuiltInLecture, readLectureText } from '../loadLecture.ts'
+import { loadBuiltInLecture, readLectureText, showLectureWarnings } from '../loadLecture.ts'
 import { formatLectureItemTitle, lectureDrafts, listLectureDrafts } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
 import { deleteStoredDraft, findLastOpenDraft, readStoredDraft } from './draftStorage.ts'
@@ -89,8 +89,9 @@ export async function editLectureFile(file: File): Promise<void> {
     showErrorNotice(`Could not open ${file.name}`, lines, SHOW_UNTIL_NAVIGATION)
   try {
     const read = await readLectureText(await readTextFile(file, MAX_FILE_BYTES))
-    if (read.ok) editLecture(read.lecture)
-    else refuse(formatErrorLines(read.errors))
+    if (!read.ok) return void refuse(formatErrorLines(read.errors))
+    editLecture(read.lecture)
+    showLectureWarnings(read.warnings, (page) => page?.kind === 'editor')
   } catch (error) {
     refuse([thrownErrorMessage(error)])
   }

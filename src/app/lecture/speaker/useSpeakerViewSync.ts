@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { isLecturePreview } from '../../../store/embedded.ts'
+import { isCaptureFrame, isLecturePreview } from '../../../store/embedded.ts'
 import { listenToSpeakerView } from './listenToSpeakerView.ts'
 
 /**
@@ -14,7 +14,7 @@ export function useSpeakerViewSync(): void {
     if (followed === null && !isLecturePreview) return listenToSpeakerView()
     // An iframe must never take the focus. Otherwise the window around it would stop receiving key presses.
     document.body.inert = true
-    if (searchParams.get('preview') === 'capture')
+    if (isCaptureFrame)
       return void import('../../export/offerScreenCapture.ts').then((loaded) => loaded.offerScreenCapture())
     const started =
       followed === null

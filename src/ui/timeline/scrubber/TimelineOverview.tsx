@@ -1,6 +1,6 @@
+import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { recordingStepLimit } from '../../../store/session/session.ts'
 import styles from './TimelineSlider.module.css'
 
 /** The minimum width of the window indicator, in pixels, so that it stays visible. */
