@@ -1,28 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { scenarioFormats } from '../../../../src/protocols/registry.ts'
-import { chordCases } from './chord.ts'
-import { mapreduceCases } from './mapreduce.ts'
-import { mesosCases } from './mesos.ts'
-import { overlayCases } from './overlays.ts'
-import { quorumCases } from './quorum.ts'
-import { raftCases } from './raft.ts'
-import { type MutationCase, mutate } from './support.ts'
-import { threadCases } from './threads.ts'
-import { tierCases } from './tiers.ts'
-
-const CASES: readonly MutationCase[] = [
-  ...chordCases,
-  ...mapreduceCases,
-  ...mesosCases,
-  ...overlayCases,
-  ...quorumCases,
-  ...raftCases,
-  ...threadCases,
-  ...tierCases,
-]
+import { MUTATION_CASES } from './cases.ts'
+import { mutate } from './support.ts'
 
 describe.each(Object.keys(scenarioFormats))('mutations of %s', (lab) => {
-  const cases = CASES.filter(({ scenario }) => scenario.lab === lab)
+  const cases = MUTATION_CASES.filter(({ scenario }) => scenario.lab === lab)
 
   test('every line that can be disabled or replaced has a case', () => {
     const offered = (scenarioFormats[lab].mutations ?? []).flatMap(({ line, canDisable: canGo, instead = {} }) => [

@@ -17,7 +17,13 @@ export interface MutationCase {
   /** The expected observation without the mutation. Omitted if the complete search takes too long. */
   readonly intact?: unknown
   readonly isSlow?: boolean
+  /** The property that `observe` reads, if `mutated` does not name it. */
+  readonly property?: string
 }
+
+/** Returns the property that a case expects the mutation to violate, if any. */
+export const propertyViolatedBy = ({ mutated, property }: MutationCase): string | undefined =>
+  Array.isArray(mutated) ? mutated[0] : mutated === 'violated' ? property : undefined
 
 export const scenarioOf = (lab: string, config: Document, actions: readonly Document[] = [], more = {}) =>
   read({ schema: 'clusterscope/1', lab, title: 'a test', config, actions, ...more })
@@ -54,6 +60,7 @@ export const resultOf = (scenario: Scenario) => simulate(getLoadedProtocol(scena
 export const violatedInRun = (mutation: string, scenario: Scenario, property: string): MutationCase => ({
   mutation,
   scenario,
+  property,
   observe: (one) => resultOf(one).properties[property],
   intact: 'holds',
   mutated: 'violated',

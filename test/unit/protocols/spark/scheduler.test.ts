@@ -12,6 +12,7 @@ import { sizeOfSparkRecords } from '../../../../src/protocols/spark/executor/rec
 import { sparkDataStatusOf } from '../../../../src/protocols/spark/partitionStatus.ts'
 import { read, validationErrors } from '../../../support/scenarios.ts'
 import { sparkScenarioWithWrongResult } from '../../../support/sparkScenarios.ts'
+import { forgetInSparkDriver, simulateWithBug } from '../invariants/support.ts'
 
 const SLOW = { tags: ['slow'] }
 const protocol = getLoadedProtocol('spark')
@@ -249,20 +250,8 @@ describe('invariants', () => {
   test.each(['cacheLocations', 'mapOutputs'])(
     'OnlyLostDataIsRecomputed fails if the driver forgets its %s',
     (field) => {
-      const behavior = (scenario) => {
-        const correct = protocol.behavior(scenario)
-        const driver = correct.role('driver')
-        const onTimer = (state, timer, ctx) => {
-          if (timer.kind === 'runProgram') state[field] = {}
-          driver.onTimer(state, timer, ctx)
-        }
-        return {
-          ...correct,
-          role: (address) => (address === 'driver' ? { ...driver, onTimer } : correct.role(address)),
-        }
-      }
       const program = field === 'mapOutputs' ? CACHED_COUNTS.replace('.cache()', '') : CACHED_COUNTS
-      expect(simulate({ ...protocol, behavior }, read(documentOf(program)))).toMatchObject({
+      expect(simulateWithBug(read(documentOf(program)), forgetInSparkDriver(field))).toMatchObject({
         results: COUNTS,
         violations: [{ property: 'OnlyLostDataIsRecomputed' }],
       })
