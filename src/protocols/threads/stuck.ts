@@ -27,7 +27,8 @@ export function findStuckThreads(world: World<ThreadsNodeState>): StuckWork[] {
       )
   if (deadlocked.length > 0) return [{ says: say`Deadlock: ${describeWaits(deadlocked)}` }]
   if (blockedByKilled.length > 0) {
-    const subject = killed.length === 1 ? `Thread ${killed[0]} was` : `Threads ${formatThreadList(killed)} were`
+    const subject =
+      killed.length === 1 ? say`Thread ${formatThreadList(killed)} was` : say`Threads ${formatThreadList(killed)} were`
     return [{ says: say`${subject} killed, and no other thread can continue: ${describeWaits(blockedByKilled)}` }]
   }
   return ready.length > 0 && snapshot.memory.scheduler === 'chance' && snapshot.memory.gaveWay.length > 0

@@ -229,6 +229,17 @@ test.each(['counter-lock', 'philosophers-right', 'buffer'])(
   },
 )
 
+test('the end of a run names every killed thread', () => {
+  const actions = [{ do: 'run', node: 'A' }, ...['A', 'B'].map((node) => ({ do: 'crash', node }))]
+  const { stuck } = simulate(
+    threadsProtocol,
+    scenarioOf({ program: 'counter', variant: 'lock', threads: 3 }, { actions }),
+  )
+  expect(stuck[0].says).toMatchInlineSnapshot(
+    `"Threads A and B were killed, and no other thread can continue: C waits for m (held by A)"`,
+  )
+})
+
 test('a cycle stays a deadlock if one of its threads is killed', () => {
   const scenario = publicScenario('threads-philosophers')
   const actions = [...scenario.actions, { do: 'crash', node: 'P1' }]
