@@ -2,7 +2,7 @@ import type { Address } from '../kernel/role.ts'
 import type { World } from '../kernel/world.ts'
 import { createStateSpace, type ModelCheckQuery, type StateSpace } from './stateSpace.ts'
 import type { StateVector } from './stateVector.ts'
-import { VisitedStateSet } from './visitedStates.ts'
+import { VisitedStateSet } from './storage/visitedStates.ts'
 
 /**
  * The final result of a run in which no node has work left. `words` describes the result, and two outcomes with the

@@ -26,10 +26,10 @@ import {
 } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { StateQueue } from './storage/stateQueue.ts'
+import { VisitedStateSet } from './storage/visitedStates.ts'
 import type { SuccessorStateGenerator } from './successorGenerator.ts'
 import type { SymmetryReducer } from './symmetryReducer.ts'
 import { VerdictCache } from './verdictCache.ts'
-import { VisitedStateSet } from './visitedStates.ts'
 
 /**
  * A state whose outgoing transitions are being tried one by one. A state of a large system can have thousands of

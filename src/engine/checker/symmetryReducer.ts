@@ -3,7 +3,7 @@ import { addressPermutations, NodePermutation } from './nodePermutation.ts'
 import { BUDGET_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { mixBits } from './storage/plainData.ts'
-import { StateVectorHash } from './visitedStates.ts'
+import { StateVectorHash } from './storage/visitedStates.ts'
 
 const MAX_RANK = 2 ** 31 - 1
 

@@ -5,7 +5,7 @@ import type { ModelCheckQuery } from './stateSpace.ts'
 import { BUDGET_SLOT, EARLY_TIMEOUTS_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { PairIndex } from './storage/pairIndex.ts'
-import { StateVectorHash } from './visitedStates.ts'
+import { StateVectorHash } from './storage/visitedStates.ts'
 
 /**
  * Caches the results of property checks during a search. If a check read only the operations, or only the nodes and

@@ -1,7 +1,7 @@
 import type { EnabledTransitions } from '../enabledTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector } from '../stateVector.ts'
-import { StateVectorHash } from '../visitedStates.ts'
+import { StateVectorHash } from '../storage/visitedStates.ts'
 import { type AmpleSetSource, LazyAmpleSetContext } from './ampleSetContext.ts'
 
 /** Hashes a state without messages in flight by the lab's key for it. See `ModelCheckSpec.stateKey`. */

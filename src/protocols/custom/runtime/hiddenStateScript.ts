@@ -12,7 +12,7 @@ const watched = []
 __watch = (variables) => { watched.push(...variables) }
 // A handler that caught the error would continue without its change.
 __caught = (error) => {
-  if (__watch === undefined && error instanceof TypeError && ${READ_ONLY_ERROR}.test(error)) stop(formatThrown(error))
+  if (__watch === undefined && error instanceof TypeError && /${READ_ONLY_ERROR.source}/.test(error)) stop(formatThrown(error))
 }
 
 // Nothing else can reach the arguments of bind or the values of a WeakMap.

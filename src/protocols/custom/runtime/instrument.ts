@@ -57,7 +57,7 @@ function createWatchCallFormatter(nodes: readonly SyntaxNode[]): WatchCallFormat
     const variables = names
       .filter((name) => owner === undefined || usesEval || isCaptured(name, owner))
       .map((name) => formatWatchedVariable(name, usesEval || assigned.has(name)))
-    return variables.length === 0 ? '' : `__watch?.([${variables}])`
+    return variables.length === 0 ? '' : `__watch?.([${variables.join()}])`
   }
 }
 
@@ -111,7 +111,7 @@ function formatFieldWatchers({ body }: ClassBody): string {
         ? [formatWatchedVariable(`#${member.key.name}`, true)]
         : [],
     )
-    return `__watch?.([${[formatWatchedVariable('this', false), ...fields]}]);`
+    return `__watch?.([${[formatWatchedVariable('this', false), ...fields].join()}]);`
   }
   return `#__instance=${format(false)}static #__class=${format(true)}`
 }

@@ -1,5 +1,5 @@
-import { ESTIMATED_HEAP_BYTES, MemoryBudget } from './memoryBudget.ts'
-import { PairIndex } from './storage/pairIndex.ts'
+import { ESTIMATED_HEAP_BYTES, MemoryBudget } from '../memoryBudget.ts'
+import { PairIndex } from './pairIndex.ts'
 
 /**
  * A 64-bit hash of a state vector, computed as the sum of one hash per call of `add`. A sum ignores order. So numbers
