@@ -103,7 +103,7 @@ function catchUserCodeError(applyChange: () => SessionChangeResult): SessionChan
 
 /** Reports an error in the user's protocol or a bug in Clusterscope. The recorded steps stay on screen. */
 function showSimulationError(error: unknown): void {
-  showErrorNotice('The simulation stopped because of an error', [thrownErrorMessage(error)])
+  showErrorNotice('The simulation stopped because of an error', [thrownErrorMessage(error)], SHOW_UNTIL_NAVIGATION)
 }
 
 const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
