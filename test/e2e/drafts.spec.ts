@@ -128,7 +128,7 @@ for (const [kind, openStored] of Object.entries(OPENERS)) {
   test(`a ${kind} with a refused protocol opens in the editor, and keeps its actions and the user’s draft`, async ({
     page,
   }) => {
-    const fixed = "export default { nodes: ['Q'], init: () => ({}), onMessage() {} }"
+    const fixed = "export default { nodes: ['Q'], init: () => ({}), onStart(state) { state.n = 1 }, onMessage() {} }"
     await open(page, PROTOCOL.route)
     await protocolEditor.code(page).fill('my unfinished idea')
     const actions = [{ do: 'crash', node: 'Q' }]
