@@ -11,6 +11,10 @@ import { openFunctions } from './support/mapreduce.ts'
 
 test.use({ fresh: true, contextOptions: { reducedMotion: 'reduce' } })
 
+const TYPED_IN_BOTH_TABS = '= one two'
+const REFUSED_LINE = 'let count = = 0'
+const UNFINISHED_CODE = 'my unfinished idea'
+
 const SPARK = {
   route: '#/spark/spark-lazy',
   openEditor: (page: Page) => programEditor.openButton(page).click(),
@@ -86,11 +90,11 @@ for (const [name, editor] of Object.entries({ Spark: SPARK, job: JOB, protocol: 
     await typeAtEnd(page, editor.code, ' = one')
     await expect(editor.code(other)).toContainText('= one')
     await typeAtEnd(other, editor.code, ' two')
-    await expect(editor.code(page)).toContainText('= one two')
+    await expect(editor.code(page)).toContainText(TYPED_IN_BOTH_TABS)
     await reload(page)
     await editor.openEditor(page)
     await editor.code(page).press('ControlOrMeta+End')
-    await expect(editor.code(page)).toContainText('= one two')
+    await expect(editor.code(page)).toContainText(TYPED_IN_BOTH_TABS)
   })
 
   test(`${name}: the editor says that a full storage cannot save the draft`, async ({ page }) => {
@@ -130,18 +134,18 @@ for (const [kind, openStored] of Object.entries(OPENERS)) {
   }) => {
     const fixed = "export default { nodes: ['Q'], init: () => ({}), onStart(state) { state.n = 1 }, onMessage() {} }"
     await open(page, PROTOCOL.route)
-    await protocolEditor.code(page).fill('my unfinished idea')
+    await protocolEditor.code(page).fill(UNFINISHED_CODE)
     const actions = [{ do: 'crash', node: 'Q' }]
-    await openStored(page, { ...scenarioWith('custom-new', { source: `\nlet count = = 0\n${fixed}` }), actions })
-    await expect(protocolEditor.errorLine(page)).toContainText('let count')
+    await openStored(page, { ...scenarioWith('custom-new', { source: `\n${REFUSED_LINE}\n${fixed}` }), actions })
+    await expect(protocolEditor.errorLine(page)).toContainText(REFUSED_LINE)
     await reload(page)
-    await expect(protocolEditor.errorLine(page)).toContainText('let count')
+    await expect(protocolEditor.errorLine(page)).toContainText(REFUSED_LINE)
     await protocolEditor.code(page).fill(fixed)
     await expect(page).toHaveTitle(/Stored/)
     await expect(page.locator('main')).toHaveAttribute('data-steps', '2')
     await protocolEditor.examples(page).click()
     await protocolEditor.drafts(page).last().click()
-    await expect(protocolEditor.code(page)).toContainText('my unfinished idea')
+    await expect(protocolEditor.code(page)).toContainText(UNFINISHED_CODE)
   })
 
   for (const actions of [[], [{ do: 'crash', node: 'Q', at_step: 1, at_event: 'start Q' }]]) {

@@ -2,6 +2,7 @@ import { Plus, Upload, X } from 'lucide-react'
 import { useId, useRef } from 'react'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { Button } from '../controls/Button.tsx'
+import { TooLongNote } from '../controls/TooLongNote.tsx'
 import styles from './EditorDialog.module.css'
 import { type InputFileDraft, MAX_INPUT_NAME_LENGTH, withInputFile } from './inputFileDrafts.ts'
 
@@ -107,7 +108,7 @@ function InputFileFields({ file, number, maxNameLength, onChange, onRemove }: In
           type="text"
           aria-label={`Name of file ${number}`}
           placeholder="File name"
-          maxLength={maxNameLength}
+          aria-invalid={file.name.length > maxNameLength}
           spellCheck={false}
           autoCapitalize="off"
           value={file.name}
@@ -117,6 +118,7 @@ function InputFileFields({ file, number, maxNameLength, onChange, onRemove }: In
           <X size={15} aria-hidden="true" />
         </Button>
       </div>
+      <TooLongNote text={file.name} maxLength={maxNameLength} />
       <textarea
         aria-label={`Text of file ${number}`}
         placeholder="Type or paste the lines of the file"

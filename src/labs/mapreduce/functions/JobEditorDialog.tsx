@@ -96,7 +96,7 @@ function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void 
     const failure = opened?.protocol.progress?.userCodeFailure?.(opened.recording.frame(opened.length))
     if (failure !== undefined && !isEdited) void ifDraftWorks(() => {})
   })
-  useEffect(() => showErrorOfRun(), [])
+  useEffect(() => queueMicrotask(() => showErrorOfRun()), [])
   const run = () => {
     // With other input, the steps of the new run are unrelated to the current step.
     drafts.finish(() => editScenario('functions', applyDraft, draft.files === undefined ? undefined : 0))

@@ -94,7 +94,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
     onClose()
   }
   const checkOnOpen = useEffectEvent(() => checksOnOpen && void run())
-  useEffect(() => void checkOnOpen(), [])
+  useEffect(() => queueMicrotask(() => checkOnOpen()), [])
 
   return (
     <EditorDialog title="Edit the program" onDropFiles={(dropped) => void openFiles(dropped)} onClose={onClose}>
