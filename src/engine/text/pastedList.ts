@@ -84,7 +84,10 @@ const NOUN = /^(?:[nk]|(?:node|key|id|server|position|hashe?|value|vote)s?|at)$/
 /** The nouns that form a label with the next number, as in "key 1". */
 const LABEL_NOUN = /^(?:[nk]|node|key|server)$/i
 const LABEL = /^(?:node|key|n|k)_?(?=-?\d)/i
-const NAME_SEPARATOR = /[)"”'’]?[ \t]*(?:[=-]+>|[:=→@]|\bat\b)/g
+/** "N1 10", "key 1 (10)", "10 key1" and "key1,10". */
+const LABEL_BESIDE_NUMBER =
+  /\b(?:node|key|server|n|k)[ _]?\d+[ \t|(]+\d|\b\d+[ \t|(]+(?:node|key|server|n|k)[ _]?\d|\b(?:node|key)\d+, ?\d/i
+const NAME_SEPARATOR = /[)"”'’]{0,2}[ \t]*(?:[=-]+>|[:=→@]|\bat\b)/g
 
 function parseIntegerEntry(entry: string, { min, max }: IntegerRange): ParsedInput<number> {
   const digits = entry.replace(LABEL, '').replace(/^([\da-f]+)h$/i, '0x$1')
@@ -119,10 +122,10 @@ function classifyEntries(text: string, names: RegExp | undefined): ListEntry[] {
     }
     followsNoun = !isName && LABEL_NOUN.test(entry)
   }
-  // In "N8, 14, 21", the only label applies to the whole list.
-  const isHeading =
-    /^\D*\d+[ \t|]*(?:[,;\r\n]|and)/.test(text) && entries.slice(1).every(({ kind }) => kind === 'number')
-  const areNames = !isHeading && entries.some(({ kind }) => kind === 'number')
+  // Labels are numbers in "N8, 14, 21" and "K38, K50 and 0x63", but names in "N1,10; N2,50".
+  const afterLabels = entries.flatMap(({ kind }, i) => (kind === 'label' ? [entries[i + 1]?.kind] : []))
+  const isPaired = afterLabels.length > 1 && afterLabels.every((kind) => kind === 'number')
+  const areNames = isPaired || (LABEL_BESIDE_NUMBER.test(text) && entries.some(({ kind }) => kind === 'number'))
   return entries.map(({ text, kind }) => ({ text, kind: kind !== 'label' ? kind : areNames ? 'name' : 'number' }))
 }
 

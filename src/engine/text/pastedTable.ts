@@ -43,7 +43,7 @@ function splitWords(line: string): string[] {
 function splitCells(lines: readonly string[]): { rows: string[][]; delimiter: string | undefined } {
   const unquoted = lines.map((line) => line.replace(/"[^"]*"/g, '').replace(/; *$/, ''))
   const isCsv = unquoted.every((line) => line.includes(',') && !NOT_CSV.test(line))
-  const delimiter = [...'\t|;'].find((char) => unquoted.join().includes(char)) ?? (isCsv ? ',' : undefined)
+  const delimiter = ['\t', '|', ';'].find((char) => unquoted.join().includes(char)) ?? (isCsv ? ',' : undefined)
   return { rows: lines.map((line) => (delimiter ? splitAt(line, delimiter) : splitWords(line))), delimiter }
 }
 
