@@ -64,7 +64,9 @@ function warnOfUnsearchedFaults({ actions, network }: Scenario, { losses, duplic
     { verb: 'drop', probability: network.loss, bound: losses, does: 'loses', noun: 'lost' },
     { verb: 'duplicate', probability: network.duplication, bound: duplicates, does: 'duplicates', noun: 'duplicated' },
   ]
+  // Without FIFO channels, the search covers every loss as a message that has not arrived yet.
   return faults
+    .filter(({ verb }) => verb !== 'drop' || network.fifo)
     .filter(
       ({ verb, probability, bound }) =>
         bound < Math.max(Math.ceil(probability), actions.filter((action) => action.do === verb).length),
