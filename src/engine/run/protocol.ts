@@ -85,7 +85,7 @@ export interface Protocol<S, M, T, C> {
 /** A limit on the total work of the run that uses a behavior. */
 export interface RunWorkLimit<S> {
   /** Called before each step. Returns true to end the run. */
-  mustCutOff?(world: World<S>, pendingEvents: number): boolean
+  mustCutOff?(world: World<S>, pendingEvents: number, steps: number): boolean
 }
 
 /** Returns the properties that a protocol has in a scenario. A world or a recording can take the scenario's place. */

@@ -172,7 +172,7 @@ export class ScenarioRun<S, M, T, C> {
   step(): boolean {
     const { kernel } = this
     if (kernel.steps >= this.#maxSteps) return false
-    if (this.#workLimit.mustCutOff?.(kernel, kernel.pending)) {
+    if (this.#workLimit.mustCutOff?.(kernel, kernel.pending, kernel.steps)) {
       kernel.isCutOff = true
       return false
     }

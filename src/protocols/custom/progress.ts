@@ -18,6 +18,8 @@ const MAX_WAIT_s = 5
 const MIN_STEPS_BEFORE_STOPPING = 200
 /** Ends a run in which little or no simulated time passes, such as that of a node that keeps messaging itself. */
 const MAX_STEPS = 10_000
+/** The counted work can differ slightly between a browser and Node.js. Rounding up lets both stop at the same step. */
+const CUT_OFF_INTERVAL_STEPS = 50
 
 /** A user's protocol may run forever. These limits end its run and tell the user why. */
 export const customProgress: NonNullable<Protocol<CustomNodeState, never, never, CustomCommand>['progress']> = {
@@ -27,14 +29,14 @@ export const customProgress: NonNullable<Protocol<CustomNodeState, never, never,
   stuck: explainStoppedRun,
 }
 
-/** Counts the work of one run's handlers and invariants. The counts are the same in every driver and on every machine. */
+/** Counts the work of one run's handlers and invariants. The counts are the same in every driver. */
 export function createCustomRunLimit(module: ProtocolModule) {
   let [handlerWork, invariantWork, checkedJson] = [0, 0, '']
   return {
     addHandlerWork(work: number): void {
       handlerWork += work
     },
-    mustCutOff(world: World<CustomNodeState>, pendingEvents: number): boolean {
+    mustCutOff(world: World<CustomNodeState>, pendingEvents: number, steps: number): boolean {
       const { statesJson, work } = checkCustomInvariants(module, world)
       if (statesJson !== checkedJson) invariantWork += work
       checkedJson = statesJson
@@ -42,7 +44,7 @@ export function createCustomRunLimit(module: ProtocolModule) {
       // The network may duplicate each message of the next step.
       const isQueueFull = pendingEvents + 2 * PROTOCOL_LIMITS.effectsPerCall > maxPendingEvents(module.nodes.length)
       if (isQueueFull || (isWorkUsedUp && pendingEvents > MAX_STEPS)) throw messageStormError(module, pendingEvents)
-      return isWorkUsedUp
+      return isWorkUsedUp && steps % CUT_OFF_INTERVAL_STEPS === 0
     },
   }
 }
