@@ -22,9 +22,9 @@ import type {
   Scalar,
   ScenarioWarning,
 } from './libraryTypes.ts'
-import { readScenario } from './protocols/readScenario.ts'
-import { getLoadedProtocol } from './protocols/registry.ts'
-import { findScenarioWarnings } from './protocols/scenarioWarnings.ts'
+import { readScenario } from './loading/readScenario.ts'
+import { findScenarioWarnings } from './loading/scenarioWarnings.ts'
+import { getLoadedProtocol } from './narration/registry.ts'
 
 // The public API of the `clusterscope` package. See docs/library.md.
 

@@ -2,7 +2,7 @@ import { type ConversionConfig, toJsonSchema } from '@valibot/to-json-schema'
 import { LECTURE_SCHEMA_VERSION } from '../engine/lecture/lecture.ts'
 import { lectureSchema } from '../engine/lecture/lectureSchema.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../engine/scenario/scenario.ts'
-import { loadAllProtocols, scenarioFormats } from '../protocols/registry.ts'
+import { loadAllProtocols, scenarioFormats } from '../narration/registry.ts'
 
 const CONVERSION: ConversionConfig = {
   target: 'draft-2020-12',

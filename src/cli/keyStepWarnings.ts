@@ -1,7 +1,7 @@
 import { unreachedKeyStepWarnings } from '../engine/record/keySteps.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { getLoadedProtocol } from '../protocols/registry.ts'
+import { getLoadedProtocol } from '../narration/registry.ts'
 
 /**
  * Key steps are not checked in longer runs. The check needs a recording of every step, and recording is much slower

@@ -1,4 +1,4 @@
-import type { AnyProtocol } from '../protocols/registry.ts'
+import type { AnyProtocol } from '../narration/registry.ts'
 import { resetProgressWatchdog } from './progressWatchdog.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { simulate } from '../engine/run/simulation.ts'
 import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
-import { getLoadedProtocol } from '../protocols/registry.ts'
+import { getLoadedProtocol } from '../narration/registry.ts'
 import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { printRunResult } from './output.ts'
 import { loadScenarioFromText, warnOfUserCode } from './portable/loadScenario.ts'

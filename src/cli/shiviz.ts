@@ -1,5 +1,5 @@
 import { createShivizLog } from '../engine/logical-time/shivizLog.ts'
-import { getLoadedProtocol } from '../protocols/registry.ts'
+import { getLoadedProtocol } from '../narration/registry.ts'
 import { writeStdout } from './output.ts'
 import { InputError } from './portable/inputError.ts'
 import { loadScenarioFromText } from './portable/loadScenario.ts'

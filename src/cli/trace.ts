@@ -1,6 +1,6 @@
 import { StepStream } from '../engine/record/stepStream.ts'
 import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
-import { getLoadedProtocol } from '../protocols/registry.ts'
+import { getLoadedProtocol } from '../narration/registry.ts'
 import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { JsonLineWriter, printRunResult } from './output.ts'
 import { loadScenarioFromText, warnOfUserCode } from './portable/loadScenario.ts'

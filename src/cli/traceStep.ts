@@ -10,7 +10,7 @@ import {
 } from '../engine/record/step.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { TraceStep } from '../libraryTypes.ts'
-import type { AnyProtocol } from '../protocols/registry.ts'
+import type { AnyProtocol } from '../narration/registry.ts'
 
 /** The fields of a sent message that are printed in the trace line of the step that sent it. */
 type SentMessage = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_us'>

@@ -1,5 +1,5 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import type { AnyProtocol } from './registry.ts'
+import type { AnyProtocol } from '../narration/registry.ts'
 
 /** The maximum number of initial nodes. Creating more would block the page for seconds. */
 const MAX_NODES = 100_000

@@ -5,7 +5,7 @@ import type { Recording } from '../engine/record/recording.ts'
 import { propertySuiteOf } from '../engine/run/protocol.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../engine/text/plural.ts'
-import type { AnyProtocol } from '../protocols/registry.ts'
+import type { AnyProtocol } from '../narration/registry.ts'
 
 const LIST = new Intl.ListFormat('en-US')
 

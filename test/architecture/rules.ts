@@ -7,6 +7,9 @@ export const layers = [
   'engine',
   'sandbox',
   'protocols',
+  'narration',
+  'upgrade',
+  'loading',
   'experiments',
   'scene',
   'store',
@@ -30,19 +33,25 @@ export const layerOf = (path: string) =>
  */
 const folderOf = (path: string) => /^src\/[^/]+\/([^/]+)\//.exec(path)?.[1]
 
+/** The layers that turn a scenario into a narrated run. */
+const CORE = ['loading', 'upgrade', 'narration', 'protocols', 'engine'] as const
+
 /** The layers that each layer may import from, including itself. */
 export const mayImport: Record<Layer, readonly Layer[]> = {
   engine: ['engine'],
   sandbox: ['sandbox', 'engine'],
   protocols: ['protocols', 'sandbox', 'engine'],
-  experiments: ['experiments', 'protocols', 'engine'],
-  scene: ['scene', 'protocols', 'engine'],
-  store: ['store', 'scene', 'protocols', 'engine'],
-  ui: ['ui', 'store', 'scene', 'protocols', 'engine'],
-  features: ['features', 'ui', 'store', 'scene', 'protocols', 'engine'],
-  labs: ['labs', 'features', 'ui', 'store', 'scene', 'experiments', 'protocols', 'sandbox', 'engine'],
+  narration: ['narration', 'protocols', 'engine'],
+  upgrade: ['upgrade', 'narration', 'protocols', 'engine'],
+  loading: CORE,
+  experiments: ['experiments', ...CORE],
+  scene: ['scene', 'narration', 'protocols', 'engine'],
+  store: ['store', 'scene', ...CORE],
+  ui: ['ui', 'store', 'scene', 'narration', 'protocols', 'engine'],
+  features: ['features', 'ui', 'store', 'scene', ...CORE],
+  labs: ['labs', 'features', 'ui', 'store', 'scene', 'experiments', 'sandbox', ...CORE],
   app: layers,
-  cli: ['cli', 'experiments', 'protocols', 'engine'],
+  cli: ['cli', 'experiments', ...CORE],
 }
 
 export const importsOnlyLayersBelow =
@@ -81,6 +90,7 @@ const keepsFoldersApart =
   }
 
 export const keepsProtocolsApart = keepsFoldersApart('protocols')
+export const keepsNarrationsApart = keepsFoldersApart('narration')
 export const keepsLabsApart = keepsFoldersApart('labs')
 
 export const importsOnlyProtocolTypes: Rule = (edge) =>

@@ -3,8 +3,8 @@ import type { HandlerContext } from '../../src/engine/kernel/role.ts'
 import type { UserOperation, World } from '../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { narratedQuorumProtocol } from '../../src/narration/quorum/protocol.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../../src/protocols/quorum/messages.ts'
-import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
 
 /** A system state, as a simple search stores it. */
 interface BaselineState {
@@ -50,7 +50,7 @@ function runHandler(state: BaselineState, self: string, config: unknown, handle:
       }),
     reply: (id, result) => {
       const returned = { ...(operations[id - 1] as UserOperation), returned_us: logicalTime(), result }
-      const judgement = quorumProtocol.checking?.evaluateResult?.(returned, worldOf(next, config))
+      const judgement = narratedQuorumProtocol.checking?.evaluateResult?.(returned, worldOf(next, config))
       operations[id - 1] = { ...returned, judgement }
     },
     stop: () => {},
@@ -72,13 +72,13 @@ export function runBaselineSearch(
   maxStates: number,
 ): { outcome: 'holds' | 'violated' | 'bounded'; states: number } {
   const { config, actions } = scenario
-  const { suite } = quorumProtocol
+  const { suite } = narratedQuorumProtocol
   const property = suite.properties.find(({ name }) => name === propertyName)
   if (property === undefined) throw new Error(`Unknown invariant: ${propertyName}`)
-  const behavior = quorumProtocol.behavior(scenario)
-  const { kernel } = new ScenarioRun(quorumProtocol, scenario)
+  const behavior = narratedQuorumProtocol.behavior(scenario)
+  const { kernel } = new ScenarioRun(narratedQuorumProtocol, scenario)
   const commands = actions
-    .flatMap((action) => [...quorumProtocol.instructions(action, kernel, scenario)])
+    .flatMap((action) => [...narratedQuorumProtocol.instructions(action, kernel, scenario)])
     .filter((instruction) => instruction.do === 'command')
 
   function* successorsOf(state: BaselineState): Generator<BaselineState> {

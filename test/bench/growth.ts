@@ -2,7 +2,7 @@ import { Recorder } from '../../src/engine/record/recorder.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../src/narration/chord/protocol.ts'
 import { createBaselineHoldLoop } from './baseline.ts'
 import { cpu_ns, measureCpuPerEvent } from './measure.ts'
 
@@ -22,7 +22,7 @@ function ringOf(nodes: number, actions: readonly object[], config: object = {}):
     config: { bits: 30, nodes: { count: nodes, placement: 'random' }, routing: 'finger', ...config },
     actions,
   }
-  const read = validateScenario(document, { chord: chordProtocol.format })
+  const read = validateScenario(document, { chord: narratedChordProtocol.format })
   if (!read.ok) throw new Error(read.faults[0]?.text)
   return read.scenario
 }
@@ -33,7 +33,7 @@ const HALF_FAILS = { do: 'failPart', percent: 50, seed: 2 }
 const MAX_RECORDED_STEPS = 100_000
 
 function recorded(scenario: Scenario): number {
-  const recorder = new Recorder(chordProtocol, scenario)
+  const recorder = new Recorder(narratedChordProtocol, scenario)
   recorder.advance(MAX_RECORDED_STEPS)
   return recorder.recording.length
 }
@@ -42,12 +42,12 @@ export const RING_WORKLOADS: readonly RingWorkload[] = [
   {
     name: 'one round of maintenance',
     sizes: [1e3, 1e4, 1e5],
-    run: (nodes) => simulate(chordProtocol, ringOf(nodes, [MAINTAIN]), { violations: false }).steps,
+    run: (nodes) => simulate(narratedChordProtocol, ringOf(nodes, [MAINTAIN]), { violations: false }).steps,
   },
   {
     name: 'half of the nodes fail',
     sizes: [1e3, 1e4, 1e5],
-    run: (nodes) => simulate(chordProtocol, ringOf(nodes, [HALF_FAILS]), { violations: false }).steps,
+    run: (nodes) => simulate(narratedChordProtocol, ringOf(nodes, [HALF_FAILS]), { violations: false }).steps,
   },
   {
     name: 'failures and maintenance, recorded',

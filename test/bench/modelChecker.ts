@@ -1,7 +1,7 @@
 import { loadScenarioFromText } from '../../src/cli/portable/loadScenario.ts'
 import { createModelCheckQuery } from '../../src/engine/checker/createQuery.ts'
 import { ModelChecker } from '../../src/engine/checker/modelChecker.ts'
-import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
+import { narratedQuorumProtocol } from '../../src/narration/quorum/protocol.ts'
 import { runBaselineSearch } from './baselineSearch.ts'
 import { cpu_ns, type NoteFigure } from './measure.ts'
 import {
@@ -36,7 +36,7 @@ export async function benchmarkTimeToVerdict(note: NoteFigure): Promise<void> {
   console.log('\nModel checker: CPU time to the verdict, against a search that stores each state as JSON')
   for (const model of MODELS) {
     const scenario = await loadScenarioFromText(formatQuorumScenario(model))
-    const query = () => createModelCheckQuery(quorumProtocol, scenario, 0, { property: QUORUM_MODEL_PROPERTY })
+    const query = () => createModelCheckQuery(narratedQuorumProtocol, scenario, 0, { property: QUORUM_MODEL_PROPERTY })
     const baseline = timeSearch(() => runBaselineSearch(scenario, QUORUM_MODEL_PROPERTY, MAX_BASELINE_STATES))
     const checker = timeSearch(() => new ModelChecker(query()).search())
     const isLowerBound = baseline.outcome === 'bounded'

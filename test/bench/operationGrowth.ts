@@ -4,7 +4,7 @@ import { Recorder } from '../../src/engine/record/recorder.ts'
 import { isRoutineStep } from '../../src/engine/record/step.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import { getLoadedProtocol, loadAllProtocols } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol, loadAllProtocols } from '../../src/narration/registry.ts'
 import { LONG_RUN_WORKLOADS } from '../support/longRuns.ts'
 import { measureCpuPerEvent, median } from './measure.ts'
 
@@ -25,7 +25,7 @@ function measureTasks(scenario: Scenario): Record<(typeof TASKS)[number], number
     recorder = new Recorder(protocol, scenario)
     recorder.advance(Number.POSITIVE_INFINITY)
   })
-  const causes = new CauseAnalyzer(recorder.recording, protocol.behavior(scenario))
+  const causes = new CauseAnalyzer(recorder.recording, protocol, scenario)
   const steps = recorder.recording.steps.filter((step) => !isRoutineStep(step)).slice(-QUESTIONS)
   const ask = () => {
     for (const step of steps) void [causes.trigger(step), causes.missed(step), causes.writers(step)]

@@ -7,7 +7,7 @@ import { findChromium } from '../../scripts/ensure-chromium.mjs'
 import { builtWebAppFolder } from '../../src/cli/installation.ts'
 import { createStaticFileHandler } from '../../src/cli/page.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { getLoadedProtocol, loadAllProtocols } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol, loadAllProtocols } from '../../src/narration/registry.ts'
 import { read } from '../support/scenarios.ts'
 import { median } from './measure.ts'
 

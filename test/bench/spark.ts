@@ -1,6 +1,6 @@
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import { getLoadedProtocol, loadAllProtocols } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol, loadAllProtocols } from '../../src/narration/registry.ts'
 import { publicScenario, read } from '../support/scenarios.ts'
 import { cpu_ns, median, type NoteFigure } from './measure.ts'
 

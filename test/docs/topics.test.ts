@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { findTopic, TOPICS } from '../../src/labs/topics.ts'
-import { getLoadedProtocol } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../src/narration/registry.ts'
 import { publicScenario, publicScenarioNames, publicText } from '../support/scenarios.ts'
 import { appPathsOf } from './support/appUrls.ts'
 import { codeOf, type Page, readPage, sectionOf, tokensOf } from './support/pages.ts'

@@ -1,4 +1,4 @@
-import { loadProtocol } from '../../src/protocols/registry.ts'
+import { loadProtocol } from '../../src/narration/registry.ts'
 import { publicScenario, publicScenarioNames } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { actions, forms } from './locators/manualActions.ts'

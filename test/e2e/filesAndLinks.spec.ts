@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { loadProtocol } from '../../src/protocols/registry.ts'
+import { loadProtocol } from '../../src/narration/registry.ts'
 import { parseLink } from '../../src/store/url/link.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { validationErrors } from '../support/scenarios.ts'

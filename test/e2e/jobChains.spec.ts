@@ -1,5 +1,5 @@
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
+import { narratedMapReduceProtocol } from '../../src/narration/mapreduce/protocol.ts'
 import { job } from './locators/mapreduce.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { seek } from './support/mapreduce.ts'
@@ -9,7 +9,7 @@ test('the figure follows a chain from job to job, and the sidebar lists the HDFS
   page,
 }) => {
   const model = await modelOf('mapreduce-pagerank')
-  const [first] = simulate(mapReduceProtocol, model.scenario).jobs
+  const [first] = simulate(narratedMapReduceProtocol, model.scenario).jobs
   const stepOf = (id: string) => model.findStep((step) => step.milestone?.id === id)
   const position = page.locator('[data-chain-position]')
   await open(page, '#/mapreduce/mapreduce-pagerank/0')

@@ -12,7 +12,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the causes or the effects of a step, as the pane lists them. */
 function explain({ protocol, scenario, recording }: RunModel, story: typeof traceCauses, step: number) {
-  const causes = new CauseAnalyzer(recording, protocol.behavior(scenario))
+  const causes = new CauseAnalyzer(recording, protocol, scenario)
   const run = { causes, recording, names: protocol, listing: protocol.listing(scenario) }
   return [...story(run, recording.step(step))].filter((link) => link !== undefined)
 }

@@ -5,7 +5,7 @@ import { Recorder } from '../../src/engine/record/recorder.ts'
 import { isRoutineStep, lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { eventNames } from '../../src/engine/run/eventNames.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { getLoadedProtocol } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../src/narration/registry.ts'
 import { publicScenario, shortScenarioNames } from '../support/scenarios.ts'
 
 // Each built-in scenario has two golden files, and each has its own update command, so that a rewording cannot hide

@@ -3,8 +3,8 @@ import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
+import { narratedChordProtocol } from '../../src/narration/chord/protocol.ts'
 import { CHORD_MAINTENANCE_PROCEDURES } from '../../src/protocols/chord/messages.ts'
-import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
 import { relay, relayScenario } from '../support/relay.ts'
 import { type Document, read } from '../support/scenarios.ts'
 
@@ -253,7 +253,7 @@ export const chordDocuments: fc.Arbitrary<Document> = fc
   }))
 
 export const chordScenarios: fc.Arbitrary<Scenario> = chordDocuments.map((document) =>
-  targetInFlightMessages(chordProtocol, read(document)),
+  targetInFlightMessages(narratedChordProtocol, read(document)),
 )
 
 function documentOf({ bits, nodes, keys }: Ring, actions: readonly Document[], version: Document = {}): Document {

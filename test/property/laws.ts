@@ -10,9 +10,9 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { parseScenario, serializeScenario, validateScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { narratedChordProtocol } from '../../src/narration/chord/protocol.ts'
+import { scenarioFormats } from '../../src/narration/registry.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
-import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
-import { scenarioFormats } from '../../src/protocols/registry.ts'
 import { inputCount } from '../support/inputCount.ts'
 import { accepts, type JsonSchema } from '../support/jsonSchema.ts'
 import { noopTestObserver } from '../support/kernel.ts'
@@ -455,7 +455,7 @@ const chordLaws: readonly Law[] = [
     200,
     ringsWithFailedNodes,
     (scenario) => {
-      const run = new ScenarioRun(chordProtocol, scenario)
+      const run = new ScenarioRun(narratedChordProtocol, scenario)
       const { nodes } = scenario.config as { nodes: readonly number[] }
       // The step limit assumes that in each lookup, each node queries each failed node at most once, with an answer, an
       // acknowledgment and a timeout.
@@ -476,7 +476,7 @@ const chordLaws: readonly Law[] = [
     80,
     chordScenarios,
     (scenario) => {
-      const { nodes, operations } = simulate(chordProtocol, scenario) as unknown as ChordResult
+      const { nodes, operations } = simulate(narratedChordProtocol, scenario) as unknown as ChordResult
       const known = new Set(nodes.map(({ id }) => id))
       for (const { owner, path, from, hops } of operations) {
         demand(path[0] === from, () => `the path ${path.join(' → ')} does not begin at ${from}`)
@@ -553,7 +553,7 @@ const formatLaws: readonly Law[] = [
       const result = validateScenario(document, scenarioFormats)
       if (result.ok) {
         demand(accepts(jsonSchema, document), () => 'accepted, but not by the JSON Schema')
-        new ScenarioRun(chordProtocol, result.scenario).toEnd(300)
+        new ScenarioRun(narratedChordProtocol, result.scenario).toEnd(300)
         return
       }
       demand(result.faults.length > 0, () => 'rejected without a validation error')
@@ -569,7 +569,7 @@ const formatLaws: readonly Law[] = [
 /** All laws that must hold for every scenario. */
 export const laws: readonly Law[] = [
   ...engineLaws('relay', relay, relayScenarios, relayBranchings, 100),
-  ...engineLaws('chord', chordProtocol, chordScenarios, chordBranchings, 80),
+  ...engineLaws('chord', narratedChordProtocol, chordScenarios, chordBranchings, 80),
   ...chordLaws,
   ...formatLaws,
 ]

@@ -3,8 +3,8 @@ import { encodeUtf8 } from '../../src/engine/input/utf8.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { narratedMapReduceProtocol } from '../../src/narration/mapreduce/protocol.ts'
 import type { MapReduceConfig } from '../../src/protocols/mapreduce/config.ts'
-import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {
   faultFreeJobs,
@@ -29,7 +29,7 @@ interface Result {
 }
 
 const run = (scenario: Scenario) => {
-  const result = simulate(mapReduceProtocol, scenario)
+  const result = simulate(narratedMapReduceProtocol, scenario)
   return { ...result, ...(result as unknown as Result) }
 }
 
@@ -113,13 +113,13 @@ export const mapReduceLaws: readonly Law[] = [
     mapReduceScenarios,
     (scenario) => {
       demand(
-        new ScenarioRun(mapReduceProtocol, scenario).toEnd(MAX_STEPS),
+        new ScenarioRun(narratedMapReduceProtocol, scenario).toEnd(MAX_STEPS),
         () => `the run has not ended after ${MAX_STEPS} steps`,
       )
     },
   ),
 
-  ...engineLaws('mapreduce', mapReduceProtocol, mapReduceScenarios, mapReduceBranchings, 24),
+  ...engineLaws('mapreduce', narratedMapReduceProtocol, mapReduceScenarios, mapReduceBranchings, 24),
 
   law('mapreduce: every line belongs to exactly one split, for any split size', 1000, splitTexts, (one) => {
     const data = encodeUtf8(one.text)
@@ -143,7 +143,7 @@ export const mapReduceLaws: readonly Law[] = [
     (scenario) => {
       // The only datanode with a block that is being appended to may be down. The remedy then names the node to
       // recover.
-      const { properties, blocks } = runWithRemedies(mapReduceProtocol, scenario, 3)
+      const { properties, blocks } = runWithRemedies(narratedMapReduceProtocol, scenario, 3)
       const violated = Object.keys(properties).filter((name) => properties[name] === 'violated')
       demandEqual(violated, [], 'the violated properties')
       const { length } = blocks as readonly unknown[]
@@ -151,7 +151,7 @@ export const mapReduceLaws: readonly Law[] = [
     },
   ),
 
-  ...engineLaws('hdfs', mapReduceProtocol, fileSystems, fileSystemBranchings, 12),
+  ...engineLaws('hdfs', narratedMapReduceProtocol, fileSystems, fileSystemBranchings, 12),
 
   law(
     'mapreduce: without failures, the output equals a direct count and the counters are consistent',
@@ -206,7 +206,7 @@ export const mapReduceLaws: readonly Law[] = [
     60,
     jobsWithUserActions,
     (scenario) => {
-      const result = runWithRemedies(mapReduceProtocol, scenario, 8) as unknown as Result
+      const result = runWithRemedies(narratedMapReduceProtocol, scenario, 8) as unknown as Result
       demand(result.status === 'done', () => `the job is ${result.status} without a reason`)
       demandRightOutput(scenario, result)
     },

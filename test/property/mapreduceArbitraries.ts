@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
+import { narratedMapReduceProtocol } from '../../src/narration/mapreduce/protocol.ts'
 import { type MapReduceConfig, workerConfigsOf } from '../../src/protocols/mapreduce/config.ts'
-import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {
   type ActionSeed,
@@ -138,7 +138,7 @@ const scenariosWith = (networks: fc.Arbitrary<unknown>) =>
     .map(({ config, byHand, network, seed }) => {
       const actions = byHand.map((item) => toUserAction(item, config))
       return targetInFlightMessages(
-        mapReduceProtocol,
+        narratedMapReduceProtocol,
         read(documentOf(config, [SUBMIT, ...actions], { seed, network })),
       )
     })

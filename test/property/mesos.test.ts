@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../src/narration/mesos/protocol.ts'
 import { findStuckMesosWork } from '../../src/protocols/mesos/stuck.ts'
 import { describeFailure } from './laws.ts'
 import { mesosLaws } from './mesos.ts'
@@ -28,7 +28,7 @@ describe('the same laws on a few clusters', () => {
 describe('the generated clusters meet the conditions of the laws', { tags: ['slow'] }, () => {
   const finishedRuns = (scenarios) =>
     fc.sample(scenarios, { numRuns: 12, seed: 1 }).map((scenario) => {
-      const run = new ScenarioRun(mesosProtocol, scenario)
+      const run = new ScenarioRun(narratedMesosProtocol, scenario)
       run.toEnd()
       return run.kernel
     })
@@ -36,7 +36,7 @@ describe('the generated clusters meet the conditions of the laws', { tags: ['slo
   test('most fault-free clusters have no endless task', () => {
     const results = fc
       .sample(faultFreeClusters, { numRuns: 12, seed: 1 })
-      .map((scenario) => simulate(mesosProtocol, scenario))
+      .map((scenario) => simulate(narratedMesosProtocol, scenario))
     const finite = results.filter(({ tasks }) => tasks.length > 0 && tasks.every(({ state }) => state !== 'running'))
     expect(finite.length).toBeGreaterThanOrEqual(6)
   })

@@ -5,12 +5,12 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { parseScenario, serializeScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { narratedMesosProtocol } from '../../src/narration/mesos/protocol.ts'
+import { scenarioFormats } from '../../src/narration/registry.ts'
 import { leadingMasterState } from '../../src/protocols/mesos/leader.ts'
-import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
 import { type Resources, resourcesFit, sumResources } from '../../src/protocols/mesos/resources.ts'
 import type { FrameworkState, MesosNodeState, MesosTaskAttempt } from '../../src/protocols/mesos/state.ts'
 import { findStuckMesosWork } from '../../src/protocols/mesos/stuck.ts'
-import { scenarioFormats } from '../../src/protocols/registry.ts'
 import { recorded } from '../support/scenarios.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {
@@ -50,9 +50,9 @@ interface Result {
 
 /** Returns the result of a run. Throws if the run does not end. */
 function resultOf(scenario: Scenario): Result {
-  const run = new ScenarioRun(mesosProtocol, scenario)
+  const run = new ScenarioRun(narratedMesosProtocol, scenario)
   demand(run.toEnd(MAX_STEPS), () => `the run has not ended after ${MAX_STEPS} steps`)
-  return simulate(mesosProtocol, scenario) as unknown as Result
+  return simulate(narratedMesosProtocol, scenario) as unknown as Result
 }
 
 /**
@@ -143,7 +143,7 @@ function findDisagreements(world: World<MesosNodeState>): string[] {
 }
 
 export const mesosLaws: readonly Law[] = [
-  ...engineLaws('mesos', mesosProtocol, mesosScenarios, mesosBranchings, 20),
+  ...engineLaws('mesos', narratedMesosProtocol, mesosScenarios, mesosBranchings, 20),
 
   law('mesos: a serialized scenario parses to the same scenario', 100, mesosScenarios, (scenario) => {
     const again = parseScenario(serializeScenario(scenario), scenarioFormats)
@@ -158,7 +158,7 @@ export const mesosLaws: readonly Law[] = [
     (document) => {
       const result = parseScenario(JSON.stringify(document), scenarioFormats)
       if (result.ok)
-        demand(new ScenarioRun(mesosProtocol, result.scenario).toEnd(MAX_STEPS), () => 'its run does not end')
+        demand(new ScenarioRun(narratedMesosProtocol, result.scenario).toEnd(MAX_STEPS), () => 'its run does not end')
       else
         demand(
           result.faults.every(({ text }) => text !== ''),
@@ -172,7 +172,7 @@ export const mesosLaws: readonly Law[] = [
     400,
     mesosScenarios,
     (scenario) => {
-      const run = new ScenarioRun(mesosProtocol, scenario)
+      const run = new ScenarioRun(narratedMesosProtocol, scenario)
       demand(run.toEnd(MAX_STEPS), () => `the run has not ended after ${MAX_STEPS} steps`)
     },
   ),
@@ -182,7 +182,7 @@ export const mesosLaws: readonly Law[] = [
     200,
     mesosScenarios,
     (scenario) => {
-      const run = new ScenarioRun(mesosProtocol, scenario)
+      const run = new ScenarioRun(narratedMesosProtocol, scenario)
       demandEqual(findAccountingErrors(run.kernel), [], 'the violations at the start and the empty list')
       while (run.step())
         demandEqual(
@@ -198,7 +198,7 @@ export const mesosLaws: readonly Law[] = [
     150,
     mesosScenarios,
     (scenario) => {
-      const run = new ScenarioRun(mesosProtocol, scenario)
+      const run = new ScenarioRun(narratedMesosProtocol, scenario)
       while (run.step())
         demandEqual(
           findInconsistencies(run.kernel),
@@ -213,7 +213,7 @@ export const mesosLaws: readonly Law[] = [
     150,
     repairedClusters,
     (scenario) => {
-      const run = new ScenarioRun(mesosProtocol, scenario)
+      const run = new ScenarioRun(narratedMesosProtocol, scenario)
       demand(run.toEnd(MAX_STEPS), () => `the run has not ended after ${MAX_STEPS} steps`)
       const { kernel } = run
       // A user action with `at_step` may happen after the repair actions.
@@ -224,8 +224,8 @@ export const mesosLaws: readonly Law[] = [
   ),
 
   law('mesos: NoAgentOverCapacity and OneOfferAtATime hold at every step', 100, mesosScenarios, (scenario) => {
-    const always = mesosProtocol.suite.properties.map(({ kind }) => kind === 'always')
-    for (const { index, verdicts } of recorded(mesosProtocol, scenario).steps) {
+    const always = narratedMesosProtocol.suite.properties.map(({ kind }) => kind === 'always')
+    for (const { index, verdicts } of recorded(narratedMesosProtocol, scenario).steps) {
       demand(
         verdicts.every((verdict, i) => outcomeOfVerdict(verdict) !== 'violated' || !always[i]),
         () => `violated at step ${index}`,
@@ -271,7 +271,7 @@ export const mesosLaws: readonly Law[] = [
     60,
     faultyClusters,
     (scenario) => {
-      const run = new ScenarioRun(mesosProtocol, scenario)
+      const run = new ScenarioRun(narratedMesosProtocol, scenario)
       run.toEnd()
       const { kernel } = run
       const tasksOf = (framework: string) => (kernel.state(framework) as FrameworkState | undefined)?.tasks ?? {}
@@ -309,7 +309,9 @@ export const mesosLaws: readonly Law[] = [
     12,
     faultyClusters,
     (scenario) => {
-      const { tasks, stuck } = runWithRemedies(mesosProtocol, scenario, 12) as unknown as Result & { stuck: unknown[] }
+      const { tasks, stuck } = runWithRemedies(narratedMesosProtocol, scenario, 12) as unknown as Result & {
+        stuck: unknown[]
+      }
       const waiting = tasks.filter(({ state }) => state === 'waiting' || state === 'staging')
       demand(waiting.length === 0 || stuck.length > 0, () => `no reason is reported for ${JSON.stringify(waiting)}`)
     },

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
-import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../src/narration/mesos/protocol.ts'
 import type { MesosConfig } from '../../src/protocols/mesos/scenario/config.ts'
 import { mesosMasterNames } from '../../src/protocols/mesos/state.ts'
 import { type Document, read } from '../support/scenarios.ts'
@@ -164,7 +164,7 @@ const scenariosOn = (
     })
     .map(({ config, drafts, interventions, network: net, seed: one }) =>
       targetInFlightMessages(
-        mesosProtocol,
+        narratedMesosProtocol,
         read({
           schema: 'clusterscope/1',
           lab: 'mesos',
@@ -211,7 +211,7 @@ export const faultyClusters: fc.Arbitrary<Scenario> = fc
       { do: 'partition', groups: twoGroups(names, a), at_step },
       { ...messageFaultAction(0, a, 0), do: 'drop', at_step },
     ]
-    return targetInFlightMessages(mesosProtocol, {
+    return targetInFlightMessages(narratedMesosProtocol, {
       ...scenario,
       actions: [actions[fault] as unknown as ScenarioAction],
     })

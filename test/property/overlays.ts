@@ -5,8 +5,8 @@ import { findPseudocodeLine } from '../../src/engine/record/narrate.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
+import { narratedOverlayProtocol } from '../../src/narration/overlays/protocol.ts'
 import { OVERLAY_NAMES } from '../../src/protocols/overlays/config.ts'
-import { overlayProtocol } from '../../src/protocols/overlays/protocol.ts'
 import { overlayResult, overlayScenario, responsibleFor } from '../support/overlays.ts'
 import { law } from './laws.ts'
 
@@ -135,18 +135,18 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
         ...more,
         network: { ...more.network, loss: 0.1, duplication: 0.1 },
       })
-      const recorder = new Recorder(overlayProtocol, scenario)
+      const recorder = new Recorder(narratedOverlayProtocol, scenario)
       assert.ok(recorder.advance(50_000))
-      assert.deepEqual(recorder.result(), simulate(overlayProtocol, scenario))
+      assert.deepEqual(recorder.result(), simulate(narratedOverlayProtocol, scenario))
       const { recording } = recorder
       for (const step of recording.steps) {
         assert.deepEqual(
           step.verdicts.map(outcomeOfVerdict),
-          overlayProtocol.suite.check(recording.frame(step.index)).map(outcomeOfVerdict),
+          narratedOverlayProtocol.suite.check(recording.frame(step.index)).map(outcomeOfVerdict),
         )
         if (!['message', 'command', 'timer'].includes(step.kind)) continue
         for (const { line = lastPseudocodeLineId(step) } of [{}, ...step.notes])
-          assert.ok(findPseudocodeLine(overlayProtocol.listing(scenario), line), `step ${step.index}: ${line}`)
+          assert.ok(findPseudocodeLine(narratedOverlayProtocol.listing(scenario), line), `step ${step.index}: ${line}`)
       }
     },
   ),

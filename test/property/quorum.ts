@@ -1,7 +1,7 @@
 import { checkLinearizability, type HistoryEntry } from '../../src/engine/linearizability/checkLinearizability.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
+import { narratedQuorumProtocol } from '../../src/narration/quorum/protocol.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
-import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {
   calmScenarios,
@@ -31,7 +31,7 @@ interface Result {
 }
 
 const run = (scenario: Parameters<typeof simulate>[1]) => {
-  const result = simulate(quorumProtocol, scenario)
+  const result = simulate(narratedQuorumProtocol, scenario)
   return { ...result, ...(result as unknown as Result) }
 }
 
@@ -79,7 +79,7 @@ function isLinearizable(left: readonly HistoryEntry[], value: string | null = nu
 }
 
 export const quorumLaws: readonly Law[] = [
-  ...engineLaws('quorum', quorumProtocol, quorumScenarios, quorumBranchings, 60),
+  ...engineLaws('quorum', narratedQuorumProtocol, quorumScenarios, quorumBranchings, 60),
 
   law(
     'quorum: with W + R > N, no get is stale despite message loss, delay, duplication and crashes',

@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import type { HistoryEntry } from '../../src/engine/linearizability/checkLinearizability.ts'
 import { codeVariantOf } from '../../src/engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
+import { narratedQuorumProtocol } from '../../src/narration/quorum/protocol.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
-import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
 import { createQuorumSettings } from '../../src/protocols/quorum/settings.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {
@@ -217,7 +217,10 @@ const scenariosOn = (
       // Periodic anti-entropy continues while a message is delayed. With heavy-tailed latency this can take hours, so
       // limit the run.
       const end = policies.antiEntropy_s === undefined ? {} : { until_ms: 500 }
-      return targetInFlightMessages(quorumProtocol, withChosenReplicas({ ...document, network, seed, ...end }, drafts))
+      return targetInFlightMessages(
+        narratedQuorumProtocol,
+        withChosenReplicas({ ...document, network, seed, ...end }, drafts),
+      )
     })
 
 /** Scenarios with any mix of loss, duplication, replica and client crashes, clock skew, lost disks and user actions. */

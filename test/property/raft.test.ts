@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { RandomStream } from '../../src/engine/kernel/random.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
-import { raftProtocol } from '../../src/protocols/raft/protocol.ts'
+import { narratedRaftProtocol } from '../../src/narration/raft/protocol.ts'
 import { raftScenario } from '../support/raft.ts'
 import { recorded } from '../support/scenarios.ts'
 
@@ -59,9 +59,9 @@ function chaosScenario(seed, config, without = [], length = 90) {
 
 /** Checks the five safety properties after every event, and linearizability at the end. */
 function runAndCheck(scenario) {
-  const run = new ScenarioRun(raftProtocol, scenario)
-  const safetyProperties = raftProtocol.suite.properties.slice(0, 5).map(({ name }) => name)
-  const brokenOf = (names) => names.find((name) => !raftProtocol.suite.checkProperty(run.kernel, name).holds)
+  const run = new ScenarioRun(narratedRaftProtocol, scenario)
+  const safetyProperties = narratedRaftProtocol.suite.properties.slice(0, 5).map(({ name }) => name)
+  const brokenOf = (names) => names.find((name) => !narratedRaftProtocol.suite.checkProperty(run.kernel, name).holds)
   let broken: string | undefined
   while (broken === undefined && run.step()) broken = brokenOf(safetyProperties)
   return { broken: broken ?? brokenOf(['Linearizable']), kernel: run.kernel }
@@ -105,9 +105,9 @@ test.each(['vote.once', 'vote.complete'])('the same random faults break Raft wit
 test('a recorded run with random faults has the same result as an unrecorded run', () => {
   const law = fc.property(fc.nat(), configs, (seed, config) => {
     const scenario = chaosScenario(seed, config, [], 30)
-    const recording = recorded(raftProtocol, scenario)
-    expect(raftProtocol.result(recording.frame(recording.length))).toEqual(
-      raftProtocol.result(runAndCheck(scenario).kernel),
+    const recording = recorded(narratedRaftProtocol, scenario)
+    expect(narratedRaftProtocol.result(recording.frame(recording.length))).toEqual(
+      narratedRaftProtocol.result(runAndCheck(scenario).kernel),
     )
   })
   fc.assert(law, { numRuns: 4, endOnFailure: true })

@@ -5,7 +5,7 @@ import type { World } from '../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../src/narration/mesos/protocol.ts'
 import { type Resources, resourcesFit, sumResources } from '../../src/protocols/mesos/resources.ts'
 import type { MesosConfig, SchedulerArchitecture } from '../../src/protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../src/protocols/mesos/scenario/specs.ts'
@@ -52,7 +52,7 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       40,
       withScheduler(scheduler, mesosScenarios),
       (scenario) => {
-        const run = new ScenarioRun(mesosProtocol, scenario)
+        const run = new ScenarioRun(narratedMesosProtocol, scenario)
         while (run.kernel.steps < MAX_STEPS && run.step())
           demandEqual(findInconsistencies(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
         demand(run.kernel.steps < MAX_STEPS, () => 'the run goes on')
@@ -63,8 +63,8 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       15,
       withScheduler(scheduler, mesosScenarios),
       (scenario) => {
-        for (const { index, verdicts } of recorded(mesosProtocol, scenario).steps) {
-          const broken = mesosProtocol.suite.properties.find(
+        for (const { index, verdicts } of recorded(narratedMesosProtocol, scenario).steps) {
+          const broken = narratedMesosProtocol.suite.properties.find(
             ({ kind }, i) => kind === 'always' && outcomeOfVerdict(verdicts[i] as PropertyVerdict) === 'violated',
           )
           demand(broken === undefined, () => `${broken?.name} is violated at step ${index}`)
@@ -81,7 +81,7 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
         const names = (all: readonly { name: string }[]) => all.map(({ name }) => name)
         const owners = divideAgentsAmongFrameworks(names(machines), names(frameworks))
         const mayUse = (framework: string, agent: string) => scheduler !== 'static' || owners[agent] === framework
-        const { tasks } = simulate(mesosProtocol, scenario) as unknown as {
+        const { tasks } = simulate(narratedMesosProtocol, scenario) as unknown as {
           tasks: readonly ({ framework: string; state: string; ended_us: number | null } & Resources)[]
         }
         if (tasks.some(({ state, ended_us }) => state === 'running' && ended_us === null)) return

@@ -3,15 +3,16 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { propertyOutcomesByName } from '../../src/engine/run/runFacts.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord, scenarioForSubprotocol } from '../../src/protocols/stack/parts.ts'
-import { wholeStackProtocol } from '../../src/protocols/stack/protocol.ts'
+import { NARRATED_LAYERS } from '../../src/narration/stack/layers.ts'
+import { narratedWholeStackProtocol } from '../../src/narration/stack/protocol.ts'
+import { ringIdOfMachineOrWord, scenarioForSubprotocol } from '../../src/protocols/stack/parts.ts'
 import { publicScenario, publicText, read, validationErrors } from '../support/scenarios.ts'
 
 const faultFreeScenario = publicScenario('stack-word-count')
 let whole: ReturnType<typeof simulate>
 let pairs: [string, number][]
 beforeAll(() => {
-  whole = simulate(wholeStackProtocol, faultFreeScenario)
+  whole = simulate(narratedWholeStackProtocol, faultFreeScenario)
   pairs = whole.parts.mapreduce.output.flatMap((file) => file.pairs)
 })
 
@@ -22,13 +23,13 @@ const edited = (change) => {
 }
 
 function expectCorrectAndRecovered(scenario) {
-  const run = new ScenarioRun(wholeStackProtocol, scenario)
+  const run = new ScenarioRun(narratedWholeStackProtocol, scenario)
   expect(run.toEnd(50_000)).toBe(true)
   const broken = Object.entries(
-    propertyOutcomesByName(wholeStackProtocol.suite, wholeStackProtocol.suite.check(run.kernel)),
+    propertyOutcomesByName(narratedWholeStackProtocol.suite, narratedWholeStackProtocol.suite.check(run.kernel)),
   ).filter(([, outcome]) => outcome !== 'holds')
   expect(broken).toEqual([])
-  const { gets, parts, machines } = wholeStackProtocol.result(run.kernel)
+  const { gets, parts, machines } = narratedWholeStackProtocol.result(run.kernel)
   expect(gets).toMatchObject([{ key: 'rose', count: 4 }])
   expect(parts.mapreduce.output).toEqual(whole.parts.mapreduce.output)
   // A finished job holds no resources.
@@ -83,10 +84,7 @@ test('a crash is also survived with 4 to 8 machines and varying delays, whether 
 describe('each layer gives the same result as when it runs alone', () => {
   const alone = (part, actions, config = {}) => {
     const scenario = scenarioForSubprotocol(faultFreeScenario, part)
-    return simulate(
-      PROTOCOLS_OF_LAYERS[part],
-      read({ ...scenario, config: { ...scenario.config, ...config }, actions }),
-    )
+    return simulate(NARRATED_LAYERS[part], read({ ...scenario, config: { ...scenario.config, ...config }, actions }))
   }
 
   test('MapReduce has the same output and counters, and every map task is data-local', () => {
@@ -130,7 +128,7 @@ test('the job waits while another framework holds all resources', () => {
     Object.assign(mesos.frameworks[0], { tasks: [{ cpus: 4, mem_gb: 8, duration_s: 20, count: 6 }] }),
   )
   const at = (until_ms) =>
-    simulate(wholeStackProtocol, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
+    simulate(narratedWholeStackProtocol, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
   expect([at(19_000), at(30_000)]).toEqual([0, 26])
 })
 
@@ -144,7 +142,7 @@ test('a run that cannot recover ends, even if a heartbeat is always in flight', 
     mapreduce.heartbeat_s = 1
     one.actions = ['w2', 'w3', 'w4'].map((node) => ({ do: 'crash', node }))
   })
-  expect(new ScenarioRun(wholeStackProtocol, read(busy)).toEnd(50_000)).toBe(true)
+  expect(new ScenarioRun(narratedWholeStackProtocol, read(busy)).toEnd(50_000)).toBe(true)
 })
 
 describe('the count is correct', { tags: ['slow'] }, () => {
@@ -180,7 +178,7 @@ describe('the count is correct', { tags: ['slow'] }, () => {
 
   test('for a job that takes minutes', () => {
     const long = edited((_, { mapreduce }) => Object.assign(mapreduce, { input: { text: 'a rose is\n'.repeat(200) } }))
-    expect(simulate(wholeStackProtocol, read(long)).gets).toMatchObject([{ count: 200 }])
+    expect(simulate(narratedWholeStackProtocol, read(long)).gets).toMatchObject([{ count: 200 }])
   })
 })
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { formatMigratedAction, migrateLegacyUserActions } from '../../src/protocols/migrateBranch.ts'
-import { getLoadedProtocol } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../src/narration/registry.ts'
+import { formatMigratedAction, migrateLegacyUserActions } from '../../src/upgrade/migrateBranch.ts'
 import { read, recorded, withPublicFiles } from '../support/scenarios.ts'
 import { folder } from './support.ts'
 

@@ -2,7 +2,7 @@ import type { Address } from '../../src/engine/kernel/role.ts'
 import { evaluateChallengeGoal } from '../../src/engine/run/goal.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
-import { type AnyProtocol, getLoadedProtocol } from '../../src/protocols/registry.ts'
+import { type AnyProtocol, getLoadedProtocol } from '../../src/narration/registry.ts'
 
 /** The extra fields of each variant of a node action that the page offers. */
 const ACTION_VARIANTS: Readonly<Record<string, readonly Readonly<Record<string, unknown>>[]>> = {

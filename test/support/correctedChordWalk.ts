@@ -1,12 +1,12 @@
 import { RandomStream } from '../../src/engine/kernel/random.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
+import { narratedChordProtocol } from '../../src/narration/chord/protocol.ts'
 import {
   analyzeChordRing,
   type ChordRingAnalysis,
   findPrincipalNodes,
 } from '../../src/protocols/chord/checks/ringSurvey.ts'
 import type { ChordMessage, ChordState } from '../../src/protocols/chord/messages.ts'
-import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
 import { successorListOf } from '../../src/protocols/chord/state.ts'
 import type { DhtId } from '../../src/protocols/dht/identifiers.ts'
 import { chordScenario } from './scenarios.ts'
@@ -37,7 +37,7 @@ export function runCorrectedChordWalk(seed: number, steps: number): RandomWalkRe
   const random = new RandomStream(seed, 'workload')
   const nodes = [5, 9, 17, 30, 41, 55, 70, 90]
   const run = new ScenarioRun(
-    chordProtocol,
+    narratedChordProtocol,
     chordScenario([], {
       seed,
       network: { latency_ms: { kind: 'uniform', min: 1, max: 20 } },
@@ -75,8 +75,8 @@ export function runCorrectedChordWalk(seed: number, steps: number): RandomWalkRe
   while (kernel.steps < steps) {
     if (kernel.pending === 0 || random.below(4) === 0) act(analyzeChordRing(kernel))
     else kernel.step()
-    const verdicts = chordProtocol.suite.check(kernel)
-    const broken = chordProtocol.suite.properties.find(
+    const verdicts = narratedChordProtocol.suite.check(kernel)
+    const broken = narratedChordProtocol.suite.properties.find(
       ({ name }, i) => INVARIANTS.includes(name) && verdicts[i]?.holds === false,
     )
     if (broken !== undefined) {

@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path'
 import { inject } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { narratedMapReduceProtocol } from '../../src/narration/mapreduce/protocol.ts'
 import { createHadoopStreamingFiles } from '../../src/protocols/mapreduce/hadoop-export/bundle.ts'
-import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
 
 /** A folder into which jobs are exported. */
 export interface JobFolder {
@@ -89,7 +89,7 @@ export const runPipe = (scenario: Scenario) => withExportedJob(scenario, ({ run 
 
 /** The output files of a simulated job, concatenated; undefined if the job fails. */
 export function simulatedOutput(scenario: Scenario): string | undefined {
-  const { status, output } = simulate(mapReduceProtocol, scenario) as unknown as {
+  const { status, output } = simulate(narratedMapReduceProtocol, scenario) as unknown as {
     status: string
     output: { pairs: [string, string | number][] }[]
   }

@@ -1,5 +1,5 @@
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { overlayProtocol } from '../../src/protocols/overlays/protocol.ts'
+import { narratedOverlayProtocol } from '../../src/narration/overlays/protocol.ts'
 import { read } from './scenarios.ts'
 
 export const overlayDocument = (config, actions = [], more = {}) => ({
@@ -14,7 +14,7 @@ export const overlayDocument = (config, actions = [], more = {}) => ({
 export const overlayScenario = (...parts) => read(overlayDocument(...parts))
 
 export function overlayResult(...parts) {
-  const result = simulate(overlayProtocol, overlayScenario(...parts))
+  const result = simulate(narratedOverlayProtocol, overlayScenario(...parts))
   const violated = Object.keys(result.properties).filter((name) => result.properties[name] === 'violated')
   return { ...result, violated, node: (id) => result.nodes.find((node) => node.id === id) }
 }

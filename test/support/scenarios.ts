@@ -9,10 +9,10 @@ import { simulate } from '../../src/engine/run/simulation.ts'
 import { parseScenario, validateScenario } from '../../src/engine/scenario/parse.ts'
 import { type Scenario, withScenarioFiles } from '../../src/engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../src/engine/scenario/validationError.ts'
+import { narratedChordProtocol } from '../../src/narration/chord/protocol.ts'
+import { scenarioFormats } from '../../src/narration/registry.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
-import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
 import { loadSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
-import { scenarioFormats } from '../../src/protocols/registry.ts'
 
 // Some scenarios define their own functions, so load the interpreter first, as the page does.
 await loadSandbox()
@@ -97,11 +97,11 @@ export function recorded<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: S
   return recorder.recording
 }
 
-export const recordedChord = (scenario: Scenario) => recorded(chordProtocol, scenario)
+export const recordedChord = (scenario: Scenario) => recorded(narratedChordProtocol, scenario)
 
 /** Runs a Chord scenario without recording, to its end or for `steps` steps. */
 export function chordRun(scenario: Scenario, steps = Number.POSITIVE_INFINITY) {
-  const run = new ScenarioRun(chordProtocol, scenario)
+  const run = new ScenarioRun(narratedChordProtocol, scenario)
   run.toEnd(steps)
   return run
 }
@@ -122,7 +122,7 @@ export interface ChordResult {
 }
 
 export function chordResult(scenario: Scenario) {
-  const result = simulate(chordProtocol, scenario)
+  const result = simulate(narratedChordProtocol, scenario)
   const { nodes, operations } = result as unknown as ChordResult
   const node = (id: number) => {
     const found = nodes.find((node) => node.id === id)

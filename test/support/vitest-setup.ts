@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import fc from 'fast-check'
 import { vi } from 'vitest'
-import { loadAllProtocols } from '../../src/protocols/registry.ts'
+import { loadAllProtocols } from '../../src/narration/registry.ts'
 import { connectStores } from '../../src/store/connectStores.ts'
 
 // A fixed seed gives the same cases in every run, so a failure reproduces on every machine. Set FUZZ_SEED to try other

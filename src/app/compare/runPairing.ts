@@ -1,7 +1,7 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../../protocols/registry.ts'
+import type { AnyProtocol } from '../../narration/registry.ts'
 import { alignRuns, type SharedTimelineOfRuns } from '../../scene/timeline/runAlignment.ts'
 import { longestCommonSubsequence, type MatchedIndexes } from './longestCommonSubsequence.ts'
 

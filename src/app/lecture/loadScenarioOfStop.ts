@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../narration/registry.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
 

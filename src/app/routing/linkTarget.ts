@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import type { Lab, LabWithContents } from '../../labs/lab.ts'
-import { loadProtocol } from '../../protocols/registry.ts'
+import { loadProtocol } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import type { ProtocolLayerView } from '../../store/layerLens.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'

@@ -9,8 +9,8 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import type { LabPageEntry } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
-import { readScenario } from '../../protocols/readScenario.ts'
-import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
+import { readScenario } from '../../loading/readScenario.ts'
+import { loadProtocol, scenarioFormats } from '../../narration/registry.ts'
 import { readTextFile } from '../../store/loading/readTextFile.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
@@ -180,7 +180,7 @@ async function openStoredScenario(written: Scenario, isCurrent: () => boolean): 
 
 async function migrate(written: Scenario): Promise<{ scenario: Scenario; lines: string[] } | undefined> {
   if (written.actions.every(({ at_step }) => at_step === undefined)) return undefined
-  const { migrateLegacyUserActions, formatMigratedAction } = await import('../../protocols/migrateBranch.ts')
+  const { migrateLegacyUserActions, formatMigratedAction } = await import('../../upgrade/migrateBranch.ts')
   const { scenario, migrated } = await migrateLegacyUserActions(written)
   return { scenario: await markSavedBranch(scenario), lines: migrated.map(formatMigratedAction) }
 }

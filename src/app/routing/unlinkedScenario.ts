@@ -1,6 +1,6 @@
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
-import { scenarioFormats } from '../../protocols/registry.ts'
+import { scenarioFormats } from '../../narration/registry.ts'
 import { DraftStore } from '../../store/drafts/DraftStore.ts'
 import { isEmbedded, isLecturePreview } from '../../store/embedded.ts'
 import { showInfoNotice } from '../../store/notices.ts'

@@ -1,5 +1,5 @@
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import { findScenarioWarnings } from '../../protocols/scenarioWarnings.ts'
+import { findScenarioWarnings } from '../../loading/scenarioWarnings.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import type { BranchTree } from '../../store/session/branchTree.ts'
 import { useSession } from '../../store/session/session.ts'

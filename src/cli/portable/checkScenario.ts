@@ -9,7 +9,7 @@ import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
-import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../narration/registry.ts'
 import { availableHeapMegabytes, createHeapGuard } from './heapLimit.ts'
 import { InputError } from './inputError.ts'
 

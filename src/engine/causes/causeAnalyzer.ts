@@ -1,9 +1,11 @@
-import type { Address, Behavior, StepNote } from '../kernel/role.ts'
+import type { Address, StepNote } from '../kernel/role.ts'
 import { isSameData } from '../record/difference.ts'
 import { produceNextState } from '../record/draft.ts'
 import { lastIndexAtMost, type Recording } from '../record/recording.ts'
-import { type HandlerInvocation, rerunHandler } from '../record/rerunExplainer.ts'
+import { type HandlerInvocation, HandlerRerunExplainer } from '../record/rerunExplainer.ts'
 import { isRoutineStep, type MessageRecord, type Step, stateChangesOf } from '../record/step.ts'
+import type { Protocol } from '../run/protocol.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import {
   createReadTrackingCopy,
   removeOverwrittenReads,
@@ -62,15 +64,19 @@ const MAX_CANDIDATES = 12
  */
 export class CauseAnalyzer {
   readonly #recording: Recording<unknown>
-  readonly #behavior: Behavior<unknown, unknown, unknown, unknown>
+  readonly #handlers: HandlerRerunExplainer<unknown, unknown, unknown, unknown>
   readonly #writeIndex: StateWriteIndex
   /** For each step whose origin is known, the first step of its chain of messages and timers. */
   readonly #origins = new Map<number, number>()
   #faults: RunFaults | undefined
 
-  constructor(recording: Recording<unknown>, behavior: Behavior<unknown, unknown, unknown, unknown>) {
+  constructor(
+    recording: Recording<unknown>,
+    protocol: Protocol<unknown, unknown, unknown, unknown>,
+    scenario: Scenario,
+  ) {
     this.#recording = recording
-    this.#behavior = behavior
+    this.#handlers = new HandlerRerunExplainer(protocol, scenario)
     this.#writeIndex = new StateWriteIndex(recording)
   }
 
@@ -226,7 +232,7 @@ export class CauseAnalyzer {
     try {
       return produceNextState(
         state,
-        (draft) => void rerunHandler(this.#behavior, { kind: 'message', node: to, from, input: message }, draft),
+        (draft) => void this.#handlers.rerun({ kind: 'message', node: to, from, input: message }, draft),
       )
     } catch {
       return undefined
@@ -242,7 +248,7 @@ export class CauseAnalyzer {
     const { copy, reads } = createReadTrackingCopy(state)
     try {
       const sent: unknown[] = []
-      const notes = rerunHandler(this.#behavior, event, copy, (...message) => void sent.push(message))
+      const { notes } = this.#handlers.rerun(event, copy, (...message) => void sent.push(message))
       return { notes, sent, reads }
     } catch {
       return undefined

@@ -1,3 +1,4 @@
+import type { Fact } from '../kernel/fact.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import { noopObserver } from '../kernel/observer.ts'
@@ -112,14 +113,20 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
       if (says !== undefined) sentences.push(sentenceToText(says))
       if (milestone !== undefined) milestones.push(milestone)
     }
+    const narration = this.#protocol.narration?.facts
+    const mark = (fact: Fact, node: Address) => announce(narration?.mark(fact, node) ?? {})
+    const note = (fact: Fact, node: Address) => {
+      narration?.describe(fact, node).forEach(announce)
+      mark(fact, node)
+    }
     const ended = (_: MessageId, lost?: string) => lost !== undefined && sentences.push('the message is lost')
-    kernel.attach({ ...noopObserver<S>(), explain: announce, announce, ended })
+    kernel.attach({ ...noopObserver<S>(), note, noteDetail: note, explain: announce, announce, ended })
     for (const message of order) {
       run.add({ do: 'deliver', message, at_step: kernel.steps }, this.#scenario.actions.length)
       run.step()
       finds.push(sentences.splice(0).join('. '))
     }
-    kernel.attach({ ...noopObserver<S>(), announce })
+    kernel.attach({ ...noopObserver<S>(), note: mark, announce })
     const end = kernel.steps + MAX_STEPS
     while (!run.isSettled && kernel.steps < end && run.step());
     const suite = propertySuiteOf(this.#protocol, kernel)

@@ -1,7 +1,8 @@
+import type { Fact } from '../kernel/fact.ts'
 import type { Address, Behavior, HandlerContext, Role, Sentence, StepNote } from '../kernel/role.ts'
 import { kindOfHandlerInput } from '../run/eventNames.ts'
 import type { PseudocodeProcedure } from '../run/protocol.ts'
-import type { Subprotocol, SubprotocolContext, SubprotocolEnvelope } from './protocolPart.ts'
+import type { Subprotocol, SubprotocolContext, SubprotocolEnvelope, SubprotocolFact } from './protocolPart.ts'
 
 type AnyBehavior = Behavior<unknown, unknown, unknown, unknown>
 
@@ -51,7 +52,8 @@ function contextOf(
   part: Subprotocol,
   ctx: HandlerContext<SubprotocolEnvelope, unknown>,
 ): SubprotocolContext<unknown, unknown> {
-  const { explain, announce } = ctx
+  const { note, noteDetail, explain, announce } = ctx
+  const wrap = (fact: Fact): SubprotocolFact => ({ kind: 'inSubprotocol', part: part.name, fact })
   return {
     self: part.toLocal(ctx.self) as Address,
     send: (to, body) => ctx.send(part.toGlobal(to), { kind: kindOfHandlerInput(body), part: part.name, body }),
@@ -64,12 +66,14 @@ function contextOf(
     begin: (description) => ctx.begin(description),
     reply: (operation, result) => ctx.reply(operation, result),
     stop: () => ctx.stop(),
+    ...(note && { note: (fact) => note(wrap(fact)) }),
+    ...(noteDetail && { noteDetail: (fact) => noteDetail(wrap(fact)) }),
     ...(explain && { explain: (note) => explain(toGlobalNote(part, note)) }),
     ...(announce && { announce: (note) => announce(toGlobalNote(part, note)) }),
   }
 }
 
-function toGlobalNote<N extends StepNote>(part: Subprotocol, note: N): N {
+export function toGlobalNote<N extends StepNote>(part: Subprotocol, note: N): N {
   const { line, says, sends } = note
   const outerNode = (local: Address) => ({
     node: part.toGlobal(local),

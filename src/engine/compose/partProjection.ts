@@ -4,7 +4,13 @@ import { type NarrationLabels, narrateStep } from '../record/narrate.ts'
 import { RecordedStep, type StepExplainer } from '../record/recordedStep.ts'
 import { type OperationRecord, Recording } from '../record/recording.ts'
 import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../record/step.ts'
-import { type Subprotocol, type SubprotocolEnvelope, toSubprotocolOperation } from './protocolPart.ts'
+import type { StepReport } from '../record/stepReport.ts'
+import {
+  isSubprotocolFact,
+  type Subprotocol,
+  type SubprotocolEnvelope,
+  toSubprotocolOperation,
+} from './protocolPart.ts'
 
 /** Selects which subprotocol to display, in a run that combines several protocols. */
 export interface SubprotocolSelection {
@@ -85,12 +91,18 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
     return own
   }
 
-  notesOf(step: RecordedStep<unknown>): readonly StepNote[] {
+  reportOf(step: RecordedStep<unknown>): StepReport {
     const original = this.#whole.step(step.index) as Step<unknown>
-    if (!isEventOfOtherSubprotocol(step) || !step.isRoutine)
-      return original.notes.map((note) => toLocalNote(this.#part, note))
+    if (!isEventOfOtherSubprotocol(step) || !step.isRoutine) {
+      return {
+        facts: original.facts.flatMap((item) =>
+          isSubprotocolFact(item) && item.part === this.#part.name ? [item.fact] : [],
+        ),
+        notes: original.notes.map((note) => toLocalNote(this.#part, note)),
+      }
+    }
     const [first] = sentenceToText(narrateStep(original, this.#names)).split(/\.(?: |$)/)
-    return [{ routine: true, says: [`Meanwhile, in another layer: ${first}`] }]
+    return { facts: [], notes: [{ routine: true, says: [`Meanwhile, in another layer: ${first}`] }] }
   }
 
   #toLocal(address: Address): Address {

@@ -1,3 +1,4 @@
+import type { Fact } from '../kernel/fact.ts'
 import { createOperationSummarizer, putInInvocationOrder } from '../kernel/operationChanges.ts'
 import type { Address, HandlerContext } from '../kernel/role.ts'
 import type { UserOperation, World } from '../kernel/world.ts'
@@ -30,8 +31,17 @@ export interface SubprotocolEnvelope {
   readonly isHandover?: true
 }
 
+/** Wraps every fact that a subprotocol reports. */
+export interface SubprotocolFact extends Fact {
+  readonly kind: 'inSubprotocol'
+  readonly part: string
+  readonly fact: Fact
+}
+
+export const isSubprotocolFact = (fact: Fact): fact is SubprotocolFact => fact.kind === 'inSubprotocol'
+
 /** A handler context that can also send commands to the nodes of other subprotocols. */
-export interface SubprotocolContext<M, T> extends HandlerContext<M, T> {
+export interface SubprotocolContext<M, T, F = Fact> extends HandlerContext<M, T, F> {
   handOver(part: Subprotocol, to: Address, command: { readonly do: string }): void
 }
 

@@ -1,3 +1,4 @@
+import type { Fact } from './fact.ts'
 import type { Address, HandlerContext, OperationId, StepExplanation, StepNote, TimerId } from './role.ts'
 import type { Microseconds } from './time.ts'
 
@@ -17,6 +18,8 @@ export class KernelContext<M, T> implements HandlerContext<M, T> {
   self: Address = 0
   index = 0
   stopping = false
+  note: ((fact: Fact) => void) | undefined = undefined
+  noteDetail: ((fact: Fact) => void) | undefined = undefined
   explain: ((explanation: StepExplanation) => void) | undefined = undefined
   announce: ((note: StepNote) => void) | undefined = undefined
   readonly #kernel: KernelEffects<M, T>

@@ -1,4 +1,5 @@
 import type { NetworkPartition } from '../network/partition.ts'
+import type { Fact } from './fact.ts'
 import type { Address, StepNote } from './role.ts'
 import type { Microseconds } from './time.ts'
 
@@ -24,7 +25,7 @@ export type KernelInstruction<C> =
       readonly beside?: Address | undefined
     }
   /** `note` is the narration of the crash, for example when it is one of several simultaneous crashes. */
-  | { readonly do: 'crash'; readonly node: Address; readonly note?: StepNote }
+  | { readonly do: 'crash'; readonly node: Address; readonly fact?: Fact; readonly note?: StepNote }
   | { readonly do: 'recover'; readonly node: Address }
   | { readonly do: 'partition'; readonly groups: NetworkPartition }
   | { readonly do: 'heal' }

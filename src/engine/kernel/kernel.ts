@@ -5,6 +5,7 @@ import { toCanonicalJson } from '../text/canonical.ts'
 import { NodeAddressIndex } from './addressIndex.ts'
 import { KernelContext, type KernelEffects } from './context.ts'
 import { EventKind, EventQueue, type PendingEvent } from './eventQueue.ts'
+import type { Fact } from './fact.ts'
 import type { KernelInstruction, MessageId } from './instruction.ts'
 import type { KernelObserver, LossReason } from './observer.ts'
 import { type OperationEvaluator, OperationLog } from './operationLog.ts'
@@ -167,6 +168,8 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
    */
   attach(observer: KernelObserver<S>, adopt?: (index: number, state: S) => S): void {
     this.#observer = observer
+    this.#context.note = observer.note && ((fact) => observer.note?.(fact, this.#context.self))
+    this.#context.noteDetail = observer.noteDetail && ((fact) => observer.noteDetail?.(fact, this.#context.self))
     this.#context.explain = observer.explain && ((explanation) => observer.explain?.(explanation))
     this.#context.announce = observer.announce && ((note) => observer.announce?.(note))
     if (adopt) {
@@ -222,7 +225,7 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
       case 'command':
         return this.#command(instruction)
       case 'crash':
-        return this.#crashOrRecover('crash', instruction.node, instruction.note)
+        return this.#crashOrRecover('crash', instruction.node, instruction.fact, instruction.note)
       case 'recover':
         return this.#crashOrRecover('recover', instruction.node)
       case 'partition':
@@ -325,11 +328,12 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     return true
   }
 
-  #crashOrRecover(kind: 'crash' | 'recover', address: Address, note?: StepNote): boolean {
+  #crashOrRecover(kind: 'crash' | 'recover', address: Address, fact?: Fact, note?: StepNote): boolean {
     const index = this.#addressIndex.find(address)
     const before = kind === 'crash' ? 'up' : 'crashed'
     if (index === undefined || this.#statuses.get(index) !== before) return false
     this.#observer?.stepBegins({ kind, node: address, from: null, input: null, messageId: null, timerSeq: null })
+    if (fact !== undefined) this.#observer?.note?.(fact, address)
     if (note !== undefined) this.#context.announce?.(note)
     if (kind === 'crash') {
       this.#touched.add(this.steps + 1, index)

@@ -1,3 +1,4 @@
+import type { Fact } from './fact.ts'
 import type { KernelInstruction, MessageId } from './instruction.ts'
 import type { Address, StepExplanation, StepNote } from './role.ts'
 import type { Microseconds } from './time.ts'
@@ -41,6 +42,10 @@ export interface KernelObserver<S> {
    * or a copy.
    */
   handle(node: number, state: S, handler: (draft: S) => void): S
+  /** Receives a fact from `ctx.note`. Omit this hook for speed: handlers then do not create their facts. */
+  note?(fact: Fact, node: Address): void
+  /** Receives a fact from `ctx.noteDetail`. */
+  noteDetail?(fact: Fact, node: Address): void
   /**
    * Receives a handler's narration. Omit this hook for speed: handlers call `ctx.explain?.(…)`, so they then skip
    * building the text.

@@ -1,4 +1,5 @@
 import type { MessageDelaySource } from '../network/transit.ts'
+import type { Fact } from './fact.ts'
 import type { Milestone } from './milestone.ts'
 import type { Microseconds } from './time.ts'
 
@@ -26,8 +27,11 @@ export type SentenceSegment =
 
 export type Sentence = readonly SentenceSegment[]
 
-/** A handler's description of what it is doing. Every field is optional, and the notes of one step are combined. */
-export interface StepNote extends StepExplanation {
+/** The narration of a fact. Every field is optional, and the notes of one step are combined. */
+export interface StepNote extends StepExplanation, StepMark {}
+
+/** The part of a note that the timeline needs for every recorded step. */
+export interface StepMark {
   /** Marks the step on the timeline. Protocols create milestones with `defineMilestones`. */
   milestone?: Milestone
   /**
@@ -57,7 +61,7 @@ export interface StepExplanation {
  * The effects available to a handler. It has no access to the clock or to randomness other than `choose`. A role
  * depends only on its own state and its input, so replaying the same inputs gives the same run.
  */
-export interface HandlerContext<M, T> {
+export interface HandlerContext<M, T, F = Fact> {
   /** The node that the handler runs on. */
   readonly self: Address
   /** Sends a message. The network decides whether and when it arrives. A message to the node itself has no delay. */
@@ -84,6 +88,16 @@ export interface HandlerContext<M, T> {
   /** Stops the node after this handler returns. Its timers are canceled, and messages to it are lost. */
   stop(): void
   /**
+   * Reports a fact. Call it as `ctx.note?.({...})`: it is undefined in simulations and in the model checker, which then
+   * do not even create the fact.
+   */
+  note?(fact: F): void
+  /**
+   * Like `note`, but defined only while the step is displayed, and not while the run is recorded. Use it for a fact that
+   * is expensive to compute. Such a fact cannot mark the timeline.
+   */
+  noteDetail?(fact: F): void
+  /**
    * Describes the running code, for the listing and the narration. Undefined while the step is not being displayed.
    * Call it as `ctx.explain?.({...})`, so that the argument is evaluated only when needed.
    */
@@ -99,14 +113,14 @@ export interface HandlerContext<M, T> {
  * The code of one kind of node, written to resemble the pseudocode in its paper. Handlers change the node's own state,
  * send messages and set timers. They must not keep a reference to `state` or `ctx` after they return.
  */
-export interface Role<S, M, T, C> {
-  onMessage(state: S, message: M, from: Address, ctx: HandlerContext<M, T>): void
-  onTimer(state: S, timer: T, ctx: HandlerContext<M, T>): void
-  onCommand(state: S, command: C, ctx: HandlerContext<M, T>): void
+export interface Role<S, M, T, C, F = Fact> {
+  onMessage(state: S, message: M, from: Address, ctx: HandlerContext<M, T, F>): void
+  onTimer(state: S, timer: T, ctx: HandlerContext<M, T, F>): void
+  onCommand(state: S, command: C, ctx: HandlerContext<M, T, F>): void
   /** Resets the parts of the state that a crash loses. By default, a crashed node keeps its whole state. */
-  onCrash?(state: S, ctx: Pick<HandlerContext<M, T>, 'self' | 'explain'>): void
+  onCrash?(state: S, ctx: Pick<HandlerContext<M, T, F>, 'self' | 'note' | 'explain'>): void
   /** Runs when the node recovers from a crash. Its timers were canceled. */
-  onRecover?(state: S, ctx: HandlerContext<M, T>): void
+  onRecover?(state: S, ctx: HandlerContext<M, T, F>): void
 }
 
 /** The part of a protocol that the kernel needs to run it. */

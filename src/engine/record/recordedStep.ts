@@ -1,4 +1,5 @@
 import type { PropertyVerdict } from '../checker/property.ts'
+import type { Fact } from '../kernel/fact.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { LossReason, StepEvent } from '../kernel/observer.ts'
@@ -7,17 +8,18 @@ import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { Step } from './step.ts'
+import type { StepReport } from './stepReport.ts'
 
 const NO_MESSAGES: readonly MessageId[] = []
 
-/** Computes the notes of a recorded step on demand. */
+/** Computes the facts and notes of a recorded step on demand. */
 export interface StepExplainer<S> {
-  notesOf(step: RecordedStep<S>): readonly StepNote[]
+  reportOf(step: RecordedStep<S>): StepReport
 }
 
 /**
  * A step as a recording stores it. A recording may have hundreds of thousands of steps, so rare fields are set only
- * when needed. Notes are not stored; they are recomputed on demand by rerunning the handler.
+ * when needed. Facts are not stored; they are recomputed on demand by rerunning the handler.
  */
 export class RecordedStep<S> implements Step<S> {
   readonly event: StepEvent
@@ -42,7 +44,7 @@ export class RecordedStep<S> implements Step<S> {
   declare answers: number[] | undefined
   /** The text from `Protocol.narration.remark` that is appended to the step's notes. */
   declare remark: Sentence | undefined
-  #notes: readonly StepNote[] | StepExplainer<S>
+  #source: StepReport | StepExplainer<S>
 
   constructor(
     event: StepEvent,
@@ -55,7 +57,7 @@ export class RecordedStep<S> implements Step<S> {
     this.index = index
     this.time_us = time_us
     this.causedBy = causedBy
-    this.#notes = explainer
+    this.#source = explainer
   }
 
   get kind() {
@@ -82,8 +84,16 @@ export class RecordedStep<S> implements Step<S> {
     return this.event.timerSeq
   }
 
+  get #report(): StepReport {
+    return 'reportOf' in this.#source ? this.#source.reportOf(this) : this.#source
+  }
+
+  get facts(): readonly Fact[] {
+    return this.#report.facts
+  }
+
   get notes(): readonly StepNote[] {
-    return 'notesOf' in this.#notes ? this.#notes.notesOf(this) : this.#notes
+    return this.#report.notes
   }
 
   recordKernelAnswer(answer: number): void {
@@ -91,8 +101,8 @@ export class RecordedStep<S> implements Step<S> {
     else this.answers.push(answer)
   }
 
-  /** Stores notes that cannot be recomputed, because no handler produced them. */
-  setNotes(notes: readonly StepNote[]): void {
-    this.#notes = notes
+  /** Stores facts that cannot be recomputed, because no handler produced them. */
+  setReport(report: StepReport): void {
+    this.#source = report
   }
 }

@@ -4,6 +4,7 @@ import {
   type PropertyVerdict,
   VERDICT_DURING_CRASHES,
 } from '../checker/property.ts'
+import type { Fact } from '../kernel/fact.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
 import type { Address, StepNote } from '../kernel/role.ts'
@@ -28,6 +29,7 @@ import { Recording } from './recording.ts'
 import { HandlerRerunExplainer } from './rerunExplainer.ts'
 import { assertMessageSharesNoState } from './sharedState.ts'
 import { hasRoutineNote, type MessageRecord } from './step.ts'
+import { StepReporter } from './stepReport.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** The starting point of a branch: the first `cursor` steps of another recording. */
@@ -54,8 +56,9 @@ export class Recorder<S, M, T, C> {
   #step: RecordedStep<S> | undefined
   /** The current step's message, if it has one. */
   #message: MessageRecord | undefined
-  /** The notes that the current step's handler passed to `ctx.announce`. They mark milestones and routine steps. */
+  /** The marks of the current step's facts: milestones and routine steps. */
   #notes: StepNote[] = []
+  #crashReport: StepReporter | undefined
   #sent: MessageId[] | undefined
   #touched = -1
   /** The operation that the current step completed. */
@@ -79,7 +82,7 @@ export class Recorder<S, M, T, C> {
     this.#scenario = scenario
     this.#suite = propertySuiteOf(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#explainer = new HandlerRerunExplainer(protocol.behavior(scenario), protocol.tableFields)
+    this.#explainer = new HandlerRerunExplainer(protocol, scenario)
     const { kernel } = this.#run
     if (fork === undefined) {
       this.recording = new Recording(protocol.display?.bookkeeping)
@@ -158,6 +161,7 @@ export class Recorder<S, M, T, C> {
         step().after = next
         return next
       },
+      note: (fact, node) => this.#note(fact, node),
       announce: (note) => void this.#notes.push(note),
       chose: (choice) => step().recordKernelAnswer(choice),
       spawned: (node, address, state) => {
@@ -202,6 +206,17 @@ export class Recorder<S, M, T, C> {
       },
       stepEnds: () => this.#endStep(),
     }
+  }
+
+  #note(fact: Fact, node: Address): void {
+    const narration = this.#protocol.narration?.facts
+    const mark = narration?.mark(fact, node)
+    if (mark !== undefined) this.#notes.push(mark)
+    const step = this.#step as RecordedStep<S>
+    if (step.kind !== 'crash') return
+    // The fact of a crash instruction cannot be recomputed by rerunning a handler.
+    this.#crashReport ??= new StepReporter(narration)
+    this.#crashReport.add(fact, node)
   }
 
   #causeOf(event: StepEvent): number | null {
@@ -261,7 +276,7 @@ export class Recorder<S, M, T, C> {
     if (changesTopology(step)) this.#topologyChange = step
     const milestone =
       mark ??
-      milestoneOfStep(this.#suite.properties, {
+      milestoneOfStep(this.#suite.properties, this.#protocol.narration, {
         event: step,
         topologyChange: this.#topologyChange,
         config: this.#scenario.config,
@@ -279,9 +294,11 @@ export class Recorder<S, M, T, C> {
     this.recording.endStep(step)
     if (this.#notes.length > 0) {
       // No handler ran, so the notes came from the instruction and cannot be recomputed.
-      if (before === undefined) step.setNotes(this.#notes)
+      if (before === undefined) step.setReport({ facts: [], notes: this.#notes })
       this.#notes = []
     }
+    if (this.#crashReport !== undefined && before === undefined) step.setReport(this.#crashReport)
+    this.#crashReport = undefined
     this.#sent = undefined
     this.#answered = undefined
     this.#hasStartedOperation = false

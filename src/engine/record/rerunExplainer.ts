@@ -1,38 +1,57 @@
+import type { Fact } from '../kernel/fact.ts'
 import type { Address, Behavior, HandlerContext, Sentence, StepNote } from '../kernel/role.ts'
+import type { FactNarration, Protocol } from '../run/protocol.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import type { RecordedStep, StepExplainer } from './recordedStep.ts'
-
-const NO_NOTES: readonly StepNote[] = []
+import { EMPTY_STEP_REPORT, type StepReport, StepReporter } from './stepReport.ts'
 
 /**
- * Recomputes a step's notes by rerunning its handler on the recorded state. A role depends only on its state, its input
- * and the values that the kernel returned (random choices and operation ids), so it produces the same notes again. The
+ * Recomputes a step's facts by rerunning its handler on the recorded state. A role depends only on its state, its input
+ * and the values that the kernel returned (random choices and operation ids), so it reports the same facts again. The
  * rerun has no side effects.
  */
 export class HandlerRerunExplainer<S, M, T, C> implements StepExplainer<S> {
   readonly #behavior: Behavior<S, M, T, C>
+  readonly #narration: FactNarration | undefined
   readonly #tableFields: readonly string[] | undefined
   /** Caches the most recently requested step, because views request its notes repeatedly. */
-  #last: { readonly step: RecordedStep<S>; readonly notes: readonly StepNote[] } | undefined
+  #last: { readonly step: RecordedStep<S>; readonly report: StepReport } | undefined
 
-  constructor(behavior: Behavior<S, M, T, C>, tableFields?: readonly string[]) {
-    this.#behavior = behavior
-    this.#tableFields = tableFields
+  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario) {
+    this.#behavior = protocol.behavior(scenario)
+    this.#narration = protocol.narration?.facts
+    this.#tableFields = protocol.tableFields
   }
 
-  notesOf(step: RecordedStep<S>): readonly StepNote[] {
-    if (step.before === undefined) return NO_NOTES
-    if (this.#last?.step !== step) this.#last = { step, notes: this.#repeat(step, step.before) }
-    return this.#last.notes
+  reportOf(step: RecordedStep<S>): StepReport {
+    if (step.before === undefined) return EMPTY_STEP_REPORT
+    if (this.#last?.step !== step) this.#last = { step, report: this.#repeat(step, step.before) }
+    return this.#last.report
   }
 
-  #repeat(step: RecordedStep<S>, before: S): readonly StepNote[] {
-    let notes = NO_NOTES
+  /** Runs a handler, which may mutate `state`, and returns its report. Sent messages go only to the `send` callback. */
+  rerun(invocation: HandlerInvocation, state: S, send?: (to: Address, message: M) => void): StepReport {
+    const { kind, node, from, input, answers } = invocation
+    const reporter = new StepReporter(this.#narration)
+    const role = this.#behavior.role(node as Address)
+    const ctx = { ...createReportingContext<M, T>(node as Address, reporter, answers ?? []), ...(send && { send }) }
+    if (kind === 'timer') role.onTimer(state, input as T, ctx)
+    else if (kind === 'command') role.onCommand(state, input as C, ctx)
+    else if (kind === 'crash') role.onCrash?.(state, ctx)
+    else if (kind === 'recover') role.onRecover?.(state, ctx)
+    else role.onMessage(state, input as M, from as Address, ctx)
+    return reporter
+  }
+
+  #repeat(step: RecordedStep<S>, before: S): StepReport {
+    let report = EMPTY_STEP_REPORT
     const rerun = (draft: S) => {
-      notes = rerunHandler(this.#behavior, step, draft)
+      report = this.rerun(step, draft)
     }
     produceNextState(before, rerun, this.#tableFields)
-    return step.remark === undefined ? notes : appendRemarkToNotes(notes, step.remark)
+    const { facts, notes } = report
+    return step.remark === undefined ? report : { facts, notes: appendRemarkToNotes(notes, step.remark) }
   }
 }
 
@@ -41,34 +60,17 @@ export type HandlerInvocation = Pick<RecordedStep<unknown>, 'kind' | 'node' | 'f
   readonly answers?: readonly number[] | undefined
 }
 
-/** Runs a handler, which may mutate `state`, and returns its notes. Sent messages go only to the `send` callback. */
-export function rerunHandler<S, M, T, C>(
-  behavior: Behavior<S, M, T, C>,
-  { kind, node, from, input, answers }: HandlerInvocation,
-  state: S,
-  send?: (to: Address, message: M) => void,
-): readonly StepNote[] {
-  const notes: StepNote[] = []
-  const role = behavior.role(node as Address)
-  const ctx = { ...noteCollectingContext<M, T>(node as Address, notes, answers ?? []), ...(send && { send }) }
-  if (kind === 'timer') role.onTimer(state, input as T, ctx)
-  else if (kind === 'command') role.onCommand(state, input as C, ctx)
-  else if (kind === 'crash') role.onCrash?.(state, ctx)
-  else if (kind === 'recover') role.onRecover?.(state, ctx)
-  else role.onMessage(state, input as M, from as Address, ctx)
-  return notes
-}
-
-/** Returns a context that collects notes and has no other effects. */
-function noteCollectingContext<M, T>(
+/** Returns a context that collects facts and has no other effects. */
+function createReportingContext<M, T>(
   self: Address,
-  notes: StepNote[],
+  reporter: StepReporter,
   answers: readonly number[],
 ): HandlerContext<M, T> {
+  const note = (fact: Fact) => reporter.add(fact, self)
   const ignore = () => {}
   const given = answers.values()
   const answer = () => given.next().value ?? 0
-  const listen = (note: StepNote) => void notes.push(note)
+  const listen = (note: StepNote) => void reporter.notes.push(note)
   return {
     self,
     send: ignore,
@@ -79,6 +81,8 @@ function noteCollectingContext<M, T>(
     begin: answer,
     reply: ignore,
     stop: ignore,
+    note,
+    noteDetail: note,
     explain: listen,
     announce: listen,
   }

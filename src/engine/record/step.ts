@@ -1,4 +1,5 @@
 import type { PropertyVerdict } from '../checker/property.ts'
+import type { Fact } from '../kernel/fact.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { LossReason, StepEvent } from '../kernel/observer.ts'
@@ -12,7 +13,9 @@ import { isSameData } from './difference.ts'
 export interface Step<S> extends StepEvent {
   readonly index: number
   readonly time_us: Microseconds
-  /** The notes that the handler produced, in order. */
+  /** The facts that the handler reported, in order. */
+  readonly facts: readonly Fact[]
+  /** The narration of the facts, in order. */
   readonly notes: readonly StepNote[]
   /**
    * Whether the step is routine (uninteresting), such as a heartbeat that changes nothing. If absent, `isRoutineStep`

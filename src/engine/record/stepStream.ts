@@ -16,6 +16,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import { appendRemarkToNotes } from './rerunExplainer.ts'
 import type { MessageRecord, Step } from './step.ts'
+import { StepReporter } from './stepReport.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** The fields of a message that are reported with the step that sends it. */
@@ -58,7 +59,7 @@ export class StepStream<S, M, T, C> {
   #done: StreamedStep<S> | undefined
   // The event of the current step.
   #event: StepEvent | undefined
-  #notes: StepNote[] = []
+  #report = new StepReporter(undefined)
   #sent: SentMessage[] = []
   #before: S | undefined
   #after: S | undefined
@@ -75,7 +76,9 @@ export class StepStream<S, M, T, C> {
     this.#suite = propertySuiteOf(protocol, scenario)
     this.#delays = findDelayedArrivalTimes(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#hasVerdictMilestones = this.#suite.properties.some(({ restored, lost }) => (restored ?? lost) !== undefined)
+    this.#hasVerdictMilestones = this.#suite.properties.some(
+      ({ name, restored, lost }) => protocol.narration?.milestonesOfProperty?.(name) ?? restored ?? lost,
+    )
     this.#tracker = createViolationTracker(protocol, scenario, this.#run, options)
     this.#run.kernel.attach(this.#tracker.observe(this.#createObserver()))
     this.#verdicts = this.#suite.check(this.#run.kernel)
@@ -109,8 +112,10 @@ export class StepStream<S, M, T, C> {
         this.#after = produceNextState(state, handler)
         return this.#after
       },
-      explain: (sentence) => this.#notes.push(sentence),
-      announce: (note) => this.#notes.push(note),
+      note: (fact, node) => this.#report.add(fact, node),
+      noteDetail: (fact, node) => this.#report.add(fact, node),
+      explain: (sentence) => this.#report.notes.push(sentence),
+      announce: (note) => this.#report.notes.push(note),
       spawned: () => {
         this.#statusAfter = 'up'
       },
@@ -146,7 +151,7 @@ export class StepStream<S, M, T, C> {
     this.#event = event
     this.#causedBy = this.#causes.get(event.messageId ?? event.timerSeq ?? 0) ?? null
     if (event.timerSeq !== null) this.#causes.delete(event.timerSeq)
-    this.#notes = []
+    this.#report = new StepReporter(this.#protocol.narration?.facts)
     this.#sent = []
     this.#before = undefined
     this.#after = undefined
@@ -161,7 +166,7 @@ export class StepStream<S, M, T, C> {
     const event = this.#event as StepEvent
     const isChange = this.#before !== this.#after || this.#statusAfter !== undefined || this.#lost !== undefined
     // Simultaneous crashes are checked only after the last crash.
-    const isOneOfMany = event.kind === 'crash' && this.#notes.some(({ routine }) => routine)
+    const isOneOfMany = event.kind === 'crash' && this.#report.notes.some(({ routine }) => routine)
     const verdictsBefore = this.#verdicts
     if (this.#hasVerdictMilestones && isChange && !isOneOfMany) this.#checkProperties()
     if (changesTopology({ kind: event.kind, statusAfter: this.#statusAfter })) this.#topologyChange = event
@@ -175,6 +180,7 @@ export class StepStream<S, M, T, C> {
       timerSeq: event.timerSeq,
       index: kernel.steps,
       time_us: kernel.now_us,
+      facts: this.#report.facts,
       notes,
       before: this.#before,
       after: this.#after,
@@ -185,7 +191,7 @@ export class StepStream<S, M, T, C> {
       causedBy: this.#causedBy,
       milestone:
         mark ??
-        milestoneOfStep(this.#suite.properties, {
+        milestoneOfStep(this.#suite.properties, this.#protocol.narration, {
           event,
           topologyChange: this.#topologyChange,
           config: this.#scenario.config,
@@ -207,9 +213,9 @@ export class StepStream<S, M, T, C> {
   /** Returns the step's notes, with the protocol's remark appended if the step completed an operation. */
   #notesWithRemark(): readonly StepNote[] {
     const remark = this.#protocol.narration?.remark
-    if (this.#answered === undefined || remark === undefined) return this.#notes
+    if (this.#answered === undefined || remark === undefined) return this.#report.notes
     if (!this.#hasVerdictMilestones) this.#checkProperties()
     const sentence = remark(this.#answered, this.#run.kernel)
-    return sentence === undefined ? this.#notes : appendRemarkToNotes(this.#notes, sentence)
+    return sentence === undefined ? this.#report.notes : appendRemarkToNotes(this.#report.notes, sentence)
   }
 }

@@ -1,6 +1,7 @@
 import { outcomeOfVerdict, type Property, type PropertyVerdict, type VerdictChange } from '../checker/property.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { StepEvent } from '../kernel/observer.ts'
+import type { ProtocolNarration } from '../run/protocol.ts'
 import type { Step } from './step.ts'
 
 /** A step with the verdicts before and after it. */
@@ -25,6 +26,7 @@ export function changesTopology({ kind, statusAfter }: Pick<Step<unknown>, 'kind
  */
 export function milestoneOfStep(
   properties: readonly Property[],
+  narration: Pick<ProtocolNarration<never, never>, 'milestonesOfProperty'> | undefined,
   { event, topologyChange, config, before, after, announced }: CheckedStep,
 ): Milestone | undefined {
   if (before === after) return announced
@@ -35,7 +37,8 @@ export function milestoneOfStep(
     holds: (property) => after[properties.findIndex(({ name }) => name === property)]?.holds === true,
   }
   let fallback = announced
-  for (const [i, { restored, lost }] of properties.entries()) {
+  for (const [i, property] of properties.entries()) {
+    const { restored, lost } = narration?.milestonesOfProperty?.(property.name) ?? property
     const [was, is] = [before[i] as PropertyVerdict, after[i] as PropertyVerdict]
     if (was.holds && !is.holds) fallback ??= lost?.(change)
     if (!is.holds || outcomeOfVerdict(was) !== 'violated') continue

@@ -1,10 +1,11 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../checker/modelCheckSpec.ts'
-import type { PropertySuite } from '../checker/property.ts'
+import type { MilestoneRule, PropertySuite } from '../checker/property.ts'
+import type { Fact } from '../kernel/fact.ts'
 import type { KernelInstruction } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { RandomStream } from '../kernel/random.ts'
-import type { Address, Behavior, Sentence } from '../kernel/role.ts'
+import type { Address, Behavior, Sentence, StepExplanation, StepMark } from '../kernel/role.ts'
 import type { RunningWorld, UserOperation, World } from '../kernel/world.ts'
 import type { ScenarioFormat } from '../scenario/parse.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
@@ -173,8 +174,27 @@ interface ProtocolChecking<S, M, T> {
   modelCheckSpec?(scenario: Scenario, property: string | undefined, bounds: ModelCheckBounds): ModelCheckSpec<S, M, T>
 }
 
-/** Narration that a role cannot give with `ctx.explain`, because no handler runs or it needs global knowledge. */
+/** Turns the facts that handlers report into notes. `self` is the node that reports the fact. */
+export interface FactNarration {
+  /** Returns the sentences and pseudocode highlights of a fact. Called only for a step that is displayed. */
+  describe(fact: Fact, self: Address): readonly StepExplanation[]
+  /** Returns the fact's mark on the timeline, if it has one. Called for every recorded step. */
+  mark(fact: Fact, self: Address): StepMark | undefined
+}
+
+/** The milestones of an invariant or liveness property. */
+export interface PropertyMilestones {
+  /** Shown when the property was false and becomes true again. */
+  readonly restored?: Milestone | MilestoneRule
+  /** Shown when the property becomes false, unless the step has another milestone. */
+  readonly lost?: MilestoneRule
+}
+
+/** The text of a run. A protocol has none of its own: `src/narration/` adds it. */
 export interface ProtocolNarration<S, M> {
+  readonly facts?: FactNarration
+  /** Returns the milestones of the property with this name, if it has any. */
+  milestonesOfProperty?(name: string): PropertyMilestones | undefined
   /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
   describeEvent?(event: StepEvent): string | undefined
   /** Returns a more detailed narration of a crash, such as which node will detect it and when. */

@@ -3,10 +3,10 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
 import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
+import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { chordInitialNodesInBatches } from '../../protocols/chord/initialNodes.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../protocols/chord/messages.ts'
-import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import { ITEMS_PER_BATCH, pickDistinctRandomIntegers } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
@@ -65,7 +65,7 @@ export async function createPopulatedChordKernel(
 ): Promise<ChordKernel> {
   const fullConfig: ChordConfig = { ...DEFAULT_TEST_RING_CONFIG, ...config }
   const scenario = scenarioWithoutActions('chord', fullConfig, seed, { latency_ms, loss: 0, duplication: 0 })
-  const kernel: ChordKernel = new Kernel(chordProtocol.behavior(scenario), scenario.network, seed)
+  const kernel: ChordKernel = new Kernel(narratedChordProtocol.behavior(scenario), scenario.network, seed)
   const slices = countBuildSlices(fullConfig)
   let done = 0
   for (const member of chordInitialNodesInBatches(fullConfig, new RandomStream(seed, 'workload'))) {

@@ -1,9 +1,9 @@
 import * as v from 'valibot'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
+import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
 import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
 import { mapReduceScenarioFormat } from '../../protocols/mapreduce/format.ts'
-import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
 import { formatEncodedFailure } from '../../protocols/mapreduce/text/failureCodes.ts'
 
 const STEPS_PER_YIELD = 2000
@@ -25,7 +25,7 @@ export async function runMapReduceJob(
   scenario: Scenario,
   onProgress: (finished: { mapsDone: number; reducesDone: number }) => Promise<void>,
 ) {
-  const run = new ScenarioRun(mapReduceProtocol, scenario)
+  const run = new ScenarioRun(narratedMapReduceProtocol, scenario)
   const currentJob = () => mapReduceClusterOf(run.kernel).master.job
   while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD))
     await onProgress(currentJob() ?? { mapsDone: 0, reducesDone: 0 })

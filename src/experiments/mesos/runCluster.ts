@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import type { World } from '../../engine/kernel/world.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
-import { mesosProtocol } from '../../protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
 import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
 import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/scenario/config.ts'
 import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
@@ -43,7 +43,7 @@ export async function runAndCollectTaskAttempts(
   tasks: number,
   yieldControl: YieldToEventLoop,
 ): Promise<readonly TimedTaskAttempt[]> {
-  const run = new ScenarioRun(mesosProtocol, scenario)
+  const run = new ScenarioRun(narratedMesosProtocol, scenario)
   while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD))
     await yieldControl(Math.min(1, collectAttempts(run.kernel).length / tasks))
   return collectAttempts(run.kernel)

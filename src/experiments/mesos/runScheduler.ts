@@ -1,7 +1,7 @@
 import { sum } from 'd3-array'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
-import { mesosProtocol } from '../../protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
 import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
 import type { MesosConfig, SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
@@ -78,7 +78,7 @@ export function runSchedulerWorkload(
   workload: SchedulerWorkload,
 ): SchedulerRunResult {
   const scenario = schedulerWorkloadScenario(scheduler, workload)
-  const run = new ScenarioRun(mesosProtocol, scenario)
+  const run = new ScenarioRun(narratedMesosProtocol, scenario)
   run.toEnd()
   const arrivals = jobArrivalTimes(workload)
   const tasks: TaskExecutionInterval[] = []

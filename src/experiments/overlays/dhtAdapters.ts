@@ -2,11 +2,11 @@ import type { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Behavior } from '../../engine/kernel/role.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import { createChordRouter } from '../../protocols/chord/checks/lookupStatistics.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { chordInitialNodes } from '../../protocols/chord/initialNodes.ts'
 import type { ChordCommand, ChordState } from '../../protocols/chord/messages.ts'
-import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import { chordSettingsOf } from '../../protocols/chord/settings.ts'
 import { successorListOf } from '../../protocols/chord/state.ts'
 import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
@@ -70,7 +70,7 @@ function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWo
   return {
     name: 'chord',
     scenario,
-    behavior: chordProtocol.behavior(scenario),
+    behavior: narratedChordProtocol.behavior(scenario),
     router: createChordRouter(chordSettingsOf(scenario)),
     computeTables: (ids) => chordInitialNodes({ ...config, nodes: [...ids] }, new RandomStream(seed, 'workload')),
     *join(id, via, members) {

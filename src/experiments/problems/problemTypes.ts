@@ -1,4 +1,4 @@
-import { loadProtocol } from '../../protocols/registry.ts'
+import { loadProtocol } from '../../narration/registry.ts'
 import type { ProblemType } from './problem.ts'
 
 /** The types of practice problems, in the order of the Practice page. */

@@ -3,10 +3,10 @@ import { eventNames } from '../../engine/run/eventNames.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { narratedQuorumProtocol } from '../../narration/quorum/protocol.ts'
 import type { QuorumOperationVerdict } from '../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumGetResult, QuorumPutResult, QuorumRequest } from '../../protocols/quorum/messages.ts'
 import { formatQuorumSize } from '../../protocols/quorum/narrationText.ts'
-import { quorumProtocol } from '../../protocols/quorum/protocol.ts'
 import { countVotes, type QuorumLevel, type ReplicaVotes, sendersOfReplies } from '../../protocols/quorum/votes.ts'
 
 /** The replicas of one key. Without `votes`, every replica has one vote. */
@@ -73,9 +73,9 @@ export function runQuorumRequests(
     config: { nodes, n: nodes.length, w, r, ...(votes && { votes }), placement: { [KEY]: nodes } },
     actions: entries.flatMap(toActions),
   }
-  const checked = validateScenario(document, { quorum: quorumProtocol.format })
+  const checked = validateScenario(document, { quorum: narratedQuorumProtocol.format })
   if (!checked.ok) throw new RangeError(formatErrorLines(checked.faults).join('\n'))
-  const recorder = new Recorder(quorumProtocol, checked.scenario)
+  const recorder = new Recorder(narratedQuorumProtocol, checked.scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
   const names = eventNames(recording)

@@ -13,7 +13,7 @@ import { Recorder } from '../../engine/record/recorder.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { UserCodeError, type UserCodePosition } from '../../engine/scenario/userCodeError.ts'
-import type { AnyProtocol } from '../../protocols/registry.ts'
+import type { AnyProtocol } from '../../narration/registry.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { BranchOrigin } from '../../store/session/branchTree.ts'
 

@@ -3,7 +3,7 @@ import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../../protocols/registry.ts'
+import type { AnyProtocol } from '../../narration/registry.ts'
 
 /**
  * The verdict of each property at the end of a run, with the original code (`written`) and with the modified code

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { prepareScenario } from '../../protocols/prepareScenario.ts'
-import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { prepareScenario } from '../../loading/prepareScenario.ts'
+import { getLoadedProtocol } from '../../narration/registry.ts'
 import { serveWorkerTask } from '../../store/worker/serveWorkerTask.ts'
 import { compareVerdictsForCodeChange } from './finalVerdicts.ts'
 

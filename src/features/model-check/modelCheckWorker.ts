@@ -1,7 +1,7 @@
 import { SearchCodeError } from '../../engine/checker/codeError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { prepareScenario } from '../../protocols/prepareScenario.ts'
-import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { prepareScenario } from '../../loading/prepareScenario.ts'
+import { getLoadedProtocol } from '../../narration/registry.ts'
 import {
   CounterexampleSearch,
   type ModelCheckProgress,

@@ -4,8 +4,8 @@ import {
   type ReorderedMessage,
 } from '../../engine/checker/whatIfOrders.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { prepareScenario } from '../../protocols/prepareScenario.ts'
-import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { prepareScenario } from '../../loading/prepareScenario.ts'
+import { getLoadedProtocol } from '../../narration/registry.ts'
 
 /**
  * A scenario, and the step after which its in-flight messages are reordered. The scenario must include the contents of

@@ -5,5 +5,5 @@ import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/ope
 export function useCauseAnalyzer(opened: LoadedRun): CauseAnalyzer {
   const { recording, protocol } = opened
   const scenario = scenarioOfCurrentBranch(opened)
-  return useMemo(() => new CauseAnalyzer(recording, protocol.behavior(scenario)), [recording, protocol, scenario])
+  return useMemo(() => new CauseAnalyzer(recording, protocol, scenario), [recording, protocol, scenario])
 }

@@ -34,12 +34,7 @@ import {
 } from './layers.ts'
 import { pseudocodeForSubprotocol } from './listing.ts'
 import { wholeStackMilestones } from './milestones.ts'
-import {
-  createWholeStackBehavior,
-  createWholeStackNodes,
-  instructionsToStartLayers,
-  isMaintenanceRequest,
-} from './nodes.ts'
+import { createWholeStackBehavior, createWholeStackNodes, instructionsToStartLayers } from './nodes.ts'
 import { nodesOnMachine, PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord } from './parts.ts'
 import { anyLayerHasPendingWork, findStuckWorkInLayers, shouldStopAwaitingRepairs } from './progress.ts'
 import { wholeStackProperties } from './properties.ts'
@@ -107,15 +102,6 @@ export const wholeStackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unkno
         'The model checker does not try timeouts or additional crashes here. To check those cases, open each layer in its own lab.',
       ],
     }),
-  },
-  narration: {
-    lessonStartsAt: 'inputWritten',
-    isLossRoutine: ({ kind, part, body, isHandover }) =>
-      isHandover
-        ? isMaintenanceRequest(body)
-        : kind === 'ping' ||
-          (part === 'chord' && kind !== 'query' && kind !== 'notify') ||
-          PROTOCOLS_OF_LAYERS[part as SubprotocolName].narration?.isLossRoutine?.(body) === true,
   },
   display: {
     bookkeeping: [

@@ -6,7 +6,7 @@ import {
   type ScenarioAction,
   withChangeAtStep,
 } from '../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../../protocols/registry.ts'
+import type { AnyProtocol } from '../../narration/registry.ts'
 
 /** The index of a branch in its tree. Branch 0 is the original run of the opened scenario. */
 export type BranchId = number

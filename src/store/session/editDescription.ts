@@ -1,6 +1,6 @@
 import { findPseudocodeLine } from '../../engine/record/narrate.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../../protocols/registry.ts'
+import type { AnyProtocol } from '../../narration/registry.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 

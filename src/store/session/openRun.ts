@@ -2,7 +2,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../../protocols/registry.ts'
+import type { AnyProtocol } from '../../narration/registry.ts'
 import type { BranchId, BranchTree } from './branchTree.ts'
 
 /** The origin of a scenario: the name of a built-in scenario, or undefined for the user's own scenario. */

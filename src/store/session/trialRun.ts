@@ -2,7 +2,7 @@ import { Recorder } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../narration/registry.ts'
 import { recordRunIncrementally } from './recordInSlices.ts'
 
 /**

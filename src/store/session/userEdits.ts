@@ -11,8 +11,8 @@ import {
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
-import type { AnyProtocol } from '../../protocols/registry.ts'
-import { scenarioFormats } from '../../protocols/registry.ts'
+import type { AnyProtocol } from '../../narration/registry.ts'
+import { scenarioFormats } from '../../narration/registry.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'

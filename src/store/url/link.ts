@@ -3,7 +3,7 @@ import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../engine/scenario
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import { scenarioFormats } from '../../protocols/registry.ts'
+import { scenarioFormats } from '../../narration/registry.ts'
 import { hasKeyStepsOfOriginal } from '../loading/builtInScenarios.ts'
 import type { SteppingMode } from '../player/stops.ts'
 import type { BranchId, BranchOrigin } from '../session/branchTree.ts'

@@ -1,7 +1,7 @@
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
+import { loadProtocol, scenarioFormats } from '../../narration/registry.ts'
 import { showErrorNotice } from '../notices.ts'
 import { linkToScenario } from './linkToScenario.ts'
 import { rememberRunOrigin } from './runOrigin.ts'

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../narration/registry.ts'
 
 /**
  * Runs the user's functions (such as map and reduce, or a Spark program) in a worker and caches their results, so that slow functions do

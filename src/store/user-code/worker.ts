@@ -1,8 +1,8 @@
 import { simulate } from '../../engine/run/simulation.ts'
 import type { UserCodeProgress } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { prepareScenario } from '../../protocols/prepareScenario.ts'
-import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { prepareScenario } from '../../loading/prepareScenario.ts'
+import { getLoadedProtocol } from '../../narration/registry.ts'
 import { serveWorkerTask } from '../worker/serveWorkerTask.ts'
 
 /** Returns the results of a scenario's user functions. */

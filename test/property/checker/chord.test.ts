@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { chordScenario } from '../../support/scenarios.ts'
 import { compareSearches } from './compareSearches.ts'
 import { collectQuiescentViews } from './quiescentViews.ts'
@@ -18,7 +18,7 @@ const viewOf = (world) => [
     const { successor, predecessor, backups, fingers, keys } = world.state(id)
     return world.status(id) === 'up' ? [id, successor, predecessor, backups, fingers, keys] : id
   }),
-  chordProtocol.suite.check(world),
+  narratedChordProtocol.suite.check(world),
 ]
 
 describe('the reduced search of Chord', { tags: ['slow'] }, () => {
@@ -30,7 +30,7 @@ describe('the reduced search of Chord', { tags: ['slow'] }, () => {
   ])('reaches the same rings as the plain search with %s', (_, actions) => {
     const scenario = smallRing(actions, { routing: 'finger' })
     const [plain, reduced] = [true, false].map((isPlain) =>
-      collectQuiescentViews(chordProtocol, scenario, { property: 'FingersCorrect', isPlain }, viewOf),
+      collectQuiescentViews(narratedChordProtocol, scenario, { property: 'FingersCorrect', isPlain }, viewOf),
     )
     expect(plain?.length).toBeGreaterThan(2)
     expect(reduced).toEqual(plain)
@@ -49,7 +49,7 @@ describe('the reduced search of Chord', { tags: ['slow'] }, () => {
       })
       .filter(({ variant, successors }) => variant !== 'corrected' || successors > 1)
     const variants = fc.constantFrom({}, { without: ['stabilize.notify'] })
-    const properties = fc.constantFrom(...chordProtocol.suite.properties.map(({ name }) => name))
+    const properties = fc.constantFrom(...narratedChordProtocol.suite.properties.map(({ name }) => name))
     fc.assert(
       fc.property(
         actionLists,
@@ -59,7 +59,9 @@ describe('the reduced search of Chord', { tags: ['slow'] }, () => {
         fc.nat(1),
         (actions, config, variant, property, crashes) => {
           const options = { property, bounds: { crashes, states: 3000 } }
-          outcomes.add(compareSearches(chordProtocol, smallRing(actions, config, variant), options).plain.outcome)
+          outcomes.add(
+            compareSearches(narratedChordProtocol, smallRing(actions, config, variant), options).plain.outcome,
+          )
         },
       ),
       { numRuns: 60, seed: 36 },

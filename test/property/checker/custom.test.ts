@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { RandomStream } from '../../../src/engine/kernel/random.ts'
 import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { read } from '../../support/scenarios.ts'
 import { compareSearches } from './compareSearches.ts'
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'
+import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
 import { mapReduceClusterOf } from '../../../src/protocols/mapreduce/cluster.ts'
-import { mapReduceProtocol } from '../../../src/protocols/mapreduce/protocol.ts'
 import { read } from '../../support/scenarios.ts'
 import { compareSearches } from './compareSearches.ts'
 import { collectQuiescentViews } from './quiescentViews.ts'
@@ -50,7 +50,7 @@ describe('the reduced search of HDFS', { tags: ['slow'] }, () => {
   ])('reaches the same quiescent states as the plain search with %s', (_, actions) => {
     const [plain, reduced] = [true, false].map((isPlain) =>
       collectQuiescentViews(
-        mapReduceProtocol,
+        narratedMapReduceProtocol,
         hdfsScenario(actions),
         { property: 'NoDataThroughNamenode', isPlain },
         viewOf,
@@ -65,9 +65,11 @@ describe('the reduced search of HDFS', { tags: ['slow'] }, () => {
     const bounds = fc.constantFrom({}, {}, { crashes: 1 }, { losses: 1 }, { timeouts: 1 })
     fc.assert(
       fc.property(actionLists, variants, bounds, (actions, variant, faults) => {
-        for (const { name } of mapReduceProtocol.suite.properties) {
+        for (const { name } of narratedMapReduceProtocol.suite.properties) {
           const options = { property: name, bounds: { ...faults, states: 1500 } }
-          outcomes.add(compareSearches(mapReduceProtocol, hdfsScenario(actions, variant), options).plain.outcome)
+          outcomes.add(
+            compareSearches(narratedMapReduceProtocol, hdfsScenario(actions, variant), options).plain.outcome,
+          )
         }
       }),
       { numRuns: 12, seed: 36 },
@@ -82,7 +84,10 @@ describe('the reduced search of HDFS', { tags: ['slow'] }, () => {
     const checkProperty = ({ operations }) => ({
       holds: operations.filter(({ description, result }) => description.do === verb && result).length < actions.length,
     })
-    const protocol = { ...mapReduceProtocol, suite: { ...propertySuiteOf(mapReduceProtocol, {}), checkProperty } }
+    const protocol = {
+      ...narratedMapReduceProtocol,
+      suite: { ...propertySuiteOf(narratedMapReduceProtocol, {}), checkProperty },
+    }
     expect(compareSearches(protocol, hdfsScenario(actions), { property }).reduced.outcome).toBe('violated')
   })
 
@@ -90,7 +95,7 @@ describe('the reduced search of HDFS', { tags: ['slow'] }, () => {
     'recognizes the records that are appended during the search, so %s holds',
     (property) => {
       const scenario = hdfsScenario([APPEND, { ...READ, client: 'client' }])
-      expect(compareSearches(mapReduceProtocol, scenario, { property }).plain.outcome).toBe('holds')
+      expect(compareSearches(narratedMapReduceProtocol, scenario, { property }).plain.outcome).toBe('holds')
     },
   )
 
@@ -98,7 +103,10 @@ describe('the reduced search of HDFS', { tags: ['slow'] }, () => {
     const checkProperty = (world) => ({
       holds: !Object.values(mapReduceClusterOf(world).client.writes ?? {}).some(({ tries }) => tries > 0),
     })
-    const protocol = { ...mapReduceProtocol, suite: { ...propertySuiteOf(mapReduceProtocol, {}), checkProperty } }
+    const protocol = {
+      ...narratedMapReduceProtocol,
+      suite: { ...propertySuiteOf(narratedMapReduceProtocol, {}), checkProperty },
+    }
     const options = { property: 'NoDataThroughNamenode', bounds: { timeouts: 1 } }
     expect(compareSearches(protocol, hdfsScenario([]), options).reduced.outcome).toBe('violated')
   })

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { World } from '../../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
+import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
 import { mapReduceClusterOf, readHdfsFileContent } from '../../../src/protocols/mapreduce/cluster.ts'
-import { mapReduceProtocol } from '../../../src/protocols/mapreduce/protocol.ts'
 import type { MapReduceState } from '../../../src/protocols/mapreduce/state.ts'
 import { loadSandbox } from '../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import type { Document } from '../../support/scenarios.ts'
@@ -66,11 +66,11 @@ function compare({
   racingReports,
 }: Case) {
   const scenario = job({ ...SMALL, ...TIMES, reducers: 1, ...config }, actions, code)
-  const run = new ScenarioRun(mapReduceProtocol, scenario)
+  const run = new ScenarioRun(narratedMapReduceProtocol, scenario)
   while (mapReduceClusterOf(run.kernel).master.job?.phase !== 'running') run.step()
   const countReports = () => run.kernel.messagesInFlight().filter(({ kind }) => kind === racingReports).length
   while (racingReports !== undefined && countReports() < 2) expect(run.step()).toBeTruthy()
-  return compareSearches(mapReduceProtocol, scenario, {
+  return compareSearches(narratedMapReduceProtocol, scenario, {
     step: run.kernel.steps + delay,
     property,
     bounds: { states: 100_000, ...bounds },
@@ -127,15 +127,15 @@ describe('the reduced search of a MapReduce job finds the verdict and the final 
     expect(compare(item).plain.outcome).toBe(item.outcome ?? 'holds')
   })
 
-  test.each(mapReduceProtocol.suite.properties)('for $name, from steps throughout the run', ({ name }) => {
+  test.each(narratedMapReduceProtocol.suite.properties)('for $name, from steps throughout the run', ({ name }) => {
     for (let delay = 0; delay < 60; delay += 7) expect(compare({ property: name, delay }).plain.outcome).toBe('holds')
   })
 
   test('if the namenode sends file data in the middle of a task’s messages', () => {
     const protocol = {
-      ...mapReduceProtocol,
+      ...narratedMapReduceProtocol,
       behavior(scenario) {
-        const behavior = mapReduceProtocol.behavior(scenario)
+        const behavior = narratedMapReduceProtocol.behavior(scenario)
         const namenode = behavior.role('namenode')
         const onMessage = (state, message, from, ctx) =>
           message.kind === 'locate'

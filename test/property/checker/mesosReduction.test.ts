@@ -2,13 +2,13 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { World } from '../../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
-import { mesosProtocol } from '../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../src/narration/mesos/protocol.ts'
 import type { MesosNodeState } from '../../../src/protocols/mesos/state.ts'
 import { mesosScenario } from '../../unit/protocols/mesos/support.ts'
 import { compareSearches } from './compareSearches.ts'
 
 const SLOW = { tags: ['slow'] }
-const PROPERTIES = mesosProtocol.suite.properties.map(({ name }) => name)
+const PROPERTIES = narratedMesosProtocol.suite.properties.map(({ name }) => name)
 
 const taskArbitrary = fc.record(
   {
@@ -63,7 +63,7 @@ test('Mesos: the reduced search agrees with the plain search on small clusters',
     fc.property(caseArbitrary, ({ agents, frameworks, actions, mutation, property, rounds, step }) => {
       const scenario = mesosScenario({ agents, frameworks }, actions, mutation)
       const options = { property, step, bounds: { rounds, states: 3000 }, describeTerminalState }
-      outcomes.add(compareSearches(mesosProtocol, scenario, options).plain.outcome)
+      outcomes.add(compareSearches(narratedMesosProtocol, scenario, options).plain.outcome)
     }),
     { numRuns: 60, seed: 36 },
   )
@@ -79,7 +79,7 @@ test('Mesos: a status update that is in flight when the search begins can still 
   const scenario = mesosScenario(config, actions, { network: { latency_ms: 10 } })
   for (let step = 10; step <= 20; step++) {
     const options = { property: 'OneOfferAtATime', step, describeTerminalState }
-    expect(compareSearches(mesosProtocol, scenario, options).plain.outcome).toBe('holds')
+    expect(compareSearches(narratedMesosProtocol, scenario, options).plain.outcome).toBe('holds')
   }
 })
 
@@ -88,9 +88,9 @@ test('Mesos: a violation that depends on a large lead in offers is reported as u
   const config = { agents: { count: 1, cpus: 3, mem_gb: 4 }, frameworks: [declining('A')] }
   const checkAfterRun = (actions: object[]) => {
     const scenario = mesosScenario(config, actions)
-    const run = new ScenarioRun(mesosProtocol, scenario)
+    const run = new ScenarioRun(narratedMesosProtocol, scenario)
     while (run.planned.length > 0) run.step()
-    return compareSearches(mesosProtocol, scenario, { property: 'EveryTaskRuns', step: run.kernel.steps })
+    return compareSearches(narratedMesosProtocol, scenario, { property: 'EveryTaskRuns', step: run.kernel.steps })
   }
   expect(checkAfterRun([]).reduced.outcome).toBe('violated')
   // A has declined many offers when B registers, so B wins every tie until it has caught up.

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
+import { narratedQuorumProtocol } from '../../../src/narration/quorum/protocol.ts'
 import { type Document, read } from '../../support/scenarios.ts'
 import { compareSearches } from './compareSearches.ts'
 
-const PROPERTIES = quorumProtocol.suite.properties.map(({ name }) => name)
+const PROPERTIES = narratedQuorumProtocol.suite.properties.map(({ name }) => name)
 const NODES = ['N1', 'N2', 'N3']
 
 const put = (client: string, value: string, more: Document = {}): Document => ({
@@ -85,7 +85,7 @@ describe('the reduced search of the quorum lab', () => {
       fc.property(searches, ({ n, config, operations, faults, code, bounds, property, step }) => {
         const scenario = scenarioOf(n, config, [...operations, ...faults], code)
         const options = { step, bounds: { ...bounds, states: 2500 }, ...(property && { property }) }
-        outcomes.add(compareSearches(quorumProtocol, scenario, options).plain.outcome)
+        outcomes.add(compareSearches(narratedQuorumProtocol, scenario, options).plain.outcome)
       }),
       { numRuns: 60 },
     )
@@ -121,7 +121,7 @@ describe('the reduced search of the quorum lab', () => {
         ])
         const scenario = scenarioOf(2, config, [...faults.slice(0, 1), ...operations, ...faults.slice(1)], code)
         const options = { property, step, bounds: { states: 5000 } }
-        outcomes.add(compareSearches(quorumProtocol, scenario, options).plain.outcome)
+        outcomes.add(compareSearches(narratedQuorumProtocol, scenario, options).plain.outcome)
       }),
       { numRuns: 60 },
     )
@@ -163,7 +163,7 @@ describe('the reduced search of the quorum lab', () => {
     ['equal timestamps', 'FreshReads', { w: 2, r: 2 }, TWO_WRITERS, {}, 1],
   ])('finds that with %s, %s is violated', { tags: ['slow'] }, ([, property, config, actions, code, step = 0]) => {
     const scenario = scenarioOf(2, config, actions, code)
-    expect(compareSearches(quorumProtocol, scenario, { property, step }).plain.outcome).toBe('violated')
+    expect(compareSearches(narratedQuorumProtocol, scenario, { property, step }).plain.outcome).toBe('violated')
   })
 
   it('tries every order of the responses that are already in flight', { tags: ['slow'] }, () => {
@@ -172,6 +172,7 @@ describe('the reduced search of the quorum lab', () => {
       { w: 1, r: 1 },
       ONE_PUT.with(1, get('alice', { at_ms: 50 })).concat({ do: 'refuse', node: 'N2', at_step: 0 }),
     )
-    for (let step = 0; step < 12; step++) compareSearches(quorumProtocol, scenario, { property: 'FreshReads', step })
+    for (let step = 0; step < 12; step++)
+      compareSearches(narratedQuorumProtocol, scenario, { property: 'FreshReads', step })
   })
 })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { buildEventHistory } from '../../../src/engine/logical-time/eventHistory.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { read } from '../../support/scenarios.ts'
 import { expectReadableTexts } from './figureChecks.ts'
 import { expectHeadlinesShown } from './keyStepChecks.ts'

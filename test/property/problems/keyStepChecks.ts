@@ -3,7 +3,7 @@ import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.t
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { findFailedResultChecks, resultSnapshotOfFrame } from '../../../src/engine/run/runFacts.ts'
 import type { PracticeProblem } from '../../../src/experiments/problems/problem.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { read } from '../../support/scenarios.ts'
 
 /** The page hides the headline of a key step whose checks fail, or that shares its step with another key step. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
-import { loadProtocol } from '../../../src/protocols/registry.ts'
-import { loadSparkProtocol } from '../../../src/protocols/spark/protocol.ts'
+import { loadProtocol } from '../../../src/narration/registry.ts'
+import { loadNarratedSparkProtocol } from '../../../src/narration/spark/protocol.ts'
 import { type Document, read, recorded } from '../../support/scenarios.ts'
 import { branching } from '../arbitraries.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from '../laws.ts'
@@ -12,7 +12,7 @@ import { findRepeatedWork } from './recomputation.ts'
 
 // `read` needs the lab's format, and the fuzzer has no setup file that loads it.
 await loadProtocol('spark')
-const sparkProtocol = await loadSparkProtocol()
+const sparkProtocol = await loadNarratedSparkProtocol()
 
 const percentages = fc.noBias(fc.nat({ max: 100 }))
 

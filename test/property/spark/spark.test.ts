@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { loadSparkProtocol } from '../../../src/protocols/spark/protocol.ts'
+import { loadNarratedSparkProtocol } from '../../../src/narration/spark/protocol.ts'
 import { recorded } from '../../support/scenarios.ts'
 import { describeFailure, type Law } from '../laws.ts'
 import { sparkLaws, sparkRunsWithCrashes } from './laws.ts'
 import { findRepeatedWork } from './recomputation.ts'
 
-const sparkProtocol = await loadSparkProtocol()
+const sparkProtocol = await loadNarratedSparkProtocol()
 
 const QUICK_RUNS = 2
 /** The laws about results and recomputation. */

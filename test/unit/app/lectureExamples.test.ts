@@ -12,7 +12,7 @@ import { generateQuestion } from '../../../src/features/predict/selectQuestions.
 import { traceCauses, traceEffects } from '../../../src/features/why/causalChain.ts'
 import { findKeyOwnerChanges, narrateNodeMove } from '../../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../../src/labs/chord/model/ringSnapshot.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
@@ -21,7 +21,7 @@ function traceOf(name: string, ...actions) {
   const scenario = { ...original, actions: [...original.actions, ...actions] }
   const names = getLoadedProtocol(scenario.lab)
   const recording = recorded(names, scenario)
-  const causes = new CauseAnalyzer(recording, names.behavior(scenario))
+  const causes = new CauseAnalyzer(recording, names, scenario)
   return { recording, names, causes, listing: names.listing(scenario), config: scenario.config }
 }
 

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, inject, test } from 'vitest'
 import { findPseudocodeLine } from '../../../src/engine/record/narrate.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { chordDocument, publicFile, publicScenario, publicText } from '../../support/scenarios.ts'
 
@@ -34,7 +34,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     const { status, stdout, stderr, lines } = cli(['run', join50])
     expect([status, stderr, lines.length]).toEqual([0, '', 1])
     expect(JSON.parse(stdout)).toEqual(
-      JSON.parse(JSON.stringify(simulate(chordProtocol, publicScenario('chord-join-50')))),
+      JSON.parse(JSON.stringify(simulate(narratedChordProtocol, publicScenario('chord-join-50')))),
     )
   })
 
@@ -92,7 +92,9 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     expect([status, stderr]).toEqual([0, ''])
     const objects = lines.map((line) => JSON.parse(line) as Record<string, unknown>)
     const result = objects.pop()
-    expect(result).toEqual(JSON.parse(JSON.stringify(simulate(chordProtocol, publicScenario('chord-lost-notify')))))
+    expect(result).toEqual(
+      JSON.parse(JSON.stringify(simulate(narratedChordProtocol, publicScenario('chord-lost-notify')))),
+    )
     expect(objects.map(({ index }) => index)).toEqual(Array.from({ length: result?.steps as number }, (_, i) => i + 1))
     for (const step of objects) {
       expect(Object.keys(step)).toEqual([
@@ -115,13 +117,13 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       ])
     }
     const lostNotify = publicScenario('chord-lost-notify')
-    const lineText = (id: string) => findPseudocodeLine(chordProtocol.listing(lostNotify), id).line.text
+    const lineText = (id: string) => findPseudocodeLine(narratedChordProtocol.listing(lostNotify), id).line.text
     expect(objects[10]).toMatchObject({
       index: 11,
       kind: 'drop',
       node: null,
       from: 50,
-      message: { id: 9, label: chordProtocol.label({ kind: 'notify', node: 50 }), kind: 'notify', node: 50 },
+      message: { id: 9, label: narratedChordProtocol.label({ kind: 'notify', node: 50 }), kind: 'notify', node: 50 },
       causedBy: 10,
       mark: lostNotify.actions.find((action) => action.do === 'drop').mark,
     })

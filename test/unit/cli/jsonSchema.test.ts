@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { scenarioJsonSchema } from '../../../src/cli/jsonSchema.ts'
-import { scenarioFormats } from '../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../src/narration/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { accepts, type JsonSchema } from '../../support/jsonSchema.ts'
 import { chordDocument, type Document, publicScenarioNames, publicText } from '../../support/scenarios.ts'

@@ -6,7 +6,7 @@ import { describe, expect, inject, onTestFinished, test } from 'vitest'
 import { type CliProgressReporter, withNodeCreationProgress } from '../../../src/cli/progress.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { record, run } from '../../../src/index.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { chordDocument, read } from '../../support/scenarios.ts'
 
 function cli(args, document) {

@@ -5,12 +5,12 @@ import { describe, expect, inject, test } from 'vitest'
 import { fileNamesForScenario, formatCommandForScenario } from '../../../src/cli/streaming/scenario/displayNames.ts'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
+import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
 import {
   blocksOfOutputFile,
   mapReduceClusterOf,
   readHdfsFileContent,
 } from '../../../src/protocols/mapreduce/cluster.ts'
-import { mapReduceProtocol } from '../../../src/protocols/mapreduce/protocol.ts'
 import { checkRecordedOutput } from '../../../src/protocols/mapreduce/recorded/recordedOutput.ts'
 import { read } from '../../support/scenarios.ts'
 import { commandOf, createJobFolder, readJobOutput } from '../../support/streamingRunner.ts'
@@ -32,7 +32,7 @@ function runJob(files: Record<string, string>, args: string[], path = 'job.json'
 }
 
 function clusterAtEnd(document) {
-  const run = new ScenarioRun(mapReduceProtocol, read(document))
+  const run = new ScenarioRun(narratedMapReduceProtocol, read(document))
   run.toEnd()
   return mapReduceClusterOf(run.kernel)
 }
@@ -98,7 +98,7 @@ describe('a recorded job', () => {
     const document = readScenario()
     const scenario = read(document)
     expect(replayedFiles(document)).toEqual(partFilesOf(folder))
-    expect(untrueKeySteps(mapReduceProtocol, scenario)).toEqual([])
+    expect(untrueKeySteps(narratedMapReduceProtocol, scenario)).toEqual([])
     expect(record(scenario).steps.map(narrationOf).join('\n')).not.toMatch(/undefined|NaN|\[object/)
     const result = resultOf(scenario)
     const { counters } = JSON.parse(stdout)

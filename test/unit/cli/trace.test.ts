@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { createTraceStepFormatter } from '../../../src/cli/traceStep.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { StepStream } from '../../../src/engine/record/stepStream.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { chordScenario, publicScenario, read, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { eventName, eventNames, messageName, messageNames } from '../../../src/engine/run/eventNames.ts'
 import { remapUserActionsByEventName, withEventNames } from '../../../src/engine/run/realignActions.ts'
 import { runAndTraceEvents } from '../../../src/engine/run/runTrace.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { chordScenario, publicScenario } from '../../support/scenarios.ts'
 
 const chord = getLoadedProtocol('chord')

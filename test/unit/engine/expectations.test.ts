@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { publicText, read } from '../../support/scenarios.ts'
 
 function expectation(name, property, outcome, change = {}) {

@@ -3,7 +3,7 @@ import { DeliveryOrderEnumerator } from '../../../src/engine/checker/whatIfOrder
 import { findDelayedArrivalTimes } from '../../../src/engine/run/runTrace.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 

@@ -4,10 +4,10 @@ import { createReadTrackingCopy } from '../../../src/engine/causes/readTracking.
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { isRoutineStep } from '../../../src/engine/record/step.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { hasUnreportedBlockChanges } from '../../../src/protocols/hdfs/namenode/blockReports.ts'
 import { mapReduceClusterOf } from '../../../src/protocols/mapreduce/cluster.ts'
 import { commonLogPrefixLength, concatLogs, lastConfigurationPosition } from '../../../src/protocols/raft/longLogs.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { LONG_RUN_WORKLOADS } from '../../support/longRuns.ts'
 import { read } from '../../support/scenarios.ts'
 
@@ -134,7 +134,7 @@ describe('the cost of a step does not grow with the length of the run', () => {
   test.each(['Quorums', 'Raft'])('%s: "Why?" does not read old steps again', SLOW, (name) => {
     const scenario = scenarioOf(name, 400)
     const recording = record(scenario)
-    const causes = new CauseAnalyzer(recording, getLoadedProtocol(scenario.lab).behavior(scenario))
+    const causes = new CauseAnalyzer(recording, getLoadedProtocol(scenario.lab), scenario)
     const steps = recording.steps.filter((step) => step.kind === 'message' && !isRoutineStep(step)).slice(-10)
     const ask = () => steps.map((step) => [causes.missed(step), causes.writers(step)])
     ask()

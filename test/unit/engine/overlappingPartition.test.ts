@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { areSeparatedByPartition, brokenLinks, connectedComponents } from '../../../src/engine/network/partition.ts'
 import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
-import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'
 import { relay, relayScenario } from '../../support/relay.ts'
 import { publicScenario, publicText, read, recorded } from '../../support/scenarios.ts'
 

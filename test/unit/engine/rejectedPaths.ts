@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { formatErrorLines } from '../../../src/engine/scenario/validationError.ts'
-import { scenarioFormats } from '../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../src/narration/registry.ts'
 
 /** Returns the paths of a document's validation errors, and compares the messages with a wording snapshot. */
 export function rejectedPaths(document: unknown): string[] {

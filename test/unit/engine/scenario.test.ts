@@ -13,8 +13,8 @@ import {
   formatValueForError,
   validationError,
 } from '../../../src/engine/scenario/validationError.ts'
-import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
-import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
+import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'
 import {
   chordDocument,
   type Document,
@@ -316,7 +316,10 @@ describe('ring membership is tracked from action to action', () => {
     const everyId = Array.from({ length: 64 }, (_, id) => id)
     for (const seed of [1, 2]) {
       const members = everyId.filter((id) => validationErrors(drawn(seed, id)).length === 0)
-      const ring = new ScenarioRun(chordProtocol, read(chordDocument([], { seed, config: { nodes: { count: 8 } } })))
+      const ring = new ScenarioRun(
+        narratedChordProtocol,
+        read(chordDocument([], { seed, config: { nodes: { count: 8 } } })),
+      )
       expect(members).toEqual(ring.kernel.addresses)
     }
   })

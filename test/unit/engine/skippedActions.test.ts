@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { formatSkippedActions } from '../../../src/engine/run/skippedActions.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { chordScenario, publicScenario, publicText, read, shortScenarioNames } from '../../support/scenarios.ts'

@@ -4,7 +4,7 @@ import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { formatErrorLines, formatErrorSentences } from '../../../src/engine/scenario/validationError.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'
 import { chordDocument, publicText } from '../../support/scenarios.ts'
 
 function errorsOf(document) {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { StepStream } from '../../../src/engine/record/stepStream.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { overlayScenario } from '../../support/overlays.ts'
 import { chordScenario, publicScenario, read, recorded } from '../../support/scenarios.ts'
 

@@ -4,8 +4,8 @@ import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { createDatanodesInRacks, placeHdfsFile } from '../../../src/experiments/hdfs/exercise/fileWrite.ts'
 import { createFileWriteScenario } from '../../../src/experiments/hdfs/exercise/scenario.ts'
 import { hdfsExerciseUrlCodec, parseSizeEntry } from '../../../src/experiments/hdfs/exercise/settings.ts'
+import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
 import { mapReduceClusterOf } from '../../../src/protocols/mapreduce/cluster.ts'
-import { mapReduceProtocol } from '../../../src/protocols/mapreduce/protocol.ts'
 import { read } from '../../support/scenarios.ts'
 
 const MB = 2 ** 20
@@ -48,7 +48,7 @@ it.each([
     const write = { fileBytes: file * MB, blockBytes: block * MB, replication, datanodes, writer }
     const placement = placeHdfsFile(write)
     const scenario = read(createFileWriteScenario(write))
-    const recorder = new Recorder(mapReduceProtocol, scenario)
+    const recorder = new Recorder(narratedMapReduceProtocol, scenario)
     recorder.advance(Number.POSITIVE_INFINITY)
     const { recording } = recorder
     const { namenode, workers } = mapReduceClusterOf(recording.frame(recording.length))

@@ -6,8 +6,8 @@ import { withOverlayConfig, withOverlayNodeCount } from '../../../src/labs/overl
 import { withQuorumConfig, withReplicaCount } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { withRaftServerCount } from '../../../src/labs/raft/model/scenarioEdits.ts'
 import { withMachineCount, withSubprotocolConfig } from '../../../src/labs/stack/edits.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { toAgentSpecs } from '../../../src/protocols/mesos/scenario/specs.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { captionBeforeFirstStep } from '../../../src/scene/caption.ts'
 import {
   findParameterChanges,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { MAX_SHORT_RUN_STEPS } from '../../../src/store/player/keySteps.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { runModelCheck } from '../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
-import { mapReduceProtocol } from '../../../src/protocols/mapreduce/protocol.ts'
+import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
+import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
+import { narratedMesosProtocol } from '../../../src/narration/mesos/protocol.ts'
+import { narratedQuorumProtocol } from '../../../src/narration/quorum/protocol.ts'
 import { loadSandbox } from '../../../src/protocols/mapreduce/user-functions/sandbox.ts'
-import { mesosProtocol } from '../../../src/protocols/mesos/protocol.ts'
-import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
 import { chordScenario, publicScenario, read } from '../../support/scenarios.ts'
 
 /**
@@ -34,7 +34,10 @@ describe('Chord with r = 2 and atomic operations, where a node fails only if all
   const query = { settles: true, bounds: { depth: 12, crashes: 2 } }
 
   test('Zave 2012, figure "AtMostOneRing": the ideal ring 25, 60 splits into two rings in 6 operations (the paper needs 8)', () => {
-    const two = modelCheck(chordProtocol, ring('paper', [25, 60], [31, 19]), { ...query, property: 'AtMostOneRing' })
+    const two = modelCheck(narratedChordProtocol, ring('paper', [25, 60], [31, 19]), {
+      ...query,
+      property: 'AtMostOneRing',
+    })
     expect(two).toMatchObject({ outcome: 'violated', depth: 6 })
     expect(two.deeds.slice(-2)).toEqual([
       ['crash', 31],
@@ -43,14 +46,17 @@ describe('Chord with r = 2 and atomic operations, where a node fails only if all
   })
 
   test('Zave 2012, figure "AtLeastOneRing": no ring is left after 3 operations', () => {
-    const none = modelCheck(chordProtocol, ring('paper', [3, 14, 26], []), { ...query, property: 'AtLeastOneRing' })
+    const none = modelCheck(narratedChordProtocol, ring('paper', [3, 14, 26], []), {
+      ...query,
+      property: 'AtLeastOneRing',
+    })
     expect(none).toMatchObject({ outcome: 'violated', depth: 3 })
   })
 
   test.each(['AtMostOneRing', 'AtLeastOneRing'])(
     'Zave 2017: in the corrected protocol, %s holds for every interleaving of 12 operations',
     (property) => {
-      const { outcome, states } = modelCheck(chordProtocol, ring('corrected', [14, 25, 60], [31]), {
+      const { outcome, states } = modelCheck(narratedChordProtocol, ring('corrected', [14, 25, 60], [31]), {
         ...query,
         property,
       })
@@ -68,7 +74,7 @@ test.each([2, 3, 4])(
       { config: { nodes } },
     )
     // Each node has four events (start, request, reply and notify), and therefore five phases.
-    expect(modelCheck(chordProtocol, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
+    expect(modelCheck(narratedChordProtocol, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
       outcome: 'holds',
       states: 5 ** count,
       depth: 4 * count,
@@ -92,11 +98,14 @@ describe('a put and two gets by three clients, with N = 3 and W = R = 2', () => 
   const query = { property: 'Linearizable' }
 
   test('without write-back, the second get can return the older value after 12 events (Attiya, Bar-Noy and Dolev 1995)', () => {
-    expect(modelCheck(quorumProtocol, scenario('none'), query)).toMatchObject({ outcome: 'violated', depth: 12 })
+    expect(modelCheck(narratedQuorumProtocol, scenario('none'), query)).toMatchObject({
+      outcome: 'violated',
+      depth: 12,
+    })
   })
 
   test('with write-back, every interleaving is linearizable', { tags: ['slow'] }, () => {
-    expect(modelCheck(quorumProtocol, scenario('writeBack'), query).outcome).toBe('holds')
+    expect(modelCheck(narratedQuorumProtocol, scenario('writeBack'), query).outcome).toBe('holds')
   })
 })
 
@@ -123,9 +132,9 @@ test('Mesos: no agent is over-allocated in any interleaving of two tasks, three 
     actions: frameworks.map((framework) => ({ do: 'submit', framework, task })),
   })
   // All nodes have registered, and no task has been submitted yet.
-  const run = runUntil(mesosProtocol, scenario, ({ isSettled }) => isSettled)
+  const run = runUntil(narratedMesosProtocol, scenario, ({ isSettled }) => isSettled)
   const query = { run, property: 'NoAgentOverCapacity', bounds: { rounds: 3, crashes: 1, depth: 1000 } }
-  const { outcome, states, waitsForTimers } = modelCheck(mesosProtocol, scenario, query)
+  const { outcome, states, waitsForTimers } = modelCheck(narratedMesosProtocol, scenario, query)
   // The search is exhaustive. It ends waiting for timers, because a framework that needs the lost agent's resources is
   // offered the remainder forever.
   expect([outcome, waitsForTimers, states > 50_000]).toEqual(['holds', true, true])
@@ -144,9 +153,13 @@ test('MapReduce: the output equals the direct count in every interleaving of two
     actions: [{ do: 'submit' }],
   })
   // The input is in HDFS, and the first tasks have been assigned.
-  const run = runUntil(mapReduceProtocol, scenario, ({ kernel }) => kernel.state('master').job?.phase === 'running')
+  const run = runUntil(
+    narratedMapReduceProtocol,
+    scenario,
+    ({ kernel }) => kernel.state('master').job?.phase === 'running',
+  )
   const query = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 }, isPlain: true }
-  const { outcome, states } = modelCheck(mapReduceProtocol, scenario, query)
+  const { outcome, states } = modelCheck(narratedMapReduceProtocol, scenario, query)
   expect([outcome, states > 400_000]).toEqual(['holds', true])
 })
 
@@ -166,9 +179,13 @@ test('MapReduce: a chain of two jobs gives the sequential result in every interl
     config: { input: { text: 'k\t1\n' }, job, workers: 3, replication: 2, heartbeat_s: 1, timeout_s: 1 },
     actions: [{ do: 'submit' }],
   })
-  const run = runUntil(mapReduceProtocol, scenario, ({ kernel }) => kernel.state('master').job?.phase === 'running')
+  const run = runUntil(
+    narratedMapReduceProtocol,
+    scenario,
+    ({ kernel }) => kernel.state('master').job?.phase === 'running',
+  )
   const query = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 }, isPlain: true }
-  const { outcome, states } = modelCheck(mapReduceProtocol, scenario, query)
+  const { outcome, states } = modelCheck(narratedMapReduceProtocol, scenario, query)
   expect([outcome, states > 100]).toEqual(['holds', true])
 })
 
@@ -184,11 +201,13 @@ test('a message that is lost in a crash is not delivered after recovery, so N1 m
       { do: 'recover', node: 'N1' },
     ],
   })
-  expect(modelCheck(quorumProtocol, scenario, { property: 'ReplicasAgree' })).toMatchObject({ outcome: 'violated' })
+  expect(modelCheck(narratedQuorumProtocol, scenario, { property: 'ReplicasAgree' })).toMatchObject({
+    outcome: 'violated',
+  })
 })
 
 test('a scripted action waits for its precondition, so no node joins through a node that does not exist yet', () => {
   const scenario = publicScenario('chord-broken-no-ring-corrected')
   const query = { property: 'AtLeastOneRing', settles: true }
-  expect(modelCheck(chordProtocol, scenario, query).outcome).toBe('holds')
+  expect(modelCheck(narratedChordProtocol, scenario, query).outcome).toBe('holds')
 })

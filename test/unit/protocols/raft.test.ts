@@ -4,9 +4,9 @@ import { runModelCheck } from '../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { CounterexampleSearch } from '../../../src/features/model-check/counterexampleSearch.ts'
-import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
+import { narratedQuorumProtocol } from '../../../src/narration/quorum/protocol.ts'
+import { narratedRaftProtocol } from '../../../src/narration/raft/protocol.ts'
 import { runStepAndRecordHistory } from '../../../src/protocols/raft/historyVariables.ts'
-import { raftProtocol } from '../../../src/protocols/raft/protocol.ts'
 import { BranchTree } from '../../../src/store/session/branchTree.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
@@ -18,15 +18,15 @@ const builtIn = (name, without = [], config = {}) => {
   const scenario = publicScenario(`raft-${name}`)
   return { ...scenario, without, config: { ...scenario.config, ...config } }
 }
-const runToEnd = (...parts) => simulate(raftProtocol, raftScenario(...parts))
+const runToEnd = (...parts) => simulate(narratedRaftProtocol, raftScenario(...parts))
 
 test('Raft, figure 7: all six follower logs end up equal to the leader’s log', () => {
-  expect(logsOf(simulate(raftProtocol, builtIn('figure-7')))).toBe(Array(7).fill('11144556668').join(' '))
+  expect(logsOf(simulate(narratedRaftProtocol, builtIn('figure-7')))).toBe(Array(7).fill('11144556668').join(' '))
 })
 
 test('Raft, figure 7 and §5.4.1: without the leader, a, c and d can be elected, and b, e and f cannot', () => {
   const wins = (node) =>
-    simulate(raftProtocol, {
+    simulate(narratedRaftProtocol, {
       ...builtIn('figure-7', [], { held: true }),
       actions: [
         { do: 'crash', node: 'L' },
@@ -38,13 +38,13 @@ test('Raft, figure 7 and §5.4.1: without the leader, a, c and d can be elected,
 
 describe('Raft, figure 8', () => {
   test('the runs pass through the five states in the figure', () => {
-    const recording = recorded(raftProtocol, builtIn('figure-8'))
+    const recording = recorded(narratedRaftProtocol, builtIn('figure-8'))
     const before = (mark) => recording.steps.find((step) => step.milestone?.id === mark).index - 1
     const snapshots = [...['(b)', '(c)', '(d)'].map(before), recording.length].map((step) =>
-      logsOf(raftProtocol.result(recording.frame(step))),
+      logsOf(narratedRaftProtocol.result(recording.frame(step))),
     )
     expect(snapshots).toEqual(['12 12 1 1 1', '12 12 1 1 13', '124 12 12 1 13', '13 13 13 13 13'])
-    expect(logsOf(simulate(raftProtocol, builtIn('figure-8-kept')))).toBe('124 124 124 1 13')
+    expect(logsOf(simulate(narratedRaftProtocol, builtIn('figure-8-kept')))).toBe('124 124 124 1 13')
   })
 
   test('three servers never lose a committed entry in four terms with the current-term commit rule, but can lose one without it', {
@@ -52,7 +52,7 @@ describe('Raft, figure 8', () => {
   }, () => {
     const outcome = (without) =>
       runModelCheck(
-        createModelCheckQuery(raftProtocol, raftScenario({ servers: THREE }, [], { without }), 0, {
+        createModelCheckQuery(narratedRaftProtocol, raftScenario({ servers: THREE }, [], { without }), 0, {
           property: 'LeaderCompleteness',
         }),
       ).outcome
@@ -64,22 +64,22 @@ test.each([0, 7, 17])(
   'a counterexample found at step %i, while timers are running, reproduces the violation as a branch',
   (step) => {
     const scenario = builtIn('request', ['vote.once'])
-    const { counterexample } = new CounterexampleSearch(raftProtocol, {
+    const { counterexample } = new CounterexampleSearch(narratedRaftProtocol, {
       scenario,
       step,
       property: 'ElectionSafety',
       bounds: {},
     }).runFor(Number.POSITIVE_INFINITY)
-    const branch = BranchTree.of(raftProtocol, scenario)
+    const branch = BranchTree.of(narratedRaftProtocol, scenario)
       .addBranch({ parent: 0, ...counterexample.origin })
       .branch(1)
-    expect(simulate(raftProtocol, branch.scenario).properties.ElectionSafety).toBe('violated')
+    expect(simulate(narratedRaftProtocol, branch.scenario).properties.ElectionSafety).toBe('violated')
   },
 )
 
 test('Raft, figure 10: a direct membership change elects two leaders, but joint consensus and single-server changes do not', () => {
   const safety = (membership) =>
-    simulate(raftProtocol, builtIn('two-leaders', [], { membership })).properties.ElectionSafety
+    simulate(narratedRaftProtocol, builtIn('two-leaders', [], { membership })).properties.ElectionSafety
   expect(['direct', 'joint', 'single'].map(safety)).toEqual(['violated', 'holds', 'holds'])
 })
 
@@ -101,18 +101,22 @@ test('K5: with the same script, the quorum lab’s leader loses the put and Raft
   const [loses, keeps] = [publicScenario('quorum-leader-lost'), builtIn('leader-kept')]
   expect(loses.actions).toMatchObject(keeps.actions)
   expect(
-    [simulate(quorumProtocol, loses), simulate(raftProtocol, keeps)].map(({ properties }) => properties.Linearizable),
+    [simulate(narratedQuorumProtocol, loses), simulate(narratedRaftProtocol, keeps)].map(
+      ({ properties }) => properties.Linearizable,
+    ),
   ).toEqual(['violated', 'holds'])
 })
 
 test('Raft, §8: sequence numbers make a request take effect once, even if it is in the log twice', () => {
-  const x = (without) => simulate(raftProtocol, builtIn('retry', without)).operations[3].value
+  const x = (without) => simulate(narratedRaftProtocol, builtIn('retry', without)).operations[3].value
   expect([x([]), x(['serve.known']), x(['serve.known', 'commit.once'])]).toEqual(['2', '2', '1'])
 })
 
 test('Ongaro’s dissertation, §9.6: a partitioned server disrupts the current term only without pre-vote', () => {
   expect(
-    [true, false].map((preVote) => simulate(raftProtocol, builtIn('pre-vote', [], { preVote })).servers[0].term > 1),
+    [true, false].map(
+      (preVote) => simulate(narratedRaftProtocol, builtIn('pre-vote', [], { preVote })).servers[0].term > 1,
+    ),
   ).toEqual([false, true])
 })
 
@@ -126,10 +130,10 @@ test('a paused leader is still the leader when it resumes, but a crashed leader 
 })
 
 test('LeaderAppendOnly detects a leader that truncates its log', () => {
-  const { kernel } = new ScenarioRun(raftProtocol, builtIn('figure-7'))
+  const { kernel } = new ScenarioRun(narratedRaftProtocol, builtIn('figure-7'))
   const leader = kernel.state('L')
   runStepAndRecordHistory(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
-  expect(raftProtocol.suite.checkProperty(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })
+  expect(narratedRaftProtocol.suite.checkProperty(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })
 })
 
 test('a single server serves requests alone, and with endless split votes the run ends and the client gives up', () => {

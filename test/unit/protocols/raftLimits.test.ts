@@ -4,7 +4,7 @@ import { runModelCheck } from '../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { CounterexampleSearch } from '../../../src/features/model-check/counterexampleSearch.ts'
-import { raftProtocol } from '../../../src/protocols/raft/protocol.ts'
+import { narratedRaftProtocol } from '../../../src/narration/raft/protocol.ts'
 import { BranchTree } from '../../../src/store/session/branchTree.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
 import { publicScenario, read } from '../../support/scenarios.ts'
@@ -13,14 +13,17 @@ import { scenarioErrors } from './quorum/validationErrors.ts'
 const WITH_LEADER = { servers: ['S1', 'S2', 'S3'], leader: 'S1' }
 const PUT = { do: 'put', key: 'x', value: '1' }
 const on = (node, verb, more = {}) => ({ do: verb, node, ...more })
-const runToEnd = (...parts) => simulate(raftProtocol, raftScenario(...parts))
+const runToEnd = (...parts) => simulate(narratedRaftProtocol, raftScenario(...parts))
 
 test.each([[{ disk_ms: 400 }], [{ timeout_ms: 10, spread_ms: 5 }]])(
   'a run in which no vote arrives in time still executes its script and ends: %o',
   (config) => {
-    const run = new ScenarioRun(raftProtocol, raftScenario(config, [PUT, PUT]))
+    const run = new ScenarioRun(narratedRaftProtocol, raftScenario(config, [PUT, PUT]))
     expect(run.toEnd(50_000)).toBe(true)
-    expect(raftProtocol.result(run.kernel).operations.map(({ status }) => status)).toEqual(['unknown', 'unknown'])
+    expect(narratedRaftProtocol.result(run.kernel).operations.map(({ status }) => status)).toEqual([
+      'unknown',
+      'unknown',
+    ])
   },
 )
 
@@ -65,7 +68,7 @@ test('a scenario may have 5,000 puts and gets, but no more', { tags: ['slow'] },
 
 test('Raft, §8: without sequence numbers, a retried request violates linearizability', () => {
   const scenario = { ...publicScenario('raft-retry'), without: ['serve.known', 'commit.once'] }
-  expect(simulate(raftProtocol, scenario).properties.Linearizable).toBe('violated')
+  expect(simulate(narratedRaftProtocol, scenario).properties.Linearizable).toBe('violated')
 })
 
 test.each([
@@ -80,20 +83,22 @@ test.each([
 ])('a counterexample that is found %s can be replayed both as a file and as a branch', (_, step, more) => {
   const scenario = raftScenario(WITH_LEADER, [PUT], { without: ['vote.once'], ...more })
   const query = { property: 'ElectionSafety', bounds: {} }
-  const file = read(runModelCheck(createModelCheckQuery(raftProtocol, scenario, step, query)).counterexample)
-  const { counterexample } = new CounterexampleSearch(raftProtocol, { scenario, step, ...query }).runFor(
+  const file = read(runModelCheck(createModelCheckQuery(narratedRaftProtocol, scenario, step, query)).counterexample)
+  const { counterexample } = new CounterexampleSearch(narratedRaftProtocol, { scenario, step, ...query }).runFor(
     Number.POSITIVE_INFINITY,
   )
-  const branch = BranchTree.of(raftProtocol, scenario)
+  const branch = BranchTree.of(narratedRaftProtocol, scenario)
     .addBranch({ parent: 0, ...counterexample.origin })
     .branch(1)
   for (const one of [file, branch.scenario])
-    expect(simulate(raftProtocol, one).properties.ElectionSafety).toBe('violated')
+    expect(simulate(narratedRaftProtocol, one).properties.ElectionSafety).toBe('violated')
 })
 
 test('the model checker reports a bound, not a violation of HasLeader, while timers are stopped', () => {
   const scenario = raftScenario({ servers: ['S1', 'S2'] }, [on('S2', 'crash')])
-  expect(runModelCheck(createModelCheckQuery(raftProtocol, scenario, 3, { property: 'HasLeader' }))).toMatchObject({
+  expect(
+    runModelCheck(createModelCheckQuery(narratedRaftProtocol, scenario, 3, { property: 'HasLeader' })),
+  ).toMatchObject({
     outcome: 'bounded',
     limit: 'timers',
     waitsForTimers: true,

@@ -7,10 +7,10 @@ import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { interleavingsExperiment } from '../../../src/experiments/threads/interleavings.ts'
+import { narratedThreadsProtocol } from '../../../src/narration/threads/protocol.ts'
 import { THREAD_PROGRAMS } from '../../../src/protocols/threads/code.ts'
 import { threadInterleavingsOf } from '../../../src/protocols/threads/interleavings.ts'
 import { formatThreadsOutcome } from '../../../src/protocols/threads/outcomeText.ts'
-import { threadsProtocol } from '../../../src/protocols/threads/protocol.ts'
 import {
   outcomeCodeForCounterValue,
   outcomeCodeForHaircutCount,
@@ -30,7 +30,7 @@ const documentOf = (config, more = {}) => ({
 const scenarioOf = (config, more) => read(documentOf(config, more))
 const running = (order) => ({ actions: [...order].map((node) => ({ do: 'run', node })) })
 const modelCheck = (scenario, property) =>
-  runModelCheck(createModelCheckQuery(threadsProtocol, scenario, 0, { property }))
+  runModelCheck(createModelCheckQuery(narratedThreadsProtocol, scenario, 0, { property }))
 function allInterleavings(config) {
   const search = threadInterleavingsOf(scenarioOf(config))
   search.search()
@@ -75,7 +75,7 @@ describe('K8: a shared counter', () => {
     )
     expect(new Map(listed).size).toBe(20)
     for (const [order, words] of listed)
-      expect(simulate(threadsProtocol, scenarioOf({ program: 'counter' }, running(order))).outcome).toBe(words)
+      expect(simulate(narratedThreadsProtocol, scenarioOf({ program: 'counter' }, running(order))).outcome).toBe(words)
   })
 
   test('a random scheduler loses an update as often as predicted, 3 times in 4', async () => {
@@ -87,7 +87,7 @@ describe('K8: a shared counter', () => {
     const scenario = scenarioOf({ program: 'counter' })
     const lost = Array.from(
       { length: 600 },
-      (_, seed) => simulate(threadsProtocol, { ...scenario, seed }).outcome,
+      (_, seed) => simulate(narratedThreadsProtocol, { ...scenario, seed }).outcome,
     ).filter((item) => item === 'counter is 1')
     expect(lost.length / 600).toBeCloseTo(0.75, 1)
   })
@@ -98,16 +98,16 @@ describe('K8: dining philosophers', () => {
     const found = modelCheck(publicScenario('threads-philosophers'), 'NoDeadlock')
     expect(found).toMatchObject({ outcome: 'violated', depth: 10 })
     const counterexampleScenario = read(found.counterexample)
-    expect(simulate(threadsProtocol, counterexampleScenario).threads.map(({ waitsFor }) => waitsFor)).toEqual([
+    expect(simulate(narratedThreadsProtocol, counterexampleScenario).threads.map(({ waitsFor }) => waitsFor)).toEqual([
       ['P2'],
       ['P3'],
       ['P4'],
       ['P5'],
       ['P1'],
     ])
-    const last = recorded(threadsProtocol, counterexampleScenario).steps.at(-1)
+    const last = recorded(narratedThreadsProtocol, counterexampleScenario).steps.at(-1)
     expect(last.input.closesRing).toBe(true)
-    expect(narrateStepAsText(last, threadsProtocol)).toMatchInlineSnapshot(
+    expect(narrateStepAsText(last, narratedThreadsProtocol)).toMatchInlineSnapshot(
       `"Thread P5 requests fork 1 and blocks, because P1 holds it. Deadlock: each thread waits for another’s fork."`,
     )
   })
@@ -141,7 +141,7 @@ test.each(PAIRS)(
   'K8, %s: the variant %s violates %s, and the variant %s is correct in every interleaving',
   (...[program, wrong, property, right, count]) => {
     const { counterexample } = modelCheck(scenarioOf({ program, variant: wrong, threads: count }), property)
-    expect(simulate(threadsProtocol, read(counterexample)).properties[property]).toBe('violated')
+    expect(simulate(narratedThreadsProtocol, read(counterexample)).properties[property]).toBe('violated')
     expect(modelCheck(scenarioOf({ program, variant: right, threads: count })).outcome).toBe('holds')
   },
 )
@@ -155,7 +155,7 @@ test('the correct variants satisfy every property, for any size and any seed', (
     ([program, , , variant], more, rounds, seed) => {
       const { min, max } = THREAD_PROGRAMS[program].threads
       const { properties } = simulate(
-        threadsProtocol,
+        narratedThreadsProtocol,
         scenarioOf({ program, variant, rounds, threads: Math.min(max, min + more) }, { seed }),
       )
       expect(new Set(Object.values(properties))).toEqual(new Set(['holds']))
@@ -168,21 +168,28 @@ test('a run terminates, whichever line is disabled', () => {
   for (const [program, { variants }] of Object.entries(THREAD_PROGRAMS))
     for (const variant of Object.keys(variants)) {
       const scenario = scenarioOf({ program, variant, threads: THREAD_PROGRAMS[program].threads.min })
-      const lines = threadsProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
-      for (const { line } of threadsProtocol.format.mutations.filter((mutation) => lines.includes(mutation.line)))
-        expect(new ScenarioRun(threadsProtocol, { ...scenario, without: [line] }).toEnd(20_000), line).toBe(true)
+      const lines = narratedThreadsProtocol
+        .listing(scenario)
+        .flatMap((procedure) => procedure.lines.map(({ id }) => id))
+      for (const { line } of narratedThreadsProtocol.format.mutations.filter((mutation) =>
+        lines.includes(mutation.line),
+      ))
+        expect(new ScenarioRun(narratedThreadsProtocol, { ...scenario, without: [line] }).toEnd(20_000), line).toBe(
+          true,
+        )
     }
 })
 
 test('a manual choice overrides the scripted schedule, and the run pauses until random scheduling resumes', () => {
   const scenario = publicScenario('threads-counter')
   const chosen = [...scenario.actions, { do: 'run', node: 'B', at_step: 2 }]
-  expect(simulate(threadsProtocol, { ...scenario, actions: chosen }).threads.map(({ line }) => line)).toEqual([
+  expect(simulate(narratedThreadsProtocol, { ...scenario, actions: chosen }).threads.map(({ line }) => line)).toEqual([
     'add.read',
     'add.add',
   ])
   expect(
-    simulate(threadsProtocol, { ...scenario, actions: [...chosen, { do: 'chance', at_step: 6 }] }).properties.AllFinish,
+    simulate(narratedThreadsProtocol, { ...scenario, actions: [...chosen, { do: 'chance', at_step: 6 }] }).properties
+      .AllFinish,
   ).toBe('holds')
 })
 
@@ -196,9 +203,9 @@ test('a killed thread keeps its lock, which blocks the others but is not a deadl
       ],
     },
   )
-  const run = new ScenarioRun(threadsProtocol, scenario)
+  const run = new ScenarioRun(narratedThreadsProtocol, scenario)
   run.toEnd()
-  expect(simulate(threadsProtocol, scenario)).toMatchObject({
+  expect(simulate(narratedThreadsProtocol, scenario)).toMatchObject({
     deadlocked: [],
     blockedByKilled: ['B'],
     outcome: THREADS_OUTCOME_CODES.threadKilled,
@@ -208,7 +215,7 @@ test('a killed thread keeps its lock, which blocks the others but is not a deadl
       { waitsAt: 'm', waitsFor: ['A'] },
     ],
   })
-  expect(sentenceToText(threadsProtocol.progress?.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
+  expect(sentenceToText(narratedThreadsProtocol.progress?.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
     `"Thread A was killed, and no other thread can continue: B waits for m (held by A)"`,
   )
 })
@@ -218,10 +225,13 @@ test.each(['counter-lock', 'philosophers-right', 'buffer'])(
   { tags: ['slow'] },
   (name) => {
     const scenario = publicScenario(`threads-${name}`)
-    const { steps, threads } = simulate(threadsProtocol, scenario)
+    const { steps, threads } = simulate(narratedThreadsProtocol, scenario)
     const results = threads.flatMap(({ name: node }) =>
       Array.from({ length: steps }, (_, at_step) =>
-        simulate(threadsProtocol, { ...scenario, actions: [...scenario.actions, { do: 'crash', node, at_step }] }),
+        simulate(narratedThreadsProtocol, {
+          ...scenario,
+          actions: [...scenario.actions, { do: 'crash', node, at_step }],
+        }),
       ),
     )
     expect(results.filter(({ properties }) => properties.NoDeadlock !== 'holds')).toEqual([])
@@ -232,7 +242,7 @@ test.each(['counter-lock', 'philosophers-right', 'buffer'])(
 test('the end of a run names every killed thread', () => {
   const actions = [{ do: 'run', node: 'A' }, ...['A', 'B'].map((node) => ({ do: 'crash', node }))]
   const { stuck } = simulate(
-    threadsProtocol,
+    narratedThreadsProtocol,
     scenarioOf({ program: 'counter', variant: 'lock', threads: 3 }, { actions }),
   )
   expect(stuck[0].says).toMatchInlineSnapshot(
@@ -243,7 +253,7 @@ test('the end of a run names every killed thread', () => {
 test('a cycle stays a deadlock if one of its threads is killed', () => {
   const scenario = publicScenario('threads-philosophers')
   const actions = [...scenario.actions, { do: 'crash', node: 'P1' }]
-  expect(simulate(threadsProtocol, { ...scenario, actions })).toMatchObject({
+  expect(simulate(narratedThreadsProtocol, { ...scenario, actions })).toMatchObject({
     deadlocked: ['P2', 'P3', 'P4', 'P5'],
     blockedByKilled: [],
   })
@@ -263,24 +273,24 @@ test.each([
 test('a philosopher who yielded to a neighbor is not in a livelock if that neighbor has eaten since', () => {
   const order = 'P3 P3 P3 P3 P3 P2 P2 P1 P1 P2 P2 P2'.split(' ')
   const config = { program: 'philosophers', variant: 'polite', threads: 3, scheduler: 'hand' }
-  expect(simulate(threadsProtocol, scenarioOf(config, running(order))).properties.NoLivelock).toBe('holds')
+  expect(simulate(narratedThreadsProtocol, scenarioOf(config, running(order))).properties.NoLivelock).toBe('holds')
 })
 
 test('K8: every interleaving that loses an update contains a race', () => {
-  const race = threadsProtocol.suite.properties.findIndex(({ name }) => name === 'NoRace')
+  const race = narratedThreadsProtocol.suite.properties.findIndex(({ name }) => name === 'NoRace')
   for (const order of allInterleavings({ program: 'counter' }).results[1].orders)
     expect(
-      recorded(threadsProtocol, scenarioOf({ program: 'counter' }, running(order))).steps.some(
+      recorded(narratedThreadsProtocol, scenarioOf({ program: 'counter' }, running(order))).steps.some(
         ({ verdicts }) => !verdicts[race].holds,
       ),
     ).toBe(true)
 })
 
 test('the line that loses an update is a milestone, and the narration names the violation', () => {
-  const { steps } = recorded(threadsProtocol, scenarioOf({ program: 'counter' }, running('BAAABB')))
+  const { steps } = recorded(narratedThreadsProtocol, scenarioOf({ program: 'counter' }, running('BAAABB')))
   const step = steps.find(({ milestone }) => milestone?.id === 'violation(lostUpdate)')
   expect(step).toMatchObject({ node: 'B', after: { wrong: 'an update is lost' } })
-  expect(narrateStepAsText(step, threadsProtocol)).toMatchInlineSnapshot(
+  expect(narrateStepAsText(step, narratedThreadsProtocol)).toMatchInlineSnapshot(
     `"Thread B writes 1 to the shared variable “counter”, which was 1. Error: an update is lost."`,
   )
 })

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { DATA_CENTER_NETWORK, startMultiTierLoadTest } from '../../../src/experiments/tiers/loadTest.ts'
+import { narratedTiersProtocol } from '../../../src/narration/tiers/protocol.ts'
 import { createTiersConfig } from '../../../src/protocols/tiers/config.ts'
-import { tiersProtocol } from '../../../src/protocols/tiers/protocol.ts'
 import { runExperiment } from '../../support/experiments.ts'
 import { validationErrors } from '../../support/scenarios.ts'
 import { tiersDocument, tiersScenario } from '../../support/tiers.ts'
 
-const run = (...parts) => simulate(tiersProtocol, tiersScenario(...parts))
+const run = (...parts) => simulate(narratedTiersProtocol, tiersScenario(...parts))
 const request = (key = 1) => ({ do: 'request', key })
 const update = (user = 'u1') => ({ do: 'update', key: 1, user })
 const crash = (node) => ({ do: 'crash', node })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { narrateStep } from '../../../src/engine/record/narrate.ts'
-import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { captionBeforeFirstStep, captionForFrame } from '../../../src/scene/caption.ts'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import { publicScenario, publicScenarioNames, recordedChord } from '../../support/scenarios.ts'
@@ -28,10 +28,10 @@ describe('the sentence before the first step', () => {
 describe('while the user is predicting the next step', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
   const captionAt = (cursor: number, revealsFuture: boolean) =>
-    sentenceToText(captionForFrame(recording.frame(cursor, revealsFuture), chordProtocol as never, ''))
+    sentenceToText(captionForFrame(recording.frame(cursor, revealsFuture), narratedChordProtocol as never, ''))
 
   test('the narration ends with a question about the next step', () => {
-    const narration = (step: number) => sentenceToText(narrateStep(recording.step(step), chordProtocol))
+    const narration = (step: number) => sentenceToText(narrateStep(recording.step(step), narratedChordProtocol))
     expect(captionAt(10, true)).toBe(narration(10))
     expect(captionAt(8, false)).toContain(narration(8))
     expect(captionAt(8, false)).toMatch(/\?$/)

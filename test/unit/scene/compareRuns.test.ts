@@ -5,7 +5,7 @@ import { diffFrames } from '../../../src/app/compare/frameDifferences.ts'
 import { alignRunPair, type ComparedRun, mapBothSides } from '../../../src/app/compare/runPairing.ts'
 import type { LoadedComparedRun } from '../../../src/app/compare/useLoadedComparedRun.ts'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { layOutBranchTree } from '../../../src/scene/timeline/branchTreeLayout.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 

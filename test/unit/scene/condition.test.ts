@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parsePseudocodeCondition } from '../../../src/features/predict/parseCondition.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { publicScenario, publicScenarioNames } from '../../support/scenarios.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame, valueAtResultPath } from '../../../src/engine/run/runFacts.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import {
   locateKeySteps,
   parseKeyStepHeadline,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { findRequestRoute } from '../../../src/labs/dht/ring/requestRoute.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 function routes(name: string): string[] {

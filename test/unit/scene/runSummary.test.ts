@@ -4,7 +4,7 @@ import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { describeDirectCause, findDirectCause } from '../../../src/features/why/directCause.ts'
 import { inapplicableChordProperties } from '../../../src/labs/chord/model/hiddenProperties.ts'
 import { mesosViews } from '../../../src/labs/mesos/views.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { summarizeRun } from '../../../src/scene/runSummary.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
@@ -18,7 +18,7 @@ function runOf(name: string, extraActions: readonly { do: string }[] = [], chang
     recording,
     scenario,
     actions: scenario.actions,
-    causes: new CauseAnalyzer(recording, names.behavior(scenario)),
+    causes: new CauseAnalyzer(recording, names, scenario),
   }
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import { dhtTimelineLanes } from '../../../src/labs/dht/lanes.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { chooseVisibleLanes } from '../../../src/scene/timeline/laneFolding.ts'
 import {
   findDiagramHoverTarget,

@@ -3,7 +3,7 @@ import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { isRoutineStep, type Step } from '../../../src/engine/record/step.ts'
 import { traceCauses } from '../../../src/features/why/causalChain.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { splitAtGlossaryTerms } from '../../../src/scene/glossary/terms.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
@@ -11,7 +11,7 @@ function causalContextOf(name: string, horizon?: number) {
   const scenario = publicScenario(name)
   const names = getLoadedProtocol(scenario.lab)
   const recording = recorded(names, scenario)
-  const causes = new CauseAnalyzer(recording, names.behavior(scenario))
+  const causes = new CauseAnalyzer(recording, names, scenario)
   const run = { causes, recording, names, listing: names.listing(scenario), horizon }
   const why = (step: number) =>
     [...traceCauses(run, recording.step(step) as Step<unknown>)].filter((link) => link !== undefined)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { BranchTree } from '../../../src/store/session/branchTree.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { placeMessages } from '../../../src/scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../src/scene/visibleMessages.ts'
 import { applyKeyStepSwitches, pauseWithMessageInFlight } from '../../../src/store/player/keyStepDisplay.ts'

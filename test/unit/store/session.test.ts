@@ -4,7 +4,7 @@ import { withEventNames } from '../../../src/engine/run/realignActions.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { branchOriginForDeliveryOrder } from '../../../src/features/what-if/deliveryOrderBranch.ts'
-import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { applyScenarioEdit } from '../../../src/store/session/userEdits.ts'
@@ -87,7 +87,7 @@ describe('a user action opens a branch', () => {
     const { actions } = opened().tree.branch(1).scenario
     expect(actions.slice(-3).map(({ do: verb }) => verb)).toEqual(['join', 'stabilize', 'stabilize'])
     for (const count of [actions.length - 2, actions.length - 1]) {
-      const before = new ScenarioRun(chordProtocol, { ...scenario, actions: actions.slice(0, count) })
+      const before = new ScenarioRun(narratedChordProtocol, { ...scenario, actions: actions.slice(0, count) })
       before.toEnd((actions[count - 1]?.at_step ?? 0) + 1)
       while (!before.isSettled && before.step());
       expect(actions[count]?.at_step).toBe(before.kernel.steps)
@@ -215,7 +215,7 @@ test('editing a scenario keeps the contents of its files', async () => {
 test('a ring that is too large for the page is rejected before it is built, and the open run stays', async () => {
   await session().open(scenario, own)
   const huge = chordScenario([], { config: { bits: 32, nodes: { count: 400_000, placement: 'hash' } } })
-  const initialNodes = vi.spyOn(chordProtocol, 'initialNodes')
+  const initialNodes = vi.spyOn(narratedChordProtocol, 'initialNodes')
   onTestFinished(() => initialNodes.mockRestore())
   const opening = session().open(huge, own)
   await expect(opening).rejects.toThrow(/400,000.*100,000/)

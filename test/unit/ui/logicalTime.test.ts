@@ -16,7 +16,7 @@ import {
 } from '../../../src/features/logical-time/eventText.ts'
 import { formatLogicalTimeSettings, parseLogicalTimeSettings } from '../../../src/features/logical-time/settings.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { parseLink } from '../../../src/store/url/link.ts'
 import { publicScenario, recorded, withPublicFiles } from '../../support/scenarios.ts'
 

@@ -1,6 +1,6 @@
 import { integersBetween } from '../../../engine/text/collections.ts'
+import { narratedChordProtocol } from '../../../narration/chord/protocol.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
-import { chordProtocol } from '../../../protocols/chord/protocol.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runAndObserve } from '../observedRun.ts'
@@ -38,7 +38,7 @@ export function generateFingerProblem(seed: number): PracticeProblem {
       ...[...others, node].map((id) => ({ do: 'fixFingers', node: id })),
     ],
   })
-  const run = runAndObserve(chordProtocol, scenario, (world) => [...(world.state(node)?.fingers ?? [])])
+  const run = runAndObserve(narratedChordProtocol, scenario, (world) => [...(world.state(node)?.fingers ?? [])])
   const fingers = run.last
   const parts = fingers.map(
     (finger, i): ProblemPart => ({

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { narratedChordProtocol } from '../../../narration/chord/protocol.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { chordProtocol } from '../../../protocols/chord/protocol.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FigureTone, ProblemFigure } from '../figure.ts'
 import { runAndObserve } from '../observedRun.ts'
@@ -30,7 +30,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     keys,
     actions: [...joinAndStabilizeActions(joining, lastNodeBefore(task, joining)), { do: 'fixFingers', node: 'all' }],
   })
-  const run = runAndObserve(chordProtocol, scenario, (world) => observeJoin(task, world))
+  const run = runAndObserve(narratedChordProtocol, scenario, (world) => observeJoin(task, world))
   const answer = run.last as JoinAnswer
   const { successor, predecessor, movedKeys, changedTables } = answer
   const range = `(${predecessor}, ${joining}]`

@@ -1,4 +1,4 @@
-import { chordProtocol } from '../../../protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../narration/chord/protocol.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
@@ -31,7 +31,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
     keys: [key],
     actions: [{ do: 'lookup', from, key }],
   })
-  const run = runAndObserve(chordProtocol, scenario, (world) => ({
+  const run = runAndObserve(narratedChordProtocol, scenario, (world) => ({
     steps: world.steps,
     path: world.operations.flatMap((operation) => toCheckedDhtLookup(operation).path),
   }))

@@ -1,5 +1,5 @@
 import { integersBetween } from '../../../engine/text/collections.ts'
-import { chordProtocol } from '../../../protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../narration/chord/protocol.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
@@ -35,7 +35,7 @@ export function generateOwnerProblem(seed: number): PracticeProblem {
     keys,
     actions: keys.map((key) => ({ do: 'lookup', from, key })),
   })
-  const run = runAndObserve(chordProtocol, scenario, (world) =>
+  const run = runAndObserve(narratedChordProtocol, scenario, (world) =>
     world.operations.flatMap((operation) => toCheckedDhtLookup(operation).owner ?? []),
   )
   const owners = run.last

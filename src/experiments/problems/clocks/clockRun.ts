@@ -1,5 +1,5 @@
 import { SCENARIO_SCHEMA_VERSION } from '../../../engine/scenario/scenario.ts'
-import { getLoadedProtocol } from '../../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { runAndObserve } from '../observedRun.ts'
 
 export const CLOCK_NODES: readonly string[] = ['P1', 'P2', 'P3']

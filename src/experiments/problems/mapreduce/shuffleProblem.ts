@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { narratedMapReduceProtocol } from '../../../narration/mapreduce/protocol.ts'
 import { parseKeysWithValues, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
-import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { runAndObserve } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
@@ -28,7 +28,7 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
   const task = chooseShuffleTask(createProblemRandom(TYPE, seed))
   const { key, reducers, combiner, mapOutputs } = task
   const scenario = scenarioOf(task)
-  const run = runAndObserve(mapReduceProtocol, scenario, observeReducers)
+  const run = runAndObserve(narratedMapReduceProtocol, scenario, observeReducers)
   const {
     reducer,
     worker,

@@ -2,9 +2,9 @@ import * as v from 'valibot'
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
 import { dominantShare } from '../../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
-import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
 import { RESOURCE_LABELS, type Resources } from '../../../protocols/mesos/resources.ts'
 import {
   type DrfExercise,
@@ -69,7 +69,7 @@ function chooseExercise(seed: number): [DrfExercise, DrfSolution] {
 
 /** Runs the scenario, and returns each framework's dominant resource and number of tasks. */
 function runToFinalAllocation(document: Record<string, unknown>, { capacity, frameworks }: DrfExercise) {
-  const run = new ScenarioRun(mesosProtocol, v.parse(mesosProtocol.format.schema, document) as Scenario)
+  const run = new ScenarioRun(narratedMesosProtocol, v.parse(narratedMesosProtocol.format.schema, document) as Scenario)
   run.toEnd()
   const master = leadingMasterState(run.kernel)
   const tasks = Object.values(master.agents).flatMap((agent) => agent.tasks)

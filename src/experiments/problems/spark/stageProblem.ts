@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { getLoadedProtocol } from '../../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { type SparkState, sparkDriverOf } from '../../../protocols/spark/state.ts'
 import { runAndObserve } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'

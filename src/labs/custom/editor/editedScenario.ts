@@ -2,8 +2,8 @@ import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { scenarioFormats } from '../../../narration/registry.ts'
 import { loadProtocolModule, validateProtocolInvariants } from '../../../protocols/custom/runtime/protocolSandbox.ts'
-import { scenarioFormats } from '../../../protocols/registry.ts'
 
 /**
  * Returns the scenario with other code, and without the parts that no longer fit, such as an action for a removed node.

@@ -2,6 +2,7 @@ import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument, withScenarioFiles } from '../../../engine/scenario/scenario.ts'
 import { formatErrorSentences, type ValidationError } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { scenarioFormats } from '../../../narration/registry.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { JOB_LIMITS } from '../../../protocols/mapreduce/jobSchema.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
@@ -11,7 +12,6 @@ import {
   type JobTrialFailure,
   tryJobs,
 } from '../../../protocols/mapreduce/user-functions/tryJobs.ts'
-import { scenarioFormats } from '../../../protocols/registry.ts'
 import { precomputeUserFunctions } from '../../../store/user-code/precompute.ts'
 import { EDITOR_FUNCTIONS } from './functionTemplates.ts'
 import type { JobEditorDraft } from './jobDraft.ts'

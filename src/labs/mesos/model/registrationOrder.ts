@@ -1,6 +1,6 @@
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
 import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
 import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 
@@ -13,7 +13,7 @@ const STEPS_PER_CHECK = 200
  * `firstOffered` is the framework that gets the first offer.
  */
 function findEarlyFrameworks(scenario: Scenario): { running: Set<string>; firstOffered: string | undefined } {
-  const run = new ScenarioRun(mesosProtocol, scenario)
+  const run = new ScenarioRun(narratedMesosProtocol, scenario)
   for (;;) {
     const hasEnded = run.toEnd(run.kernel.steps + STEPS_PER_CHECK) || run.kernel.steps >= MAX_STEPS
     const operationsOf = (kind: 'offer' | 'task') =>

@@ -3,7 +3,7 @@ import { type Scenario, toScenarioDocument, withScenarioFiles } from '../../../e
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { formatErrorSentences } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
-import { scenarioFormats } from '../../../protocols/registry.ts'
+import { scenarioFormats } from '../../../narration/registry.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import { describePausedSparkProgram } from '../../../protocols/spark/program/resultCache.ts'
 import { finishesQuickly } from '../../../protocols/spark/program/workBudget.ts'

@@ -1,6 +1,6 @@
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { scenarioFormats } from '../../../protocols/registry.ts'
+import { scenarioFormats } from '../../../narration/registry.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import { SPARK_PROGRAM_LIMITS } from '../../../protocols/spark/program/limits.ts'
 import { prepareScenarioInBrowser } from '../../../store/loading/scenarioFiles.ts'

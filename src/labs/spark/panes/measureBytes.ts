@@ -1,6 +1,6 @@
 import { simulate } from '../../../engine/run/simulation.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { getLoadedProtocol } from '../../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import type { ByteComparisonKind } from './comparedRuns.ts'

@@ -1,7 +1,7 @@
 import type { SubprotocolEnvelope } from '../../../engine/compose/protocolPart.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isRoutineStep, type MessageRecord } from '../../../engine/record/step.ts'
-import { wholeStackProtocol } from '../../../protocols/stack/protocol.ts'
+import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
 import { interpolatePoints, type Point, rectAround, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
   type DrawnMessage,
@@ -111,7 +111,7 @@ export function layOutWholeStackMessages(
         : coordinatesAround((start.x + end.x) / 2, reach)
       for (const x of xs) yield positionAtJunctionOfPaths([...out, { x, y: start.y }], into)
     }
-    const label = wholeStackProtocol.label(record.message as SubprotocolEnvelope)
+    const label = narratedWholeStackProtocol.label(record.message as SubprotocolEnvelope)
     // Mark the end of the horizontal line as an obstacle, so that labels do not cover the arrowhead.
     return [{ record, look, small, label, candidates, obstacles: [rectAround(end, 18)] }]
   })

@@ -3,16 +3,17 @@ import type { StepEvent } from '../../../engine/kernel/observer.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../../../narration/registry.ts'
+import { NARRATED_LAYERS } from '../../../narration/stack/layers.ts'
+import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
 import { HDFS_LISTING } from '../../../protocols/mapreduce/listing.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
-import type { AnyProtocol } from '../../../protocols/registry.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME, type SubprotocolName } from '../../../protocols/stack/addresses.ts'
 import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
 import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
 import { pseudocodeForSubprotocol } from '../../../protocols/stack/listing.ts'
-import { PROTOCOLS_OF_LAYERS, scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
-import { wholeStackProtocol } from '../../../protocols/stack/protocol.ts'
+import { scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
 import type { BranchTree } from '../../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { layerOfNode } from '../model/layerNodes.ts'
@@ -32,22 +33,22 @@ const isHdfsInput = (input: unknown): boolean =>
  */
 export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRun) => LoadedRun {
   const name = subprotocolOfLayer(layer)
-  const lab = PROTOCOLS_OF_LAYERS[name]
+  const lab = NARRATED_LAYERS[name]
   const share = { part: SUBPROTOCOLS_BY_NAME[name], ...(layer === 'hdfs' && { has: isHdfsInput }) }
   const protocol: AnyProtocol = {
-    ...(wholeStackProtocol as AnyProtocol),
+    ...(narratedWholeStackProtocol as AnyProtocol),
     label: (message) => lab.label(message),
     narration: {
-      ...wholeStackProtocol.narration,
+      ...narratedWholeStackProtocol.narration,
       describeEvent: (event) =>
         isEventOfOtherSubprotocol(event)
           ? 'event in another layer'
           : (describeHandover(event) ?? lab.narration?.describeEvent?.(event)),
     },
-    progress: { ...wholeStackProtocol.progress, stuck: () => [] },
+    progress: { ...narratedWholeStackProtocol.progress, stuck: () => [] },
   }
   const projectionOf = memoizeByIdentity(
-    (full: Recording<unknown>) => new SubprotocolProjection(full, share, wholeStackProtocol),
+    (full: Recording<unknown>) => new SubprotocolProjection(full, share, narratedWholeStackProtocol),
   )
   const recordingOf = (full: Recording<unknown>) => projectionOf(full).recording()
   const frameOf = memoizeByIdentity(({ recording, cursor, revealsFuture }: Frame<unknown>) =>

@@ -3,9 +3,9 @@ import type { InterleavingGroup, InterleavingSummary } from '../../../engine/che
 import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { narratedThreadsProtocol } from '../../../narration/threads/protocol.ts'
 import { programSetupOf, ThreadProgramCode } from '../../../protocols/threads/code.ts'
 import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
-import { threadsProtocol } from '../../../protocols/threads/protocol.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
@@ -134,7 +134,10 @@ function ResultHeader({ result: { words: code, isWrong, count, chance = 0, order
 /** Runs an interleaving and returns one tile for each line that it executes. */
 function tilesOf(scenario: Scenario, order: readonly Address[]) {
   const code = ThreadProgramCode.of(programSetupOf(scenario))
-  const recorder = new Recorder(threadsProtocol, { ...scenario, actions: order.map((node) => ({ do: 'run', node })) })
+  const recorder = new Recorder(narratedThreadsProtocol, {
+    ...scenario,
+    actions: order.map((node) => ({ do: 'run', node })),
+  })
   while (!recorder.advance(100));
   return threadTurnsOf(recorder.recording.steps).map(({ name, line }) => {
     const verb = line.slice(line.indexOf('.') + 1)

@@ -13,7 +13,7 @@ import { parseLectureFile } from '../../../../src/engine/lecture/parseLectureFil
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { doAllResultChecksPass } from '../../../../src/engine/run/runFacts.ts'
 import { LABS } from '../../../../src/labs/registry.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 function runOf(name: string) {

@@ -4,7 +4,7 @@ import { MemoryLimitError } from '../../../../src/engine/checker/memoryBudget.ts
 import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { CounterexampleSearch } from '../../../../src/features/model-check/counterexampleSearch.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { raftScenario } from '../../../support/raft.ts'
 import { chordScenario, publicScenario } from '../../../support/scenarios.ts'
 

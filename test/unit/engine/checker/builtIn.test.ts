@@ -3,7 +3,7 @@ import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { propertySuiteOf } from '../../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicScenario, shortScenarioNames } from '../../../support/scenarios.ts'
 
 const BOUNDS = { states: 30, losses: 1, duplicates: 1, crashes: 1, rounds: 1 }

@@ -3,8 +3,8 @@ import { createModelCheckQuery } from '../../../../src/engine/checker/createQuer
 import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { inapplicableChordProperties } from '../../../../src/labs/chord/model/hiddenProperties.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { inapplicableOutputProperties } from '../../../../src/protocols/mapreduce/recorded/recordedOutput.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { publicScenario, publicScenarioNames, recorded } from '../../../support/scenarios.ts'
 
 /** These invariants get no verdict, because the lesson has too many states. The test does not search them. */

@@ -4,7 +4,7 @@ import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { propertySuiteOf } from '../../../../src/engine/run/protocol.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { SLOPPY_PUT_DOCUMENT } from '../../../support/earlyTimeout.ts'
 import { publicScenario, read } from '../../../support/scenarios.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { DeliveryOrderEnumerator, MAX_REORDERED_MESSAGES } from '../../../../src/engine/checker/whatIfOrders.ts'
-import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
-import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
+import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import { relay, relayScenario } from '../../../support/relay.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
@@ -13,7 +13,7 @@ function collectOutcomes(whatIf) {
 }
 
 test('four messages have 24 delivery orders, and in half of them no replica that answers the get has the put', () => {
-  const whatIf = new DeliveryOrderEnumerator(quorumProtocol, publicScenario('quorum-new-then-old'), 12)
+  const whatIf = new DeliveryOrderEnumerator(narratedQuorumProtocol, publicScenario('quorum-new-then-old'), 12)
   const found = collectOutcomes(whatIf)
   expect([whatIf.messages.length, whatIf.others, whatIf.total]).toEqual([4, 0, 24])
   const old = found.filter(({ milestones }) => milestones.some(({ id }) => id === 'getOk()'))
@@ -52,8 +52,8 @@ test('with too many messages, only the earliest are reordered, and the rest are 
 })
 
 test('heartbeats are not reordered if enough other messages are in flight', () => {
-  const whatIf = new DeliveryOrderEnumerator(mapReduceProtocol, publicScenario('mapreduce-hello-world'), 25)
+  const whatIf = new DeliveryOrderEnumerator(narratedMapReduceProtocol, publicScenario('mapreduce-hello-world'), 25)
   expect(whatIf.messages.map(({ kind }) => kind)).toEqual(['ping', 'pong', 'heartbeat'])
-  const busy = new DeliveryOrderEnumerator(mapReduceProtocol, publicScenario('mapreduce-text-file'), 147)
+  const busy = new DeliveryOrderEnumerator(narratedMapReduceProtocol, publicScenario('mapreduce-text-file'), 147)
   expect(busy.messages.some(({ kind }) => kind === 'heartbeat' || kind === 'pong')).toBe(false)
 })

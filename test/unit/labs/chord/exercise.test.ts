@@ -14,7 +14,7 @@ import { layOutExerciseRing } from '../../../../src/labs/chord/pages/exercise/ex
 import { createChordExerciseScenario } from '../../../../src/labs/chord/pages/exercise/exerciseScenario.ts'
 import { describeChordAnswer } from '../../../../src/labs/chord/pages/exercise/exerciseText.ts'
 import { solveChordExercise } from '../../../../src/labs/chord/pages/exercise/solveExercise.ts'
-import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
 import { chordResult, read, recordedChord } from '../../../support/scenarios.ts'
 
@@ -134,8 +134,10 @@ function expectRunToMatchPage(seed: number) {
   expect(steps[0]).toBe(0)
   expect(steps).toEqual([...new Set(steps)].sort((a, b) => a - b))
   for (const [i, { check }] of scenario.beats.entries())
-    expect(findFailedResultChecks(check, resultSnapshotOfFrame(chordProtocol, recording.frame(steps[i])))).toEqual([])
-  expect(resultSnapshotOfFrame(chordProtocol, recording.frame(recording.length)).properties).toMatchObject({
+    expect(
+      findFailedResultChecks(check, resultSnapshotOfFrame(narratedChordProtocol, recording.frame(steps[i]))),
+    ).toEqual([])
+  expect(resultSnapshotOfFrame(narratedChordProtocol, recording.frame(recording.length)).properties).toMatchObject({
     Ideal: 'holds',
     FingersCorrect: 'holds',
   })

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/labs/chord/pages/hashing-exercise/hashingInput.ts'
 import { createHashingScenario } from '../../../../src/labs/chord/pages/hashing-exercise/hashingScenario.ts'
 import { solveHashingExercise } from '../../../../src/labs/chord/pages/hashing-exercise/solveHashing.ts'
-import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { pickDistinctRandomIntegers } from '../../../../src/protocols/dht/distinctIntegers.ts'
 import { chordResult, read } from '../../../support/scenarios.ts'
 import { untrueKeySteps } from '../../../support/untrueKeySteps.ts'
@@ -90,6 +90,6 @@ test('the run stores each key where the answer says, and reaches every key step'
       stored.toSorted(([a], [b]) => a - b),
       `seed ${seed}`,
     ).toEqual(answer.rows.map(({ key, after }) => [key, after.position]))
-    expect(untrueKeySteps(chordProtocol, scenario), `seed ${seed}`).toEqual([])
+    expect(untrueKeySteps(narratedChordProtocol, scenario), `seed ${seed}`).toEqual([])
   }
 })

@@ -12,8 +12,8 @@ import {
   listStoredRingKeys,
 } from '../../../../src/labs/chord/model/ringSnapshot.ts'
 import { ringPointOf } from '../../../../src/labs/dht/ring/ringGeometry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance, type Point } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'

@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
 import { RingSettings } from '../../../../src/labs/chord/settings/RingSettings.tsx'
-import { scenarioFormats } from '../../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../../src/narration/registry.ts'
 import { useSession } from '../../../../src/store/session/session.ts'
 
 const nodes = () => useSession.getState().opened.scenario.config.nodes

@@ -20,9 +20,9 @@ import {
   createScenarioFromText,
   truncateToFitFigure,
 } from '../../../../src/labs/mapreduce/textScenario.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../../src/narration/registry.ts'
 import { type MapReduceConfig, workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../../src/protocols/mapreduce/data/inputFiles.ts'
-import { getLoadedProtocol, scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { truncateLabel, wrapText } from '../../../../src/scene/graphics/fitText.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordJob, runOf } from './support.ts'

@@ -10,10 +10,10 @@ import {
   countJobTasks,
   type JobViewModel,
 } from '../../../../src/labs/mapreduce/model/jobViewModel.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../../src/protocols/mapreduce/state.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 

@@ -6,7 +6,7 @@ import {
   solveWordCountExercise,
 } from '../../../../src/labs/mapreduce/pages/word-count-exercise/wordCountExercise.ts'
 import { createWordCountScenario } from '../../../../src/labs/mapreduce/pages/word-count-exercise/wordCountScenario.ts'
-import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { read } from '../../../support/scenarios.ts'
 import { untrueKeySteps } from '../../../support/untrueKeySteps.ts'
 
@@ -37,12 +37,12 @@ test.for([
   expect(exercise).toMatchObject(changes)
   const answer = solveWordCountExercise(exercise)
   const scenario = read(createWordCountScenario(exercise, answer))
-  const { output, grouped, counters } = simulate(mapReduceProtocol, scenario)
+  const { output, grouped, counters } = simulate(narratedMapReduceProtocol, scenario)
   expect(output).toEqual(answer.reduces.map(({ output: pairs }, reducer) => ({ reducer, pairs })))
   expect(new Set(Object.entries(grouped))).toEqual(new Set(answer.reduces.flatMap(({ groups }) => groups)))
   expect(counters).toMatchObject({
     MAP_OUTPUT_RECORDS: answer.totals.emitted,
     REDUCE_INPUT_RECORDS: answer.totals.shuffled,
   })
-  expect(untrueKeySteps(mapReduceProtocol, scenario)).toEqual([])
+  expect(untrueKeySteps(narratedMapReduceProtocol, scenario)).toEqual([])
 })

@@ -15,7 +15,7 @@ import {
 import { createDrfScenario } from '../../../../src/experiments/mesos/drf/drfScenario.ts'
 import { describeDrfChoice } from '../../../../src/experiments/mesos/drf/drfText.ts'
 import { withAgentResource } from '../../../../src/labs/mesos/parameters/resizeCluster.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { read, recorded } from '../../../support/scenarios.ts'
 import { mesosScenario, run } from '../../protocols/mesos/support.ts'
 
@@ -37,9 +37,9 @@ function expectRunToMatch(exercise) {
   expect(solution.isComplete ? launched : launched.slice(0, MAX_DRF_ROUNDS)).toEqual(
     solution.rounds.map(({ picked }) => picked),
   )
-  const recording = recorded(mesosProtocol, scenario)
+  const recording = recorded(narratedMesosProtocol, scenario)
   findStepNumbersOfKeySteps(recording, scenario.beats, true).forEach((step, index) => {
-    const { shares } = mesosProtocol.result(recording.frame(step), scenario)
+    const { shares } = narratedMesosProtocol.result(recording.frame(step), scenario)
     for (const { path, equals } of scenario.beats[index].check) expect(shares[path.split('.')[1]].dominant).toBe(equals)
   })
 }

@@ -7,7 +7,7 @@ import { buildOfferRankingRows } from '../../../../src/labs/mesos/model/decision
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
 import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
 import { describeOfferDecision, explainOfferDecision } from '../../../../src/labs/mesos/text.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { formatResourceShare } from '../../../../src/protocols/mesos/resources.ts'
 import {
   FIRST_MESOS_MASTER,
@@ -331,7 +331,7 @@ describe('no shapes overlap', () => {
   for (const [name, scenario] of casts) {
     for (const size of sizes) {
       test(`${name} at ${size.width} by ${size.height}: boxes and bars are on the stage and do not overlap`, () => {
-        const cast = getMesosParticipants(new ScenarioRun(mesosProtocol, scenario).kernel)
+        const cast = getMesosParticipants(new ScenarioRun(narratedMesosProtocol, scenario).kernel)
         const layout = layOutMesosStage(cast, size, 1, 76)
         const boxes = [
           ...layout.frameworks.values(),

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { useOfferAnswerDraft } from '../../../../src/labs/mesos/answer/draft.ts'
 import { mesosLessons } from '../../../../src/labs/mesos/lessons.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { useSession } from '../../../../src/store/session/session.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
@@ -17,7 +17,7 @@ async function trySuggestion(name: string) {
   await recordingEnds()
   mesosLessons.byScenario[name].suggestion.run()
   await recordingEnds()
-  return mesosProtocol.result(opened().recording.frame(opened().length))
+  return narratedMesosProtocol.result(opened().recording.frame(opened().length))
 }
 
 test('without waiting, Hadoop runs its first task away from its input', async () => {

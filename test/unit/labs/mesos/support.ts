@@ -4,13 +4,14 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
 import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
 import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import type { MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import type { PixelRect } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
-export const recordedMesos = (scenario: Scenario) => recorded(mesosProtocol, scenario) as unknown as Recording<unknown>
+export const recordedMesos = (scenario: Scenario) =>
+  recorded(narratedMesosProtocol, scenario) as unknown as Recording<unknown>
 
 /** Records the built-in scenario with this name. */
 export const publicRun = (name: string) => recordedMesos(publicScenario(name))

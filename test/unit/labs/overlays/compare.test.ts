@@ -26,8 +26,8 @@ import {
   narrateDhtComparison,
 } from '../../../../src/labs/overlays/pages/compare/model/narration.ts'
 import { getPrefixRoutingCandidates } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
-import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
-import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
+import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { read } from '../../../support/scenarios.ts'
 
 async function races(nodes, fail, count) {
@@ -39,7 +39,7 @@ async function expectColumnsToMatchTheirLabs(nodes, fail) {
   for (const { runs, networks } of await races(nodes, fail, 3))
     for (const trip of runs) {
       const result = simulate(
-        trip.name === 'chord' ? chordProtocol : overlayProtocol,
+        trip.name === 'chord' ? narratedChordProtocol : narratedOverlayProtocol,
         read(createLookupScenario(trip, fail)),
       )
       const { owner, hops, timeouts = 0, ok } = result.operations[0]

@@ -13,7 +13,7 @@ import {
 } from '../../../../src/labs/overlays/model/progressTable.ts'
 import { getPrefixRoutingReason } from '../../../../src/labs/overlays/model/routingReason.ts'
 import { withOverlayConfig, withOverlayNodeCount } from '../../../../src/labs/overlays/model/scenarioEdits.ts'
-import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
+import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { pointOnTravelPath, travelPathToSvg } from '../../../../src/scene/graphics/travelPath.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
@@ -22,7 +22,7 @@ const AREA = { x: 0, y: 0, width: 900, height: 450 }
 const LAYERS = { contacts: true, keys: true, route: true, table: false }
 
 const builtIn = (name) => publicScenario(`overlays-${name}`)
-const viewModelAt = (name, step) => buildOverlayViewModel(recorded(overlayProtocol, builtIn(name)).frame(step))
+const viewModelAt = (name, step) => buildOverlayViewModel(recorded(narratedOverlayProtocol, builtIn(name)).frame(step))
 
 function rowsAt(name, step) {
   const { request, rules } = viewModelAt(name, step)
@@ -138,7 +138,7 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
         { do: 'put', from: 0, key: 4e9, value: 'v' },
         { do: 'join', node: 4.1e9, via: 0 },
       ]
-      const recording = recorded(overlayProtocol, overlayScenario(config, actions))
+      const recording = recorded(narratedOverlayProtocol, overlayScenario(config, actions))
       for (let step = 0; step <= recording.length; step += Math.ceil(recording.length / 12)) {
         const picture = buildOverlayViewModel(recording.frame(step))
         const { plan, background } = FIGURE_BUILDERS_BY_DHT[variant.overlay](picture, AREA, LAYERS)

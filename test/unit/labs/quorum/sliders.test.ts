@@ -13,8 +13,8 @@ import {
 } from '../../../../src/labs/quorum/sliders/sliderText.ts'
 import { sizesThatFlipStaleness, worstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCase.ts'
 import { layOutWorstCase } from '../../../../src/labs/quorum/sliders/worstCaseLayout.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { countQuorumPairs } from '../../../../src/protocols/quorum/combinatorics.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { locateKeySteps } from '../../../../src/scene/keyStepClaims.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { raftElectionExperiment } from '../../../../src/experiments/raft/election.ts'
 import { buildExperimentCharts } from '../../../../src/labs/experiments/model/charts.ts'
 import { describeRaftViolation } from '../../../../src/labs/raft/model/describeViolation.ts'
-import { raftProtocol } from '../../../../src/protocols/raft/protocol.ts'
+import { narratedRaftProtocol } from '../../../../src/narration/raft/protocol.ts'
 import { findFirstViolations } from '../../../../src/scene/firstViolations.ts'
 import { withEditDescription } from '../../../../src/store/session/editDescription.ts'
 import { describeStepEvent } from '../../../../src/ui/timeline/timelineText.ts'
@@ -16,9 +16,9 @@ test.each([
   ['read-index', 'serve.confirm', { Linearizable: ['A', '1'] }],
 ])('%s without %s explains the violation, and has no violation with that line', (name, line, evidence) => {
   const violations = (without: string[]) => {
-    const recording = recorded(raftProtocol, { ...publicScenario(`raft-${name}`), without })
+    const recording = recorded(narratedRaftProtocol, { ...publicScenario(`raft-${name}`), without })
     return Object.fromEntries(
-      findFirstViolations(recording, raftProtocol.suite.properties).map(({ property, step }) => [
+      findFirstViolations(recording, narratedRaftProtocol.suite.properties).map(({ property, step }) => [
         property.name,
         describeRaftViolation(property.name, recording.frame(step)),
       ]),
@@ -34,13 +34,13 @@ test.each([
 test('the summary names a line that is disabled or restored', () => {
   const original = publicScenario('raft-request')
   const mutated = { ...original, without: ['restart.vote'] }
-  const { text } = raftProtocol
+  const { text } = narratedRaftProtocol
     .listing(original)
     .flatMap(({ lines }) => lines)
     .find(({ id }) => id === 'restart.vote')
   const summaries = [
-    withEditDescription(raftProtocol, { ...mutated, seed: 99 }, original),
-    withEditDescription(raftProtocol, original, mutated),
+    withEditDescription(narratedRaftProtocol, { ...mutated, seed: 99 }, original),
+    withEditDescription(narratedRaftProtocol, original, mutated),
   ].map(({ summary }) => summary.replace(original.title, '<title>'))
   expect(summaries).toEqual([expect.stringContaining(text), expect.stringContaining(text)])
   expect(summaries[0]).toContain('99')
@@ -53,11 +53,11 @@ test('the summary names a line that is disabled or restored', () => {
 })
 
 test('the table of steps names a client’s request', () => {
-  const { steps } = recorded(raftProtocol, publicScenario('raft-request'))
+  const { steps } = recorded(narratedRaftProtocol, publicScenario('raft-request'))
   const start = steps.find(({ node, input }) => node === 'S1' && input?.do === 'start')
   const request = steps.find(({ node, input }) => node === 'A' && input?.do === 'request')
-  expect(describeStepEvent(request, raftProtocol)).toContain(request.input.asked.value)
-  expect([start, request].map((step) => describeStepEvent(step, raftProtocol))).toMatchInlineSnapshot(`
+  expect(describeStepEvent(request, narratedRaftProtocol)).toContain(request.input.asked.value)
+  expect([start, request].map((step) => describeStepEvent(step, narratedRaftProtocol))).toMatchInlineSnapshot(`
     [
       "S1 starts",
       "A starts put x = 3",

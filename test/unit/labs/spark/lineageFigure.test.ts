@@ -9,11 +9,11 @@ import {
   formatShuffleBlock,
   listRecordLines,
 } from '../../../../src/labs/spark/model/recordText.ts'
-import { loadSparkProtocol } from '../../../../src/protocols/spark/protocol.ts'
+import { loadNarratedSparkProtocol } from '../../../../src/narration/spark/protocol.ts'
 import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
 import { read, recorded } from '../../../support/scenarios.ts'
 
-const sparkProtocol = await loadSparkProtocol()
+const sparkProtocol = await loadNarratedSparkProtocol()
 
 const DESKTOP = { width: 900, height: 340 }
 const PHONE = { width: 366, height: 240 }

@@ -7,8 +7,8 @@ import { getCrashEffectsOnLayers } from '../../../../src/labs/stack/model/crashE
 import { machineOutagesOf } from '../../../../src/labs/stack/model/outages.ts'
 import { buildWholeStackViewModel } from '../../../../src/labs/stack/model/stackViewModel.ts'
 import { describeLayerStatuses } from '../../../../src/labs/stack/model/statusText.ts'
+import { narratedWholeStackProtocol } from '../../../../src/narration/stack/protocol.ts'
 import { layerConsidersMachineAlive } from '../../../../src/protocols/stack/layers.ts'
-import { wholeStackProtocol } from '../../../../src/protocols/stack/protocol.ts'
 import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
@@ -17,7 +17,7 @@ const scenario = publicScenario('stack-machine-dies')
 let recording: ReturnType<typeof recorded>
 let outage: ReturnType<typeof machineOutagesOf>[number]
 beforeAll(() => {
-  recording = recorded(wholeStackProtocol, scenario)
+  recording = recorded(narratedWholeStackProtocol, scenario)
   outage = machineOutagesOf(recording)[0]
 }, 300_000)
 
@@ -81,7 +81,7 @@ test('the table reveals no event in advance, and later work does not change the 
 })
 
 test('HDFS never detects a crash if the machine recovers quickly', () => {
-  const brief = recorded(wholeStackProtocol, {
+  const brief = recorded(narratedWholeStackProtocol, {
     ...scenario,
     actions: [
       { do: 'crash', node: 'w3', at_ms: 500 },
@@ -101,7 +101,7 @@ test('HDFS never detects a crash if the machine recovers quickly', () => {
 })
 
 test('the repairs after one crash are not attributed to another crash', { tags: ['slow'] }, () => {
-  const twice = recorded(wholeStackProtocol, {
+  const twice = recorded(narratedWholeStackProtocol, {
     ...scenario,
     actions: [
       { do: 'submit' },

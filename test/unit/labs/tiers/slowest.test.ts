@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { formatChanceOfSlowRequest, slowestServerHeadline } from '../../../../src/labs/tiers/pages/slowest/headline.ts'
 import { pickExampleRequest, simulateSampleRequests } from '../../../../src/labs/tiers/pages/slowest/sampleRequests.ts'
 import { FAN_OUT_SLIDER_VALUES, slowestServerUrlCodec } from '../../../../src/labs/tiers/pages/slowest/urlState.ts'
-import { tiersProtocol } from '../../../../src/protocols/tiers/protocol.ts'
+import { narratedTiersProtocol } from '../../../../src/narration/tiers/protocol.ts'
 import { getRequestLatency_ms } from '../../../../src/protocols/tiers/result.ts'
 import { recorded } from '../../../support/scenarios.ts'
 
@@ -22,7 +22,7 @@ test('more servers make more of the sampled requests slow', { tags: ['slow'] }, 
 
 test('the simulated request is the request that is drawn', () => {
   const { scenario, replies_ms, slowest_ms, isSlow } = pickExampleRequest(simulateSampleRequests(20))
-  const recording = recorded(tiersProtocol, scenario)
+  const recording = recorded(narratedTiersProtocol, scenario)
   expect(isSlow).toBe(true)
   expect(replies_ms).toHaveLength(20)
   // The page takes two more hops of 1 ms to reach the user.

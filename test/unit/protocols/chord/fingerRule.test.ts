@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
-import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { chordResult, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const LOOKUP = [{ do: 'lookup', from: 4, key: 44 }]
@@ -30,14 +30,14 @@ describe('a finger that equals the key', () => {
 test('the pseudocode and the narration follow the finger rule and the numbering', () => {
   const scenario = withFingers([...LOOKUP, { do: 'fixFingers', node: 4 }], { fingerRule: 'atMostKey', firstFinger: 1 })
   const recording = recordedChord(scenario)
-  const lines = chordProtocol.listing(scenario).flatMap((procedure) => procedure.lines)
+  const lines = narratedChordProtocol.listing(scenario).flatMap((procedure) => procedure.lines)
   expect([
     ...lines.filter(({ id }) => ['closest.for', 'closest.if', 'fix.ask'].includes(id)).map(({ text }) => text),
     ...recording
       .step(1)
       .notes.filter(({ line }) => line?.startsWith('closest.'))
       .map(({ value }) => value),
-    ...[1, 4].map((step) => narrateStepAsText(recording.step(step), chordProtocol)),
+    ...[1, 4].map((step) => narrateStepAsText(recording.step(step), narratedChordProtocol)),
   ]).toMatchInlineSnapshot(`
     [
       "for i = m downto 1",

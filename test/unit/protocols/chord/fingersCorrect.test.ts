@@ -3,6 +3,7 @@ import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { StepStream } from '../../../../src/engine/record/stepStream.ts'
 import { inapplicableChordProperties } from '../../../../src/labs/chord/model/hiddenProperties.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { FingerCorrectnessTracker } from '../../../../src/protocols/chord/checks/fingerTracker.ts'
 import { CircularIdSet } from '../../../../src/protocols/chord/checks/idCircle.ts'
 import {
@@ -12,12 +13,11 @@ import {
   ONLY_FINGERS_STALE_MILESTONE,
   RING_STABILIZED_MILESTONE,
 } from '../../../../src/protocols/chord/narration/milestones.ts'
-import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const RING = { bits: 5, nodes: [2, 5, 10, 13, 17, 22, 24, 29], routing: 'finger' }
-const INDEX = chordProtocol.suite.properties.findIndex(({ name }) => name === 'FingersCorrect')
+const INDEX = narratedChordProtocol.suite.properties.findIndex(({ name }) => name === 'FingersCorrect')
 
 const afterJoin = (rounds: number, config = {}, later = []) =>
   chordScenario([{ do: 'join', node: 8, via: 2 }, { do: 'maintain', rounds }, ...later], {
@@ -100,7 +100,9 @@ describe('FingersCorrect', () => {
 
   test('is the only property for which the model checker runs fix_fingers', () => {
     const verbs = (property: string) =>
-      chordProtocol.checking?.modelCheckSpec(afterJoin(1), property, { timeouts: 0 }).may.map((action) => action.do)
+      narratedChordProtocol.checking
+        ?.modelCheckSpec(afterJoin(1), property, { timeouts: 0 })
+        .may.map((action) => action.do)
     expect(verbs('FingersCorrect')).toEqual(['stabilize', 'fixFingers'])
     expect(verbs('Ideal')).toEqual(['stabilize'])
   })
@@ -160,7 +162,7 @@ describe('the milestones of a repair', () => {
 
   test('a trace has the same milestones as a recording', () => {
     const scenario = afterJoin(3, {}, [{ do: 'fail', node: 8 }])
-    const stream = new StepStream(chordProtocol, scenario)
+    const stream = new StepStream(narratedChordProtocol, scenario)
     const { steps } = recordedChord(scenario)
     expect(steps.map(() => stream.next().step.milestone)).toEqual(steps.map(({ milestone }) => milestone))
   })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { ChordTestRing, createPopulatedChordKernel } from '../../../../src/experiments/chord/ChordTestRing.ts'
-import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { chordResult, chordRun, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
 const lookup = (config: Document, dead: readonly number[] = [20, 32]) =>
@@ -93,7 +93,7 @@ describe('a node on the path that has no live node to suggest', () => {
     expect(steps.at(-1)?.kind).toBe('message')
     const { kernel } = chordRun(scenario)
     expect(kernel.state(8)).toMatchObject({ waiting: [] })
-    expect(simulate(chordProtocol, scenario)).toMatchObject({ operations: [{ owner: null, ok: false }] })
+    expect(simulate(narratedChordProtocol, scenario)).toMatchObject({ operations: [{ owner: null, ok: false }] })
   })
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { type ChordMessage, chordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
-import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { captionForFrame } from '../../../../src/scene/caption.ts'
 import {
@@ -217,7 +217,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   })
 
   test('the narration at slide 19 explains why node 50 sends notify(50)', () => {
-    expect(sentenceToText(captionForFrame(recording.frame(10), chordProtocol, ''))).toMatchInlineSnapshot(
+    expect(sentenceToText(captionForFrame(recording.frame(10), narratedChordProtocol, ''))).toMatchInlineSnapshot(
       `"Node 50 keeps node 58 as its successor, because node 44 does not lie between them. It sends notify(50) to announce itself to node 58."`,
     )
   })
@@ -252,7 +252,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   })
 
   test('the ring is not ideal while node 50 joins, and is ideal again at the last step', () => {
-    const index = chordProtocol.suite.properties.findIndex(({ name }) => name === 'Ideal')
+    const index = narratedChordProtocol.suite.properties.findIndex(({ name }) => name === 'Ideal')
     const ideal = Array.from({ length: 17 }, (_, cursor) => {
       const verdict = recording.frame(cursor).verdicts[index]
       return verdict?.holds

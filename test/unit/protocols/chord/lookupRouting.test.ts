@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { chordFeaturesUsedBy, chordListing } from '../../../../src/protocols/chord/listing.ts'
-import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
 import { chordResult, chordScenario, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
@@ -56,7 +56,7 @@ describe('C4 (CS162 slide 29): looking up key 42 from node 80, with fingers and 
 
   test('the narration names the finger', () => {
     const step = recording.step(1)
-    expect(step && narrateStepAsText(step, chordProtocol)).toMatchInlineSnapshot(
+    expect(step && narrateStepAsText(step, narratedChordProtocol)).toMatchInlineSnapshot(
       `"Node 80 finds that its closest preceding node for key 42 is node 20 (finger 6). It sends lookup(42) to node 20."`,
     )
   })
@@ -95,7 +95,7 @@ test('the narration of an iterative lookup with fingers explains how each node c
       config: { bits: 7, nodes: [20, 32, 45, 80, 96, 112], routing: 'finger', mode: 'iterative' },
     }),
   )
-  const narration = recording.steps.map((step) => narrateStepAsText(step, chordProtocol))
+  const narration = recording.steps.map((step) => narrateStepAsText(step, narratedChordProtocol))
   expect(recording.messages.slice(0, 2)).toMatchObject([
     { from: 80, to: 20, message: { kind: 'ask' } },
     { from: 20, to: 80, message: { kind: 'next', next: 32 } },
@@ -120,7 +120,7 @@ test('after a timeout, the lookup skips the finger that did not reply, and the n
     ),
   )
   const step = recording.steps.find(({ kind }) => kind === 'timer')
-  expect(step && narrateStepAsText(step, chordProtocol)).toMatchInlineSnapshot(
+  expect(step && narrateStepAsText(step, narratedChordProtocol)).toMatchInlineSnapshot(
     `"Node 80 gets no reply from node 20 within 31 ms. It tries the next closest preceding node. It sends lookup(42) to node 112."`,
   )
   expect(step?.notes.filter(({ line }) => line === 'closest.if')).toMatchObject([

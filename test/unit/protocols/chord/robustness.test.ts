@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
-import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordScenario, type Document, LECTURE_NODES, recordedChord } from '../../../support/scenarios.ts'
 
@@ -47,7 +47,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     expect(timeout?.sent.map((id) => recording.message(id))).toMatchObject([
       { to: 20, message: { kind: 'askPredecessor' } },
     ])
-    expect(timeout && narrateStepAsText(timeout, chordProtocol as never)).toMatchInlineSnapshot(
+    expect(timeout && narrateStepAsText(timeout, narratedChordProtocol as never)).toMatchInlineSnapshot(
       `"Node 8 gets no reply from node 15, so it makes node 20 its successor. It asks its successor, node 20, for 20’s predecessor."`,
     )
   })
@@ -179,7 +179,7 @@ test('without timeouts (slide 13), a lookup sent to a dead node is lost, and the
     const step = recording.steps.find(({ kind }) => kind === 'lost')
     expect(step).toMatchObject({ node: 20, from: 80, input: { kind: 'query' } })
     expect(recording.steps.some(({ kind }) => kind === 'timer')).toBe(successors > 1)
-    return step && narrateStepAsText(step, chordProtocol)
+    return step && narrateStepAsText(step, narratedChordProtocol)
   }
   expect(lost(1)).not.toBe(lost(2))
   expect(lost(1)).toMatchInlineSnapshot(
@@ -203,7 +203,7 @@ test('a node that replies for a dead owner is described as a replica holder unti
   )
   const answers = recording.steps
     .filter(({ node, notes }) => node === 20 && notes.some(({ sends }) => JSON.stringify(sends)?.includes('V14')))
-    .map((step) => narrateStepAsText(step, chordProtocol))
+    .map((step) => narrateStepAsText(step, narratedChordProtocol))
   expect(answers).toHaveLength(2)
   expect(answers[0]).not.toBe(answers[1])
   expect(answers[0]).toMatchInlineSnapshot(

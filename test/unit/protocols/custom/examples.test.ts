@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, inject, test } from 'vitest'
 import { EXAMPLE_SOURCES, readExampleSource } from '../../../../scripts/example-protocols/sources.ts'
 import { eventNames } from '../../../../src/engine/run/eventNames.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicScenario, publicScenarioNames, publicText, read, recorded } from '../../../support/scenarios.ts'
 
 /** The "Break it" exercises: the violated invariant, and the options that the search needs. */

@@ -5,7 +5,7 @@ import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { UserCodeError } from '../../../../src/engine/scenario/userCodeError.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { customDocument, customScenario } from '../../../support/customProtocol.ts'
 import { recorded, validationErrors } from '../../../support/scenarios.ts'
 
@@ -167,7 +167,7 @@ describe('explanations', () => {
 
   test('"Why?" finds the earlier step that changed the outcome', () => {
     const recording = record()
-    const analyzer = new CauseAnalyzer(recording, protocol.behavior(customScenario(VOTING)))
+    const analyzer = new CauseAnalyzer(recording, protocol, customScenario(VOTING))
     expect(analyzer.writers(recording.step(3)).map(({ step, paths }) => [step.index, paths])).toEqual([
       [1, [['ready']]],
     ])

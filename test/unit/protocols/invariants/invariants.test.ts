@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { propertySuiteOf } from '../../../../src/engine/run/protocol.ts'
-import { getLoadedProtocol, scenarioFormats } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../../src/narration/registry.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { MUTATION_CASES } from '../mutations/cases.ts'
 import { propertyViolatedBy } from '../mutations/support.ts'

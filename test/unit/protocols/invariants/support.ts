@@ -1,7 +1,7 @@
 import type { Address, Role } from '../../../../src/engine/kernel/role.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 
 type AnyRole = Role<unknown, unknown, unknown, unknown>
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
-import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
-import { scenarioFormats } from '../../../../src/protocols/registry.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
+import { scenarioFormats } from '../../../../src/narration/registry.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { validationErrors } from '../../../support/scenarios.ts'
 import { errorPaths, job, jobDocument, record, resultOf } from './support.ts'
@@ -107,12 +107,12 @@ describe('an action from the page that omits optional fields', () => {
     const scenario = job()
     const action = { do: 'read', file: 'input', length: 5 }
     const world = {} as never
-    expect(mapReduceProtocol.instructions(action as never, world, scenario)).toEqual([
+    expect(narratedMapReduceProtocol.instructions(action as never, world, scenario)).toEqual([
       { do: 'command', node: 'client', command: { do: 'read', file: 'input', offset: 0, length: 5 } },
     ])
     const recording = record(scenario)
-    expect(mapReduceProtocol.script?.checkPreconditions?.(action as never, recording.frame(recording.length))).toEqual(
-      [],
-    )
+    expect(
+      narratedMapReduceProtocol.script?.checkPreconditions?.(action as never, recording.frame(recording.length)),
+    ).toEqual([])
   })
 })

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { findFilesReadIncorrectly } from '../../../../src/protocols/hdfs/checks/invariants.ts'
 import { mapReduceClusterOf } from '../../../../src/protocols/mapreduce/cluster.ts'
-import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
 import { advanceSeconds, hdfs, WORKERS, write } from './hdfsSupport.ts'
 
 const MB = 2 ** 20
@@ -11,13 +11,13 @@ const TB = 2 ** 40
 const REAL = { block_bytes: 128 * MB, costs: {} }
 
 function run(actions, config = {}) {
-  const simulation = new ScenarioRun(mapReduceProtocol, hdfs(actions, { ...REAL, ...config }))
+  const simulation = new ScenarioRun(narratedMapReduceProtocol, hdfs(actions, { ...REAL, ...config }))
   expect(simulation.toEnd(2_000_000)).toBe(true)
   const world = simulation.kernel
   const cluster = mapReduceClusterOf(world)
   const bytesOn = ({ state }) => Object.values(state.blocks).reduce((sum, { data }) => sum + data.length, 0)
   const disks = cluster.workers.filter(({ isUp }) => isUp).map(bytesOn)
-  return { world, cluster, disks, stored: disks.reduce((a, b) => a + b), ...mapReduceProtocol.result(world) }
+  return { world, cluster, disks, stored: disks.reduce((a, b) => a + b), ...narratedMapReduceProtocol.result(world) }
 }
 
 function errorPaths(actions, config = {}) {
@@ -28,7 +28,7 @@ function errorPaths(actions, config = {}) {
     config: { workers: 6, ...config },
     actions,
   }
-  const checked = validateScenario(document, { mapreduce: mapReduceProtocol.format })
+  const checked = validateScenario(document, { mapreduce: narratedMapReduceProtocol.format })
   return checked.ok ? [] : checked.faults.map(({ path }) => path)
 }
 
@@ -121,11 +121,12 @@ describe('the limits of large files', () => {
 
   it('allow 2,000 blocks in the page', () => {
     const reasonFor = (blocks) =>
-      mapReduceProtocol.describeTooLargeForPage(hdfs([write('film', blocks * 128 * MB)], REAL))
+      narratedMapReduceProtocol.describeTooLargeForPage(hdfs([write('film', blocks * 128 * MB)], REAL))
     expect(reasonFor(2000)).toBeUndefined()
     expect(reasonFor(2001)).toContain('2,001')
     const { world } = run([write('film', 300 * MB)])
-    const errorsFor = (blocks) => mapReduceProtocol.script.checkPreconditions(write('more', blocks * 128 * MB), world)
+    const errorsFor = (blocks) =>
+      narratedMapReduceProtocol.script.checkPreconditions(write('more', blocks * 128 * MB), world)
     expect([errorsFor(1997).length, errorsFor(1998).length]).toEqual([0, 1])
   })
 })

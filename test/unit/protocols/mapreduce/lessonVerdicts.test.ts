@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
 import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { mapReduceClusterOf } from '../../../../src/protocols/mapreduce/cluster.ts'
-import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { publicJob } from './support.ts'
 
@@ -58,11 +58,11 @@ test.each(Object.entries(LESSONS))(
   async (name, { states, except }) => {
     await loadSandbox(() => 0)
     const scenario = publicJob(name)
-    const run = new ScenarioRun(mapReduceProtocol, scenario)
+    const run = new ScenarioRun(narratedMapReduceProtocol, scenario)
     while (mapReduceClusterOf(run.kernel).client.phase !== 'submitting') run.step()
-    const properties = mapReduceProtocol.suite.properties.map((property) => property.name)
+    const properties = narratedMapReduceProtocol.suite.properties.map((property) => property.name)
     const outcomes = properties.map((property) => {
-      const query = createModelCheckQuery(mapReduceProtocol, scenario, run.kernel.steps, {
+      const query = createModelCheckQuery(narratedMapReduceProtocol, scenario, run.kernel.steps, {
         property,
         bounds: { states },
       })

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { MAPREDUCE_LISTING } from '../../../../src/protocols/mapreduce/listing.ts'
 import { mapReduceMessageLabel } from '../../../../src/protocols/mapreduce/messages.ts'
 import { mapReducePreconditionErrors } from '../../../../src/protocols/mapreduce/preconditions.ts'
-import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
 import { formatPartitionPreview } from '../../../../src/protocols/mapreduce/text/phrases.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { job, messagesOf, publicJob, record, stepWhere } from './support.ts'
@@ -29,7 +29,7 @@ describe('narration of the built-in scenarios', () => {
       const lines = new Set(MAPREDUCE_LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
       const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNEL_NARRATED_KINDS.includes(kind))
       for (const step of steps) {
-        const narration = narrateStepAsText(step, mapReduceProtocol)
+        const narration = narrateStepAsText(step, narratedMapReduceProtocol)
         expect(
           step.notes.some(({ says, sends }) => says !== undefined || sends !== undefined),
           narration,
@@ -38,7 +38,7 @@ describe('narration of the built-in scenarios', () => {
         for (const { line } of step.notes) if (line !== undefined) expect(lines).toContain(line)
       }
       const long = steps
-        .map((step) => narrateStepAsText(step, mapReduceProtocol))
+        .map((step) => narrateStepAsText(step, narratedMapReduceProtocol))
         .filter((narration) => narration.length > 150)
       expect(long.length / steps.length).toBeLessThan(0.03)
     },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { mapReduceUserCodeRunner } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
 import { finishesWithinWorkLimit } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { recorded } from '../../../support/scenarios.ts'
@@ -15,7 +15,7 @@ test.each([
 ])('after precompute, a run and its narration need no fuel: %#', (config) => {
   const map = '(file, line) => line.split(" ").filter(Boolean).map((word) => [word, 1])'
   const scenario = job({ ...config, job: { map, reduce: SUM } })
-  const run = () => recorded(mapReduceProtocol, scenario).steps.map((step) => step.notes)
+  const run = () => recorded(narratedMapReduceProtocol, scenario).steps.map((step) => step.notes)
   expect(finishesWithinWorkLimit(0, run)).toBe(false)
   mapReduceUserCodeRunner.precompute(scenario)
   expect(finishesWithinWorkLimit(0, run)).toBe(true)

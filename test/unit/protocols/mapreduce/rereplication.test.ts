@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
-import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { advanceSeconds, hdfs, write } from './hdfsSupport.ts'
 import { job, messagesOf, milestoneStep, record, resultOf, stepHandling } from './support.ts'
 
@@ -65,7 +65,7 @@ describe('re-replication in a scenario with a job', () => {
 test('a run ends if no live datanode has space for a lost replica', () => {
   const workers = [{ name: 'd0' }, { name: 'd1' }, { name: 'd2', disk_mb: 0.000_001 }]
   const scenario = hdfs([write('log', 100), { do: 'crash', node: 'd0' }], { workers, replication: 2 })
-  expect(new ScenarioRun(mapReduceProtocol, scenario).toEnd(5000)).toBe(true)
+  expect(new ScenarioRun(narratedMapReduceProtocol, scenario).toEnd(5000)).toBe(true)
   expect(resultOf(scenario).properties.BlocksReplicated).toBe('violated')
 })
 
@@ -79,7 +79,7 @@ test('a run ends if the only possible transfer needs a link that is down', { tag
     ],
   }
   const run = new ScenarioRun(
-    mapReduceProtocol,
+    narratedMapReduceProtocol,
     hdfs([write('log', 100), linkDown, advanceSeconds(30)], { workers, replication: 2 }),
   )
   expect(run.toEnd(50_000)).toBe(true)

@@ -5,15 +5,15 @@ import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
+import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
+import { scenarioFormats } from '../../../../src/narration/registry.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
-import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
 import type {
   MapReduceMasterState,
   MapReduceState,
   MapReduceWorkerState,
 } from '../../../../src/protocols/mapreduce/state.ts'
 import { decodeFailure } from '../../../../src/protocols/mapreduce/text/failureCodes.ts'
-import { scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 
 /**
@@ -74,7 +74,7 @@ export interface JobResult {
 }
 
 export function resultOf(scenario: Scenario) {
-  const result = simulate(mapReduceProtocol, scenario)
+  const result = simulate(narratedMapReduceProtocol, scenario)
   return { ...result, ...(result as unknown as JobResult) }
 }
 
@@ -82,7 +82,7 @@ export function resultOf(scenario: Scenario) {
 export const outputPairs = ({ output }: JobResult) =>
   output.flatMap(({ pairs }) => pairs).sort((a, b) => (a[0] < b[0] ? -1 : 1))
 
-export const record = (scenario: Scenario): Recording<MapReduceState> => recorded(mapReduceProtocol, scenario)
+export const record = (scenario: Scenario): Recording<MapReduceState> => recorded(narratedMapReduceProtocol, scenario)
 
 type JobStep = Step<MapReduceState>
 
@@ -110,11 +110,11 @@ export const milestoneStep = (recording: Recording<MapReduceState>, id: string) 
 /** Returns the time in milliseconds at which a line of the listing first runs. */
 export const timeOfLine = (scenario: Scenario, line: string) => stepOnLine(record(scenario), line).time_us / 1000
 
-export const narrationOf = (step: JobStep) => narrateStepAsText(step, mapReduceProtocol)
+export const narrationOf = (step: JobStep) => narrateStepAsText(step, narratedMapReduceProtocol)
 
 /** The state of a node at the end of a run. */
 export function finalState(scenario: Scenario, node: string) {
-  const run = new ScenarioRun(mapReduceProtocol, scenario)
+  const run = new ScenarioRun(narratedMapReduceProtocol, scenario)
   run.toEnd()
   return run.kernel.state(node)
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { rankFrameworks } from '../../../../src/protocols/mesos/master/allocation.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import { FIRST_MESOS_MASTER } from '../../../../src/protocols/mesos/state.ts'
 import { findStep, mesosScenario, run } from './support.ts'
 
@@ -41,7 +41,7 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
     { name: 'S2', cpus: 50, mem_gb: 1 },
   ]
   function orderOf(frameworks, actions = []) {
-    const world = new ScenarioRun(mesosProtocol, mesosScenario({ agents: HUNDRED, frameworks }, actions))
+    const world = new ScenarioRun(narratedMesosProtocol, mesosScenario({ agents: HUNDRED, frameworks }, actions))
     world.toEnd()
     return rankFrameworks(world.kernel.state(FIRST_MESOS_MASTER)).map(({ framework }) => framework)
   }

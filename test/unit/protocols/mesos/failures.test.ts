@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import type { MesosMasterState } from '../../../../src/protocols/mesos/state.ts'
 import { type Document, recorded } from '../../../support/scenarios.ts'
 import { findStep, hasMilestone, mesosScenario, narrationOf, nonRoutineSteps, receives, run } from './support.ts'
@@ -22,7 +22,7 @@ const oneTaskConfig = (more: Document = {}, policy: Document = {}) => ({
 
 /** Returns a scenario in which the user drops the first message of a kind. */
 function dropFirstMessage(kind: string, config: Document) {
-  const { messages } = recorded(mesosProtocol, mesosScenario(config))
+  const { messages } = recorded(narratedMesosProtocol, mesosScenario(config))
   const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
   if (record === undefined) throw new Error(`There is no ${kind}`)
   return mesosScenario(config, [{ do: 'drop', message: record.id, at_step: record.sentStep }])
@@ -55,7 +55,7 @@ describe('an agent fails', () => {
     const { placed } = run(mesosScenario(oneTaskConfig(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
     expect(placed[0]?.[3]).toBe('finished')
     const recording = recorded(
-      mesosProtocol,
+      narratedMesosProtocol,
       mesosScenario(oneTaskConfig(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]),
     )
     expect(recording.frame(recording.length).state('S1')).toMatchObject({ session: 2, registered: true })
@@ -85,7 +85,7 @@ describe('a message is lost', () => {
   })
 
   test('a lost status update is repeated in the next report', () => {
-    const { messages } = recorded(mesosProtocol, mesosScenario(oneTaskConfig()))
+    const { messages } = recorded(narratedMesosProtocol, mesosScenario(oneTaskConfig()))
     const last = messages.findLast(
       ({ message, to }) => (message as { kind: string }).kind === 'statusUpdate' && to === 'master',
     )
@@ -129,7 +129,7 @@ describe('a message is lost', () => {
     (kind) => {
       const task = { cpus: 1, mem_gb: 1, duration_s: 1 }
       const submit = { at_ms: 2000, do: 'submit', framework: 'Hadoop', task }
-      const { messages } = recorded(mesosProtocol, mesosScenario(oneTaskConfig(), [submit]))
+      const { messages } = recorded(narratedMesosProtocol, mesosScenario(oneTaskConfig(), [submit]))
       const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
       const drop = { do: 'drop', message: record?.id, at_step: record?.sentStep }
       const { placed } = run(mesosScenario(oneTaskConfig(), [submit, drop]))
@@ -143,7 +143,7 @@ describe('a message is lost', () => {
       { at_ms: 1000, do: 'decline', framework: 'Hadoop', refuse_s: 1000 },
       { at_ms: 2000, do: 'revive', framework: 'Hadoop' },
     ]
-    const { messages } = recorded(mesosProtocol, mesosScenario(config, actions))
+    const { messages } = recorded(narratedMesosProtocol, mesosScenario(config, actions))
     const record = messages.find(({ message }) => (message as { kind: string }).kind === 'revive')
     const drop = { do: 'drop', message: record?.id, at_step: record?.sentStep }
     const { offers } = run(mesosScenario(config, [...actions, drop]))
@@ -242,7 +242,7 @@ describe('master failover', () => {
 
   test('weights, quotas and removed agents survive a failover, but offers and filters do not', () => {
     const recording = recorded(
-      mesosProtocol,
+      narratedMesosProtocol,
       mesosScenario(config, [
         { do: 'setWeight', role: 'ads', weight: 3 },
         { do: 'setQuota', role: 'ads', cpus: 1 },

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import type { ScenarioAction } from '../../../../src/engine/scenario/scenario.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { checkMesosPreconditions } from '../../../../src/protocols/mesos/preconditions.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import { type Document, publicScenario, validationErrors } from '../../../support/scenarios.ts'
 import { mesosDocument, mesosScenario } from './support.ts'
 
@@ -125,8 +125,8 @@ describe('invalid Mesos scenarios are rejected', () => {
 
 describe('precondition errors for user actions', () => {
   const scenario = publicScenario('mesos-answer-yourself')
-  const start = new ScenarioRun(mesosProtocol, scenario).kernel
-  const run = new ScenarioRun(mesosProtocol, scenario)
+  const start = new ScenarioRun(narratedMesosProtocol, scenario).kernel
+  const run = new ScenarioRun(narratedMesosProtocol, scenario)
   run.toEnd()
   const offered = run.kernel
   const preconditionErrors = (action: Document, world = offered) =>
@@ -184,7 +184,7 @@ describe('precondition errors for user actions', () => {
       expect(preconditionErrors(action)).toEqual([])
       const frameworks = [{ name: 'Hadoop' }]
       const [read] = mesosScenario({ frameworks }, [action]).actions
-      const done = (one: unknown) => [...mesosProtocol.instructions(one as ScenarioAction, offered, scenario)]
+      const done = (one: unknown) => [...narratedMesosProtocol.instructions(one as ScenarioAction, offered, scenario)]
       expect(done(action)).toHaveLength(1)
       expect(done(action)).toEqual(done(read))
     }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { publicScenario, read, recorded } from '../../../support/scenarios.ts'
 import { findStep, hasMilestone, run } from './support.ts'
 
@@ -27,7 +27,9 @@ describe('a user adds work to the lecture’s run', () => {
 
 describe('MPI’s task finishes after one fault', () => {
   const dropFirst = (kind) => {
-    const { id, sentStep } = recorded(mesosProtocol, lecture).messages.find(({ message }) => message.kind === kind)
+    const { id, sentStep } = recorded(narratedMesosProtocol, lecture).messages.find(
+      ({ message }) => message.kind === kind,
+    )
     return { do: 'drop', message: id, at_step: sentStep }
   }
 

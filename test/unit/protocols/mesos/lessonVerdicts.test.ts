@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
 import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const ALL_HOLD = { NoAgentOverCapacity: 'holds', OneOfferAtATime: 'holds', BooksAgree: 'holds', EveryTaskRuns: 'holds' }
@@ -29,9 +29,12 @@ test.for(Object.entries(VERDICTS))(
   { tags: ['slow'] },
   ([name, expected]) => {
     const scenario = publicScenario(name)
-    const step = recorded(mesosProtocol, scenario).milestones.find(({ kind }) => kind === 'offer')?.step ?? 0
-    const verdicts = mesosProtocol.suite.properties.map(({ name: property }) => {
-      const query = createModelCheckQuery(mesosProtocol, scenario, step, { property, bounds: { states: 12_000 } })
+    const step = recorded(narratedMesosProtocol, scenario).milestones.find(({ kind }) => kind === 'offer')?.step ?? 0
+    const verdicts = narratedMesosProtocol.suite.properties.map(({ name: property }) => {
+      const query = createModelCheckQuery(narratedMesosProtocol, scenario, step, {
+        property,
+        bounds: { states: 12_000 },
+      })
       const { outcome, limit } = new ModelChecker(query).search()
       return [property, limit ?? outcome]
     })

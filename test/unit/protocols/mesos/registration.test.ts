@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { findFrameworkFavoredByRegistration } from '../../../../src/labs/mesos/model/registrationOrder.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { mesosScenario, run } from './support.ts'
 
@@ -51,9 +51,15 @@ describe('config.registration', () => {
       ['EveryTaskRuns', 0],
       ['OneOfferAtATime', 1],
     ] as const) {
-      const start = new ScenarioRun(mesosProtocol, scenario)
+      const start = new ScenarioRun(narratedMesosProtocol, scenario)
       const bounds = { rounds: 2, losses, crashes: 0, depth: 1000 }
-      const { outcome, states } = runModelCheck({ protocol: mesosProtocol, scenario, run: start, property, bounds })
+      const { outcome, states } = runModelCheck({
+        protocol: narratedMesosProtocol,
+        scenario,
+        run: start,
+        property,
+        bounds,
+      })
       expect([property, outcome, states > 5]).toEqual([property, 'holds', true])
     }
   })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { findStuckMesosWork } from '../../../../src/protocols/mesos/stuck.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 import { findStep, mesosScenario, run } from './support.ts'
@@ -21,7 +21,7 @@ function applyRemedy(scenario: Scenario): Scenario {
 
 /** Returns the first diagnosis at the end of a run: its claim, the actions of its remedy, and its sentence. */
 function diagnosisOf(scenario: Scenario) {
-  const finished = new ScenarioRun(mesosProtocol, scenario)
+  const finished = new ScenarioRun(narratedMesosProtocol, scenario)
   finished.toEnd()
   const [{ claim, remedy, says }] = findStuckMesosWork(finished.kernel)
   return { claim, remedy: remedy?.actions ?? [], says: sentenceToText(says) }
@@ -34,7 +34,7 @@ const recover = (node: string) => ({ do: 'recover', node })
 
 /** Returns an action that drops the first message of a kind. */
 function dropFirst(kind: string): Document {
-  const record = recorded(mesosProtocol, mesosScenario(config)).messages.find(
+  const record = recorded(narratedMesosProtocol, mesosScenario(config)).messages.find(
     ({ message }) => (message as { kind: string }).kind === kind,
   )
   return { do: 'drop', message: record?.id, at_step: record?.sentStep }
@@ -68,7 +68,7 @@ test('a run ends if an agent whose registration reply was lost is partitioned wi
     at_ms: 2000,
   }
   const scenario = mesosScenario(config, [dropFirst('agentRegistered'), partition])
-  expect(new ScenarioRun(mesosProtocol, scenario).toEnd(5000)).toBe(true)
+  expect(new ScenarioRun(narratedMesosProtocol, scenario).toEnd(5000)).toBe(true)
   expect(diagnosisOf(scenario)).toMatchObject({ claim: UNNOTICED, remedy: [{ do: 'heal' }] })
   expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
     `"Hadoop does not know that task 1 has finished, because Hadoop cannot reach the master"`,

@@ -2,7 +2,7 @@ import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
 import { isRoutineStep } from '../../../../src/engine/record/step.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import type { Resources } from '../../../../src/protocols/mesos/resources.ts'
 import { FIRST_MESOS_MASTER, type MesosMasterState } from '../../../../src/protocols/mesos/state.ts'
 import { type Document, read, recorded } from '../../../support/scenarios.ts'
@@ -65,7 +65,7 @@ interface Result {
 
 /** Runs a scenario and returns its result, with compact summaries for assertions. */
 export function run(scenario: Scenario) {
-  const result = simulate(mesosProtocol, scenario)
+  const result = simulate(narratedMesosProtocol, scenario)
   const lab = result as unknown as Result
   return {
     ...result,
@@ -85,17 +85,17 @@ export function run(scenario: Scenario) {
 
 /** Returns every message of a run with its sender and receiver, except the kinds in `without`. */
 export function messagesOf(scenario: Scenario, without: readonly string[] = []) {
-  return recorded(mesosProtocol, scenario).messages.filter(({ message }) => !without.includes(message.kind))
+  return recorded(narratedMesosProtocol, scenario).messages.filter(({ message }) => !without.includes(message.kind))
 }
 
 export const nonRoutineSteps = (scenario: Scenario) =>
-  recorded(mesosProtocol, scenario).steps.filter((step) => !isRoutineStep(step))
+  recorded(narratedMesosProtocol, scenario).steps.filter((step) => !isRoutineStep(step))
 
-export const narrationOf = (step): string => narrateStepAsText(step, mesosProtocol as never)
+export const narrationOf = (step): string => narrateStepAsText(step, narratedMesosProtocol as never)
 
 /** The first step that satisfies `matches`, with its narration and the master's state after it. */
 export function findStep(scenario: Scenario, matches: (step) => boolean) {
-  const recording = recorded(mesosProtocol, scenario)
+  const recording = recorded(narratedMesosProtocol, scenario)
   const step = recording.steps.find(matches)
   if (step === undefined) throw new Error(`No step satisfies ${String(matches)}`)
   const master = recording.frame(step.index).state(FIRST_MESOS_MASTER) as MesosMasterState

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { scenarioFormats } from '../../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../../src/narration/registry.ts'
 import { MUTATION_CASES } from './cases.ts'
 import { mutate } from './support.ts'
 

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
-import { raftProtocol } from '../../../../src/protocols/raft/protocol.ts'
+import { narratedRaftProtocol } from '../../../../src/narration/raft/protocol.ts'
 import twoAdds from '../../../cases/raft-two-adds.json'
 import { raftScenario } from '../../../support/raft.ts'
 import { publicScenario, read } from '../../../support/scenarios.ts'
@@ -16,7 +16,7 @@ const retry = publicScenario('raft-retry')
  */
 function findCounterexample(scenario) {
   const { outcome, property, depth, counterexample } = runModelCheck(
-    createModelCheckQuery(raftProtocol, scenario, 0, {}),
+    createModelCheckQuery(narratedRaftProtocol, scenario, 0, {}),
   )
   if (counterexample === null) return outcome
   const replay = read(counterexample)

@@ -4,7 +4,7 @@ import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { type Document, read } from '../../../support/scenarios.ts'
 
 /** The effect of disabling or replacing one line of a listing. */

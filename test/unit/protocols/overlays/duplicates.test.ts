@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
+import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { OVERLAY_NAMES } from '../../../../src/protocols/overlays/config.ts'
-import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { overlayScenario, responsibleFor } from '../../../support/overlays.ts'
 
 const NODES = [36, 29, 52, 12, 18, 43, 4, 60, 23, 47, 8, 34, 50, 21, 56, 62]
@@ -22,7 +22,7 @@ const MAX_STEPS = 5000
 
 /** The step limit makes a runaway run fail the test before it exhausts memory. */
 function record(config, actions, network) {
-  const recorder = new Recorder(overlayProtocol, overlayScenario(config, actions, { network }))
+  const recorder = new Recorder(narratedOverlayProtocol, overlayScenario(config, actions, { network }))
   expect(recorder.advance(MAX_STEPS)).toBe(true)
   const { recording } = recorder
   const deliveries = recording.steps.filter(({ kind }) => kind === 'message')

@@ -3,10 +3,10 @@ import { createModelCheckQuery } from '../../../../src/engine/checker/createQuer
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
+import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { simulateDhtLookup } from '../../../../src/protocols/dht/simulateLookup.ts'
 import { OVERLAY_NAMES } from '../../../../src/protocols/overlays/config.ts'
 import { OVERLAYS_BY_NAME } from '../../../../src/protocols/overlays/overlaysByName.ts'
-import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { overlayDocument, overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { read, validationErrors } from '../../../support/scenarios.ts'
 import { validationErrorPaths } from '../../../support/validationErrorPaths.ts'
@@ -40,7 +40,7 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
 
   test('following nextHop directly reaches the same owner as the simulated messages', () => {
     const lookups = NODES.flatMap((from) => [0, 20, 47].map((key) => ({ do: 'lookup', from, key })))
-    const { kernel } = new ScenarioRun(overlayProtocol, overlayScenario(small(overlay)))
+    const { kernel } = new ScenarioRun(narratedOverlayProtocol, overlayScenario(small(overlay)))
     const members = new Map(NODES.map((id) => [id, kernel.state(id)]))
     expect(
       lookups.map(({ from, key }) => simulateDhtLookup(members, from, key, OVERLAYS_BY_NAME[overlay].router).owner),
@@ -65,10 +65,12 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
     const scenario = overlayScenario(small(overlay), [{ do: 'lookup', from: 36, key: 20 }])
     const modelCheck = (crashes) =>
       runModelCheck(
-        createModelCheckQuery(overlayProtocol, scenario, 0, { property: 'AnswersRight', bounds: { crashes } }),
+        createModelCheckQuery(narratedOverlayProtocol, scenario, 0, { property: 'AnswersRight', bounds: { crashes } }),
       )
     expect(modelCheck(0).outcome).toBe('holds')
-    expect(simulate(overlayProtocol, read(modelCheck(1).counterexample)).properties.AnswersRight).toBe('violated')
+    expect(simulate(narratedOverlayProtocol, read(modelCheck(1).counterexample)).properties.AnswersRight).toBe(
+      'violated',
+    )
   })
 })
 

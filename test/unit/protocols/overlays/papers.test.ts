@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { getBucketRange } from '../../../../src/protocols/overlays/kademlia/buckets.ts'
-import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { recorded } from '../../../support/scenarios.ts'
 
@@ -98,7 +98,7 @@ describe('Pastry (Rowstron and Druschel 2001)', () => {
     ['route.rare', '10210000 10233000'],
   ])('table 1: line %s routes the key to the next node (%s)', (line, text) => {
     const [key, next] = ids(text)
-    const { steps, messages } = recorded(overlayProtocol, overlayScenario(config, [lookup(self, key)]))
+    const { steps, messages } = recorded(narratedOverlayProtocol, overlayScenario(config, [lookup(self, key)]))
     expect(steps[0].notes.map((note) => note.line)).toContain(line)
     expect(messages[0].to).toBe(next)
   })
@@ -176,7 +176,7 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
   })
 
   test.each([1, 2, 3])('section 2.3: a lookup has α = %i requests in flight', (alpha) => {
-    const { steps } = recorded(overlayProtocol, overlayScenario({ ...config, k: 5, alpha }, [lookup(1, 57)]))
+    const { steps } = recorded(narratedOverlayProtocol, overlayScenario({ ...config, k: 5, alpha }, [lookup(1, 57)]))
     expect(Math.max(...steps.map(({ after }) => after.waiting?.length ?? 0))).toBe(alpha)
   })
 
@@ -203,13 +203,16 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
   })
 
   test('BucketsInRange reports a contact in the wrong bucket', () => {
-    const start = recorded(overlayProtocol, overlayScenario(config)).frame(0)
+    const start = recorded(narratedOverlayProtocol, overlayScenario(config)).frame(0)
     const state = (id) => ({
       ...start.state(id),
       ...(id === 40 && { buckets: start.state(id).buckets.with(0, [1]) }),
     })
     expect(
-      overlayProtocol.suite.checkProperty({ addresses: start.addresses, status: () => 'up', state }, 'BucketsInRange'),
+      narratedOverlayProtocol.suite.checkProperty(
+        { addresses: start.addresses, status: () => 'up', state },
+        'BucketsInRange',
+      ),
     ).toEqual({
       holds: false,
       where: [40],

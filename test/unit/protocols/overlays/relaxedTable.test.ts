@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { getKademliaColumns, layOutKademlia } from '../../../../src/labs/overlays/layout/kademliaLayout.ts'
 import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
-import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
+import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { recorded } from '../../../support/scenarios.ts'
 
@@ -49,7 +49,7 @@ test('a bucket shrinks to k contacts when a nearer node joins', () => {
 })
 
 test('the listing shows the steps at which a bucket of node 1 grows beyond k and shrinks again', () => {
-  const { steps } = recorded(overlayProtocol, overlayScenario(config, [...joins, join(2)]))
+  const { steps } = recorded(narratedOverlayProtocol, overlayScenario(config, [...joins, join(2)]))
   const sendersAt = (line) =>
     steps.filter(({ node, notes }) => node === 1 && notes.some((note) => note.line === line)).map(({ from }) => from)
   expect(sendersAt('seen.relax')).toEqual([40, 32])
@@ -62,7 +62,7 @@ test('computed tables contain the whole nearest subtree', () => {
 })
 
 test('the figure counts every contact of a bucket that has grown beyond k', () => {
-  const recording = recorded(overlayProtocol, overlayScenario(config, joins))
+  const recording = recorded(narratedOverlayProtocol, overlayScenario(config, joins))
   const box = { x: 0, y: 0, width: 900, height: 500 }
   const { bands, marks } = layOutKademlia(
     buildOverlayViewModel(recording.frame(recording.length), 1),

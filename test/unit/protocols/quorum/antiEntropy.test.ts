@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import { buildMerkleTree, getMerkleLeafPathForKey } from '../../../../src/protocols/quorum/anti-entropy/merkle.ts'
 import type { QuorumReplicaState } from '../../../../src/protocols/quorum/messages.ts'
-import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import {
   findSteps,
@@ -228,7 +228,9 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   })
 
   test('the listing contains every line that runs', () => {
-    const lines = new Set(quorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
+    const lines = new Set(
+      narratedQuorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)),
+    )
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
     expect(run).toContain('sync.merge')
     expect(run.filter((line) => !lines.has(line))).toEqual([])

@@ -6,14 +6,14 @@ import {
   type PropertyVerdict,
 } from '../../../../src/engine/checker/property.ts'
 import type { UserOperation, World } from '../../../../src/engine/kernel/world.ts'
+import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import type { QuorumNodeState } from '../../../../src/protocols/quorum/messages.ts'
-import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import type { WriteVersion } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { quorumResult, recordedQuorum } from './support.ts'
 
 describe('the Linearizable verdict during a run', () => {
-  const index = quorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
+  const index = narratedQuorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
   const outcomeAt = ({ verdicts }) => outcomeOfVerdict(verdicts[index])
 
   test('is violated from the first return that no linearization explains, and names the clients of the minimal witness', () => {
@@ -64,10 +64,10 @@ describe('a history that is too complex to check', () => {
         operation(50, 'get', 'v2', 50),
       ],
     } as unknown as World<QuorumNodeState>
-    const index = quorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
-    const verdict = quorumProtocol.suite.check(world)[index] as PropertyVerdict
+    const index = narratedQuorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
+    const verdict = narratedQuorumProtocol.suite.check(world)[index] as PropertyVerdict
     expect(outcomeOfVerdict(verdict)).toBe('undecided')
-    expect(isPropertyViolated(quorumProtocol.suite.properties[index] as Property, verdict, {})).toBe(false)
+    expect(isPropertyViolated(narratedQuorumProtocol.suite.properties[index] as Property, verdict, {})).toBe(false)
   })
 })
 

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest'
 import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
 import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
+import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import { type Document, read } from '../../../support/scenarios.ts'
 
 const check = (scenario: Scenario, property: string) =>
   new ModelChecker(
-    createModelCheckQuery(quorumProtocol, scenario, 0, { property, bounds: { states: 60_000 } }),
+    createModelCheckQuery(narratedQuorumProtocol, scenario, 0, { property, bounds: { states: 60_000 } }),
   ).search()
 
 test.for<[string, Document[], number]>([

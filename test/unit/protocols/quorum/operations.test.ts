@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
+import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import {
   findSteps,
@@ -195,7 +195,9 @@ describe('get', () => {
         .steps.filter(({ kind: what }) => what === 'timer')
         .map(({ notes }) => notes.flatMap(({ line }) => line ?? []))
       expect(lines).toEqual([['get.timeout'], ['get.unavailable']])
-      const listed = quorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
+      const listed = narratedQuorumProtocol
+        .listing(scenario)
+        .flatMap((procedure) => procedure.lines.map(({ id }) => id))
       expect(listed).toEqual(expect.arrayContaining(lines.flat()))
     },
   )

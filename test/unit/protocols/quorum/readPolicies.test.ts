@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
+import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import type {
   QuorumClientState,
   QuorumGetState,
   QuorumReplicaState,
 } from '../../../../src/protocols/quorum/messages.ts'
-import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import {
   findSteps,
@@ -135,11 +135,13 @@ describe('read repair', () => {
 describe('the listing', () => {
   test.each(['none', 'asyncRepair', 'blockingRepair', 'writeBack'])('contains every line that runs with %s', (read) => {
     const scenario = withRead(read, [...MISSED, put('V15'), get()])
-    const lines = new Set(quorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
+    const lines = new Set(
+      narratedQuorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)),
+    )
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
     expect(run).toContain('get.return')
     expect(run.filter((line) => !lines.has(line))).toEqual([])
-    for (const { text } of quorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines))
+    for (const { text } of narratedQuorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines))
       expect(text.length).toBeLessThanOrEqual(38)
   })
 })

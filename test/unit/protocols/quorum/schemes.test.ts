@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import type { QuorumReplicaState } from '../../../../src/protocols/quorum/messages.ts'
-import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { type Document, publicScenario } from '../../../support/scenarios.ts'
 import {
   findSteps,
@@ -223,7 +223,7 @@ describe('the listing of a scheme', () => {
     ['quorum-siblings'],
   ])('%s: the listing contains every line that runs, and no line is too long', (name) => {
     const scenario = publicScenario(name)
-    const lines = quorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines)
+    const lines = narratedQuorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines)
     const ids = new Set(lines.map(({ id }) => id))
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
     expect(run).not.toEqual([])

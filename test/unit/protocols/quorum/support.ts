@@ -1,7 +1,7 @@
 import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
+import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import { type Document, read, recorded } from '../../../support/scenarios.ts'
 
 /** The system of CS162 slide 4: four nodes, with K14 on N1, N3 and N4, and N = 3, W = 2, R = 2. */
@@ -60,7 +60,7 @@ export interface QuorumResult {
 }
 
 export function quorumResult(scenario: Scenario) {
-  const result = simulate(quorumProtocol, scenario)
+  const result = simulate(narratedQuorumProtocol, scenario)
   return { ...result, ...(result as unknown as QuorumResult) }
 }
 
@@ -69,9 +69,9 @@ export function replicaValues({ replicas }: Pick<QuorumResult, 'replicas'>, key:
   return Object.fromEntries(Object.entries(replicas[key] ?? {}).map(([name, copy]) => [name, copy?.value ?? null]))
 }
 
-export const recordedQuorum = (scenario: Scenario) => recorded(quorumProtocol, scenario)
+export const recordedQuorum = (scenario: Scenario) => recorded(narratedQuorumProtocol, scenario)
 
-export const narrate = (step) => narrateStepAsText(step, quorumProtocol)
+export const narrate = (step) => narrateStepAsText(step, narratedQuorumProtocol)
 
 export const linesOf = ({ notes }): string[] => notes.flatMap(({ line }) => line ?? [])
 
@@ -104,7 +104,7 @@ export const narrationOf = (scenario: Scenario, filter: StepFilter): string => n
 
 /** Returns the narration of every step as plain text. */
 export const narrateAllSteps = (scenario: Scenario): string[] =>
-  recordedQuorum(scenario).steps.map((step) => narrateStepAsText(step, quorumProtocol))
+  recordedQuorum(scenario).steps.map((step) => narrateStepAsText(step, narratedQuorumProtocol))
 
 export const put = (value: string, more: Document = {}): Document => ({
   do: 'put',

@@ -3,7 +3,7 @@ import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
 import { formatErrorLines, type ValidationError } from '../../../../src/engine/scenario/validationError.ts'
 import { validateCliParameters } from '../../../../src/experiments/parameterValues.ts'
 import { loadExperiment } from '../../../../src/experiments/registry.ts'
-import { scenarioFormats } from '../../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../../src/narration/registry.ts'
 
 export function scenarioErrors(document: unknown): readonly ValidationError[] {
   const result = parseScenario(JSON.stringify(document), scenarioFormats)

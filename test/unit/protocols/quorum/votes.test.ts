@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { DEFAULT_MODEL_CHECK_BOUNDS } from '../../../../src/engine/checker/modelCheckSpec.ts'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
+import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import { createQuorumModelCheckSpec } from '../../../../src/protocols/quorum/modelCheckSpec.ts'
-import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { validationErrors } from '../../../support/scenarios.ts'
 import { get, narrateAllSteps, put, quorumDocument, quorumResult, quorumScenario } from './support.ts'
 
@@ -68,9 +68,9 @@ describe('weighted voting', () => {
     const config = { nodes: ['a', 'b', 'c'], votes: { c: 2 }, n: 3, w: 2, r, placement: {} }
     const scenario = quorumScenario([put('1'), get()], { config })
     const query = {
-      protocol: quorumProtocol,
+      protocol: narratedQuorumProtocol,
       scenario,
-      run: new ScenarioRun(quorumProtocol, scenario),
+      run: new ScenarioRun(narratedQuorumProtocol, scenario),
       property: 'FreshReads',
     }
     expect(runModelCheck(query).outcome).toBe(outcome)

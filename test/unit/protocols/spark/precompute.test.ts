@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { SparkInterpreter } from '../../../../src/protocols/spark/program/programInterpreter.ts'
 import { sparkCacheOf } from '../../../../src/protocols/spark/program/resultCache.ts'
 import { sparkProgramOf } from '../../../../src/protocols/spark/settings.ts'

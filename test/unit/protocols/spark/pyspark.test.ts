@@ -4,13 +4,13 @@ import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { loadSparkProtocol } from '../../../../src/protocols/spark/protocol.ts'
+import { loadNarratedSparkProtocol } from '../../../../src/narration/spark/protocol.ts'
 import { sparkDriverOf } from '../../../../src/protocols/spark/state.ts'
 import { readPage, samplesOf, sectionOf } from '../../../docs/support/pages.ts'
 import real from '../../../pyspark/recorded.json' with { type: 'json' }
 import { publicScenario, publicScenarioNames, read, recorded } from '../../../support/scenarios.ts'
 
-const sparkProtocol = await loadSparkProtocol()
+const sparkProtocol = await loadNarratedSparkProtocol()
 
 /** The same hash as in record.py. */
 const fingerprintOf = (...texts: string[]) =>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { UserCodeError } from '../../../../src/engine/scenario/userCodeError.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { read, validationErrors } from '../../../support/scenarios.ts'
 
 const FILES = {

@@ -3,7 +3,7 @@ import { describe, expect, inject, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { withPseudocodeLineVariant } from '../../../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../../../src/features/model-check/counterexampleSearch.ts'
-import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { BranchTree } from '../../../../src/store/session/branchTree.ts'
 import { publicScenario, read } from '../../../support/scenarios.ts'
 

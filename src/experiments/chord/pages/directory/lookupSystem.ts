@@ -3,6 +3,7 @@ import { RandomStream } from '../../../../engine/kernel/random.ts'
 import type { Address, Behavior } from '../../../../engine/kernel/role.ts'
 import { DEFAULT_NETWORK } from '../../../../engine/network/network.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../engine/scenario/scenario.ts'
+import { narratedChordProtocol } from '../../../../narration/chord/protocol.ts'
 import {
   CENTRAL_DIRECTORY_ADDRESS,
   centralDirectoryBehavior,
@@ -11,7 +12,6 @@ import {
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import { initialRingIdentifiers } from '../../../../protocols/chord/initialNodes.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
-import { chordProtocol } from '../../../../protocols/chord/protocol.ts'
 import { successorListOf } from '../../../../protocols/chord/state.ts'
 import { type DhtId, findKeyOwner } from '../../../../protocols/dht/identifiers.ts'
 import type { InjectedLookupFault, LookupMethod } from './directoryState.ts'
@@ -72,9 +72,9 @@ export function buildLookupSystem({ design, nodes, trouble }: LookupSystemSpec):
     actions: [],
     expect: [],
   }
-  const population = chordProtocol.initialNodes(scenario, workload)
+  const population = narratedChordProtocol.initialNodes(scenario, workload)
   return assemble(
-    chordProtocol.behavior(scenario),
+    narratedChordProtocol.behavior(scenario),
     trouble === 'wrecked' ? randomizeFingers(population, ids) : population,
     ids,
     (states) => states.map((state) => countRoutingEntries(state as ChordState, design)),

@@ -1,5 +1,5 @@
 import { ScenarioRun } from '../../../../engine/run/run.ts'
-import { mesosProtocol } from '../../../../protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../narration/mesos/protocol.ts'
 import type { AgentState } from '../../../../protocols/mesos/state.ts'
 import { mesosExperimentScenario } from '../../runCluster.ts'
 
@@ -26,7 +26,7 @@ export function placeExampleJobs(): NodeWithExecutors[] {
   )
   const agents = NODES.map((name) => ({ name, cpus: 2, mem_gb: 2 }))
   const scenario = mesosExperimentScenario({ agents, frameworks: [{ name: 'Hadoop', tasks }] }, [], 1)
-  const run = new ScenarioRun(mesosProtocol, scenario)
+  const run = new ScenarioRun(narratedMesosProtocol, scenario)
   run.toEnd()
   return NODES.map((name) => {
     const agent = run.kernel.state(name) as AgentState

@@ -1,6 +1,6 @@
 import { max, sum } from 'd3-array'
 import { ScenarioRun } from '../../../../engine/run/run.ts'
-import { mesosProtocol } from '../../../../protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../narration/mesos/protocol.ts'
 import type { MesosOperationDescription } from '../../../../protocols/mesos/result.ts'
 import type { FrameworkState } from '../../../../protocols/mesos/state.ts'
 import { mesosExperimentScenario } from '../../runCluster.ts'
@@ -69,7 +69,7 @@ function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): Parti
     1,
   )
   // Messages take no time, so that the results show only the effects of scheduling.
-  const run = new ScenarioRun(mesosProtocol, { ...scenario, network: { ...scenario.network, latency_ms: 0 } })
+  const run = new ScenarioRun(narratedMesosProtocol, { ...scenario, network: { ...scenario.network, latency_ms: 0 } })
   run.toEnd()
   const tasks = run.kernel.operations.flatMap(({ description, invoked_us, returned_us }): PartitionTask[] => {
     const operation = description as MesosOperationDescription

@@ -1,5 +1,5 @@
 import { ScenarioRun } from '../../../../engine/run/run.ts'
-import { mesosProtocol } from '../../../../protocols/mesos/protocol.ts'
+import { narratedMesosProtocol } from '../../../../narration/mesos/protocol.ts'
 import type { MesosOperationDescription } from '../../../../protocols/mesos/result.ts'
 import {
   type AppliedRemedy,
@@ -44,7 +44,7 @@ export async function simulateClusterSharing(
   applied: readonly AppliedRemedy[],
   shouldContinue: () => Promise<boolean>,
 ): Promise<ClusterSharingHistory | undefined> {
-  const run = new ScenarioRun(mesosProtocol, createClusterSharingScenario(applied))
+  const run = new ScenarioRun(narratedMesosProtocol, createClusterSharingScenario(applied))
   while (!run.toEnd(run.kernel.steps + STEPS_PER_SLICE)) if (!(await shouldContinue())) return undefined
   const rows = emptyRows()
   const starts: number[] = []

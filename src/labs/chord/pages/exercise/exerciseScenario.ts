@@ -2,7 +2,7 @@ import { Recorder } from '../../../../engine/record/recorder.ts'
 import { validateScenario } from '../../../../engine/scenario/parse.ts'
 import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import { formatErrorSentences } from '../../../../engine/scenario/validationError.ts'
-import { chordProtocol } from '../../../../protocols/chord/protocol.ts'
+import { narratedChordProtocol } from '../../../../narration/chord/protocol.ts'
 import { chordConfigOfExercise } from './chordExercise.ts'
 import { createChordExerciseKeySteps } from './exerciseKeySteps.ts'
 import { formatChordQuestion } from './exerciseText.ts'
@@ -20,9 +20,9 @@ export function createChordExerciseScenario(solution: ChordExerciseSolution): Sc
     config: chordConfigOfExercise(exercise),
     actions: listActions(solution),
   }
-  const parsed = validateScenario(document, { chord: chordProtocol.format })
+  const parsed = validateScenario(document, { chord: narratedChordProtocol.format })
   if (!parsed.ok) throw new Error(formatErrorSentences(parsed.faults).join(' '))
-  const recorder = new Recorder(chordProtocol, parsed.scenario)
+  const recorder = new Recorder(narratedChordProtocol, parsed.scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   return { ...parsed.scenario, beats: createChordExerciseKeySteps(solution, recorder.recording) }
 }

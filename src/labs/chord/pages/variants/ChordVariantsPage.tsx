@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
+import { getLoadedProtocol } from '../../../../narration/registry.ts'
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
-import { getLoadedProtocol } from '../../../../protocols/registry.ts'
 import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import styles from './ChordVariantsPage.module.css'

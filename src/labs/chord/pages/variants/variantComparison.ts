@@ -2,7 +2,7 @@ import { isPropertyViolated, type Property } from '../../../../engine/checker/pr
 import type { Frame } from '../../../../engine/record/frame.ts'
 import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
-import type { AnyProtocol } from '../../../../protocols/registry.ts'
+import type { AnyProtocol } from '../../../../narration/registry.ts'
 import type { InvariantStatus } from '../../../../scene/invariantStatus.ts'
 import { findPropertyStatusChanges, type PropertyStatusChange } from '../../../../scene/timeline/propertyHistory.ts'
 import { alignRuns, type SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'

@@ -1,11 +1,11 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
-import { loadNamesForLegacyNumbers } from '../../../../protocols/firstReleaseNames.ts'
-import { loadProtocol } from '../../../../protocols/registry.ts'
+import { loadProtocol } from '../../../../narration/registry.ts'
 import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.ts'
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
 import { hashEventName } from '../../../../store/url/eventHash.ts'
 import { formatLink, parseLink } from '../../../../store/url/link.ts'
+import { loadNamesForLegacyNumbers } from '../../../../upgrade/firstReleaseNames.ts'
 import { VARIANTS_PRESETS } from './presets.ts'
 
 const LAB = 'chord'

@@ -1,5 +1,5 @@
 import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
-import { raftProtocol } from '../../../../protocols/raft/protocol.ts'
+import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
 import styles from './Figure8Sidebar.module.css'
@@ -24,7 +24,7 @@ export function Figure8Sidebar({ runs, part }: { runs: Figure8RunsByEnding; part
       <Votes runs={runs} />
       <CalculatorSection title={`Invariants in panel (${part})`}>
         <LabeledValueList
-          rows={propertySuiteOf(raftProtocol, {}).properties.flatMap(({ label, kind }, i) =>
+          rows={propertySuiteOf(narratedRaftProtocol, {}).properties.flatMap(({ label, kind }, i) =>
             kind === 'always' ? [[label, verdicts[i]?.holds ? 'holds' : 'violated', !verdicts[i]?.holds] as const] : [],
           )}
         />
@@ -36,7 +36,7 @@ export function Figure8Sidebar({ runs, part }: { runs: Figure8RunsByEnding; part
 /** Shows the pseudocode of the commit rule, with the result of each line. */
 function CommitCheck({ run, part }: { run: Figure8Run; part: Figure8Part }) {
   const notes = getNotesOfLastCommitCheck(run, part)
-  const lines = raftProtocol
+  const lines = narratedRaftProtocol
     .listing(run.scenario)
     .flatMap((item) => item.lines)
     .filter(({ id }) => COMMIT_RULE_LINES.includes(id))

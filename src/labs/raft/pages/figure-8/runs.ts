@@ -3,7 +3,7 @@ import { Recorder } from '../../../../engine/record/recorder.ts'
 import type { Recording } from '../../../../engine/record/recording.ts'
 import type { Step } from '../../../../engine/record/step.ts'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
-import { raftProtocol } from '../../../../protocols/raft/protocol.ts'
+import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
 import type { RaftNodeState } from '../../../../protocols/raft/state.ts'
 import { formatLink } from '../../../../store/url/link.ts'
 import { type CurrentTermRuleSetting, FIGURE8_PARTS, type Figure8Part } from './urlState.ts'
@@ -49,7 +49,7 @@ export function recordFigure8Runs(scenarios: readonly Scenario[]): Figure8RunsBy
 }
 
 function recordRun(scenario: Scenario, builtIn?: string): Figure8Run {
-  const recorder = new Recorder(raftProtocol, scenario)
+  const recorder = new Recorder(narratedRaftProtocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
   const tree = { branches: [{ origin: undefined }] }

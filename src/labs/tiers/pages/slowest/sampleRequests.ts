@@ -1,10 +1,10 @@
 import { Recorder } from '../../../../engine/record/recorder.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../engine/scenario/scenario.ts'
 import { DATA_CENTER_NETWORK } from '../../../../experiments/tiers/loadTest.ts'
+import { narratedTiersProtocol } from '../../../../narration/tiers/protocol.ts'
 import { createTiersConfig, type TiersConfig } from '../../../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../../protocols/tiers/latencies.ts'
 import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
-import { tiersProtocol } from '../../../../protocols/tiers/protocol.ts'
 import { buildTiersViewModel } from '../../model/tiersViewModel.ts'
 
 export const SLOW_REPLY_PROBABILITY = 0.01
@@ -35,7 +35,7 @@ export function simulateSampleRequests(fanOut: number): SampledRequest[] {
   const config = createTiersConfig({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_REPLY_PROBABILITY })
   return rangeFromOne(SAMPLE_SIZE).map((number) => {
     const scenario = scenarioOf(config, number)
-    const recorder = new Recorder(tiersProtocol, scenario)
+    const recorder = new Recorder(narratedTiersProtocol, scenario)
     while (!recorder.advance(1000));
     const { recording } = recorder
     const replies_ms = buildTiersViewModel(recording.frame(recording.length), config).waits.map(({ to_ms }) => to_ms)

@@ -4,7 +4,7 @@ import {
   compareVariants,
   type VariantComparison,
 } from '../../../../../src/labs/chord/pages/variants/variantComparison.ts'
-import { getLoadedProtocol, loadProtocol } from '../../../../../src/protocols/registry.ts'
+import { getLoadedProtocol, loadProtocol } from '../../../../../src/narration/registry.ts'
 
 /** Records a scenario under the three variants. */
 export async function recordAllVariants(scenario: Scenario, maxSteps?: number): Promise<readonly VariantRun[]> {

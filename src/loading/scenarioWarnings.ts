@@ -1,7 +1,7 @@
 import { duplicateFieldWarnings } from '../engine/scenario/duplicateFields.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
-import { scenarioFormats } from './registry.ts'
+import { scenarioFormats } from '../narration/registry.ts'
 
 /**
  * Returns the probable mistakes in a valid scenario. The lab's protocol must be loaded.

@@ -4,19 +4,19 @@ import type { ScenarioFormat } from '../engine/scenario/parse.ts'
 /** A protocol for callers that do not need to know its state and message types. */
 export type AnyProtocol = LabProtocol<unknown, unknown, unknown, unknown>
 
-/** Loads each lab's protocol on demand. A new lab needs one line here. */
+/** Loads each lab's protocol with its narration, on demand. A new lab needs one line here. */
 const loaders: Readonly<Record<string, () => Promise<unknown>>> = {
-  chord: async () => (await import('./chord/protocol.ts')).chordProtocol,
-  overlays: async () => (await import('./overlays/protocol.ts')).overlayProtocol,
-  quorum: async () => (await import('./quorum/protocol.ts')).quorumProtocol,
-  raft: async () => (await import('./raft/protocol.ts')).raftProtocol,
-  mesos: async () => (await import('./mesos/protocol.ts')).mesosProtocol,
-  mapreduce: async () => (await import('./mapreduce/protocol.ts')).mapReduceProtocol,
-  spark: async () => (await import('./spark/protocol.ts')).loadSparkProtocol(),
-  tiers: async () => (await import('./tiers/protocol.ts')).tiersProtocol,
-  threads: async () => (await import('./threads/protocol.ts')).threadsProtocol,
-  stack: async () => (await import('./stack/protocol.ts')).wholeStackProtocol,
-  custom: async () => (await import('./custom/protocol.ts')).loadCustomProtocol(),
+  chord: async () => (await import('./chord/protocol.ts')).narratedChordProtocol,
+  overlays: async () => (await import('./overlays/protocol.ts')).narratedOverlayProtocol,
+  quorum: async () => (await import('./quorum/protocol.ts')).narratedQuorumProtocol,
+  raft: async () => (await import('./raft/protocol.ts')).narratedRaftProtocol,
+  mesos: async () => (await import('./mesos/protocol.ts')).narratedMesosProtocol,
+  mapreduce: async () => (await import('./mapreduce/protocol.ts')).narratedMapReduceProtocol,
+  spark: async () => (await import('./spark/protocol.ts')).loadNarratedSparkProtocol(),
+  tiers: async () => (await import('./tiers/protocol.ts')).narratedTiersProtocol,
+  threads: async () => (await import('./threads/protocol.ts')).narratedThreadsProtocol,
+  stack: async () => (await import('./stack/protocol.ts')).narratedWholeStackProtocol,
+  custom: async () => (await import('./custom/protocol.ts')).loadNarratedCustomProtocol(),
 }
 
 const loaded = new Map<string, AnyProtocol>()

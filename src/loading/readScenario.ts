@@ -1,5 +1,5 @@
 import { parseScenario, type ScenarioParseResult } from '../engine/scenario/parse.ts'
-import { loadProtocol, scenarioFormats } from './registry.ts'
+import { loadProtocol, scenarioFormats } from '../narration/registry.ts'
 
 /** Parses a scenario of any lab from JSON text. Rejects if the lab's protocol cannot be loaded. */
 export async function readScenario(text: string): Promise<ScenarioParseResult> {

@@ -1,5 +1,5 @@
 import { type Scenario, withScenarioFiles } from '../engine/scenario/scenario.ts'
-import { getLoadedProtocol, loadProtocol } from './registry.ts'
+import { getLoadedProtocol, loadProtocol } from '../narration/registry.ts'
 
 export interface ScenarioLoadingOptions {
   /** Reads a file that the scenario names. Not needed if the scenario already has its `files`. */

@@ -3,7 +3,7 @@ import { createDuplicateNameNumberer, eventNames, messageName } from '../engine/
 import { ScenarioRun } from '../engine/run/run.ts'
 import { attachEventTraceToRun } from '../engine/run/runTrace.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { getLoadedProtocol } from './registry.ts'
+import { getLoadedProtocol } from '../narration/registry.ts'
 
 /**
  * Translates the step and message numbers in old links into names that still work. The numbers are those that a

@@ -11,12 +11,12 @@ import {
   withScenarioFiles,
 } from '../engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
+import { getLoadedProtocol, scenarioFormats } from '../narration/registry.ts'
 import {
   deriveNamesForLegacyNumbers,
   loadNamesForLegacyNumbers,
   type NamesForLegacyNumbers,
 } from './firstReleaseNames.ts'
-import { getLoadedProtocol, scenarioFormats } from './registry.ts'
 
 /**
  * The old values of the defaults that have changed since the first published version of the app, by lab. Files exported

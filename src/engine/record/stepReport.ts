@@ -1,0 +1,29 @@
+import type { Fact } from '../kernel/fact.ts'
+import type { Address, StepNote } from '../kernel/role.ts'
+import type { FactNarration } from '../run/protocol.ts'
+
+/** The facts that a step reported, and the notes that the lab's narration made of them. */
+export interface StepReport {
+  readonly facts: readonly Fact[]
+  readonly notes: readonly StepNote[]
+}
+
+export const EMPTY_STEP_REPORT: StepReport = { facts: [], notes: [] }
+
+/** Collects the facts of one step and narrates them. */
+export class StepReporter implements StepReport {
+  readonly facts: Fact[] = []
+  readonly notes: StepNote[] = []
+  readonly #narration: FactNarration | undefined
+
+  constructor(narration: FactNarration | undefined) {
+    this.#narration = narration
+  }
+
+  add(fact: Fact, self: Address): void {
+    this.facts.push(fact)
+    this.notes.push(...(this.#narration?.describe(fact, self) ?? []))
+    const mark = this.#narration?.mark(fact, self)
+    if (mark !== undefined) this.notes.push(mark)
+  }
+}

@@ -1,0 +1,4 @@
+import { chordProtocol } from '../../protocols/chord/protocol.ts'
+import { withNarration } from '../narrateFacts.ts'
+
+export const narratedChordProtocol = withNarration(chordProtocol, {})

@@ -1,0 +1,47 @@
+import type { Fact } from '../engine/kernel/fact.ts'
+import type { Address, StepExplanation, StepMark } from '../engine/kernel/role.ts'
+import type { FactNarration, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
+
+type FactTable<F extends Fact, Result, Self> = {
+  readonly [Kind in F['kind']]: (fact: Extract<F, { kind: Kind }>, self: Self) => Result
+}
+
+/** Describes every kind of fact, so the compiler reports a fact that has no entry. `self` is the reporting node. */
+export type FactSentences<F extends Fact, Self = Address> = FactTable<
+  F,
+  StepExplanation | readonly StepExplanation[],
+  Self
+>
+
+/** Marks some kinds of fact on the timeline. It runs for every recorded step, so it must be fast. */
+export type FactMarks<F extends Fact, Self = Address> = Partial<FactTable<F, StepMark | undefined, Self>>
+
+export const ROUTINE: StepMark = { routine: true }
+
+export function narrateFacts<F extends Fact, Self extends Address = Address>(
+  sentences: FactSentences<F, Self>,
+  marks: FactMarks<F, Self> = {},
+): FactNarration {
+  // The compiler cannot see that `table[fact.kind]` accepts `fact`.
+  const lookUp = <Result>(table: Partial<FactTable<F, Result, Self>>, { kind }: Fact) =>
+    table[kind as F['kind']] as ((fact: Fact, self: Address) => Result) | undefined
+  return {
+    describe: (fact, self) => [lookUp(sentences, fact)?.(fact, self) ?? []].flat(),
+    mark: (fact, self) => lookUp(marks, fact)?.(fact, self),
+  }
+}
+
+/** The text that a lab adds to its protocol. `stuck` and `userCodeFailure` replace those of `Protocol.progress`. */
+type LabNarration<S, M, T, C> = ProtocolNarration<S, M> &
+  Pick<NonNullable<LabProtocol<S, M, T, C>['progress']>, 'stuck' | 'userCodeFailure'>
+
+export function withNarration<S, M, T, C>(
+  protocol: LabProtocol<S, M, T, C>,
+  { stuck, userCodeFailure, ...narration }: NoInfer<LabNarration<S, M, T, C>>,
+): LabProtocol<S, M, T, C> {
+  return {
+    ...protocol,
+    narration: { ...protocol.narration, ...narration },
+    progress: { ...protocol.progress, ...(stuck && { stuck }), ...(userCodeFailure && { userCodeFailure }) },
+  }
+}

@@ -1,0 +1,4 @@
+import { raftProtocol } from '../../protocols/raft/protocol.ts'
+import { withNarration } from '../narrateFacts.ts'
+
+export const narratedRaftProtocol = withNarration(raftProtocol, {})

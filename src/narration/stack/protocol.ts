@@ -1,0 +1,16 @@
+import type { SubprotocolName } from '../../protocols/stack/addresses.ts'
+import { isMaintenanceRequest } from '../../protocols/stack/nodes.ts'
+import { wholeStackProtocol } from '../../protocols/stack/protocol.ts'
+import { withNarration } from '../narrateFacts.ts'
+import { layerFactNarration, NARRATED_LAYERS } from './layers.ts'
+
+export const narratedWholeStackProtocol = withNarration(wholeStackProtocol, {
+  facts: layerFactNarration,
+  lessonStartsAt: 'inputWritten',
+  isLossRoutine: ({ kind, part, body, isHandover }) =>
+    isHandover
+      ? isMaintenanceRequest(body)
+      : kind === 'ping' ||
+        (part === 'chord' && kind !== 'query' && kind !== 'notify') ||
+        NARRATED_LAYERS[part as SubprotocolName].narration?.isLossRoutine?.(body) === true,
+})

@@ -1,0 +1,4 @@
+import { threadsProtocol } from '../../protocols/threads/protocol.ts'
+import { withNarration } from '../narrateFacts.ts'
+
+export const narratedThreadsProtocol = withNarration(threadsProtocol, {})

@@ -1,0 +1,4 @@
+import { tiersProtocol } from '../../protocols/tiers/protocol.ts'
+import { withNarration } from '../narrateFacts.ts'
+
+export const narratedTiersProtocol = withNarration(tiersProtocol, {})
