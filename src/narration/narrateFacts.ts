@@ -1,4 +1,5 @@
 import type { Fact } from '../engine/kernel/fact.ts'
+import type { Milestone } from '../engine/kernel/milestone.ts'
 import type { Address, StepExplanation, StepMark } from '../engine/kernel/role.ts'
 import type { FactNarration, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
 
@@ -13,10 +14,13 @@ export type FactSentences<F extends Fact, Self = Address> = FactTable<
   Self
 >
 
-/** Marks some kinds of fact on the timeline. It runs for every recorded step, so it must be fast. */
-export type FactMarks<F extends Fact, Self = Address> = Partial<FactTable<F, StepMark | undefined, Self>>
+/**
+ * Gives some kinds of fact a milestone on the timeline, or marks their step as routine so that the step controls skip
+ * it. These functions run for every recorded step, so they must be fast.
+ */
+export type FactMarks<F extends Fact, Self = Address> = Partial<FactTable<F, Milestone | 'routine' | undefined, Self>>
 
-export const ROUTINE: StepMark = { routine: true }
+const ROUTINE: StepMark = { routine: true }
 
 export function narrateFacts<F extends Fact, Self extends Address = Address>(
   sentences: FactSentences<F, Self>,
@@ -27,7 +31,10 @@ export function narrateFacts<F extends Fact, Self extends Address = Address>(
     table[kind as F['kind']] as ((fact: Fact, self: Address) => Result) | undefined
   return {
     describe: (fact, self) => [lookUp(sentences, fact)?.(fact, self) ?? []].flat(),
-    mark: (fact, self) => lookUp(marks, fact)?.(fact, self),
+    mark(fact, self) {
+      const mark = lookUp(marks, fact)?.(fact, self)
+      return mark === 'routine' ? ROUTINE : mark && { milestone: mark }
+    },
   }
 }
 

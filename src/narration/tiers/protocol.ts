@@ -1,4 +1,39 @@
+import { errorInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { TiersNodeState } from '../../protocols/tiers/messages.ts'
+import { getTiersRequest, wasPageJudgedStale } from '../../protocols/tiers/properties.ts'
 import { tiersProtocol } from '../../protocols/tiers/protocol.ts'
-import { withNarration } from '../narrateFacts.ts'
+import { getRequestLatency_ms } from '../../protocols/tiers/result.ts'
+import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { tiersMarks } from './milestones.ts'
+import { tiersSentences } from './sentences.ts'
 
-export const narratedTiersProtocol = withNarration(tiersProtocol, {})
+export const narratedTiersProtocol = withNarration(tiersProtocol, {
+  facts: narrateFacts(tiersSentences, tiersMarks),
+  stuck: findTiersStuckWork,
+  remark: (operation) =>
+    say` after ${Math.round(getRequestLatency_ms(operation) ?? 0)} ms${wasPageJudgedStale(operation) ? say`. This is ${errorInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
+})
+
+/** Returns the requests that got no reply, except those that the user repeated later. */
+function findTiersStuckWork(world: World<TiersNodeState>): StuckWork[] {
+  const repairActions = [
+    ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),
+    ...world.addresses
+      .filter((name) => world.status(name) === 'crashed')
+      .map((name) => ({ do: 'recover', node: name })),
+  ]
+  const latest = new Map(
+    world.operations.map((operation) => [JSON.stringify([operation.node, operation.description]), operation]),
+  )
+  return [...latest.values()]
+    .filter((item) => item.returned_us === undefined)
+    .map((item) => ({
+      says: say`User ${nodeInSentence(item.node)} has received no reply to ${messageInSentence(`${getTiersRequest(item).do}(${getTiersRequest(item).key})`)}`,
+      remedy: {
+        label: repairActions.length > 0 ? 'Repair all failures and retry' : 'Retry the request',
+        actions: [...repairActions, { ...getTiersRequest(item), user: item.node }],
+      },
+    }))
+}

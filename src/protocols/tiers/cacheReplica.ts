@@ -1,45 +1,22 @@
-import {
-  type Address,
-  changedValueInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
 import type { TiersConfig } from './config.ts'
-import {
-  type CacheReplicaState,
-  formatTiersMessage,
-  NO_OP_TIERS_HANDLERS,
-  type TiersContext,
-  type TiersRequestIdAndKey,
-  type TiersRole,
-} from './messages.ts'
-import { tiersMilestones } from './milestones.ts'
+import type { TiersContext, TiersRole } from './facts.ts'
+import { type CacheReplicaState, NO_OP_TIERS_HANDLERS, type TiersRequestIdAndKey } from './messages.ts'
 import { INDEX_NODE } from './names.ts'
 
 /** Returns the role of a shard's replica: an in-memory cache with least-recently-used eviction. */
 export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVariant): TiersRole<CacheReplicaState> {
   function keep(replica: CacheReplicaState, key: number, version: number, ctx: TiersContext): void {
     if (version < (replica.versions[key] ?? 0) && code.has('keep.if')) {
-      ctx.explain?.({
-        line: 'keep.if',
-        says: say`Replica ${nodeInSentence(ctx.self)} does not cache version ${version}, because it already has a newer version`,
-      })
+      ctx.note?.({ kind: 'olderVersionIgnored', version })
       return
     }
     if (!touch(replica, key)) replica.cache.push(key)
     replica.versions[key] = version
     const evicted = replica.cache.length > cacheSize ? replica.cache.shift() : undefined
     if (evicted !== undefined) delete replica.versions[evicted]
-    ctx.explain?.({
-      line: evicted === undefined ? 'keep.store' : 'keep.evict',
-      says:
-        evicted === key
-          ? say`Replica ${nodeInSentence(ctx.self)} cannot cache ${keyInSentence(key)}, because its cache size is 0`
-          : say`Replica ${nodeInSentence(ctx.self)} ${changedValueInSentence(`caches version ${version}`)} of ${keyInSentence(key)}${evicted === undefined ? '' : say` and evicts the least recently used entry, ${keyInSentence(evicted)}`}`,
-    })
+    ctx.note?.({ kind: 'versionCached', key, version, evicted })
   }
   return {
     ...NO_OP_TIERS_HANDLERS,
@@ -54,31 +31,18 @@ export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVar
       }
     },
     onCommand(replica, command, ctx) {
-      if (command.do === 'clear')
-        return clearCache(
-          replica,
-          ctx,
-          say`Replica ${nodeInSentence(ctx.self)} is cleared, so ${changedValueInSentence('its cache is now empty')}`,
-        )
+      if (command.do === 'clear') return clearCache(replica, 'command', ctx)
       replica.isStalled = true
-      ctx.announce?.({
-        says: say`Replica ${nodeInSentence(ctx.self)} is busy with other work, so ${changedValueInSentence('its next reply will be slow')}`,
-        milestone: tiersMilestones.stall(ctx.self),
-      })
+      ctx.note?.({ kind: 'stalled' })
     },
-    onRecover: (replica, ctx) =>
-      clearCache(
-        replica,
-        ctx,
-        say`Replica ${nodeInSentence(ctx.self)} recovers from its crash with ${changedValueInSentence('an empty cache')}`,
-      ),
+    onRecover: (replica, ctx) => clearCache(replica, 'crash', ctx),
   }
 }
 
-function clearCache(replica: CacheReplicaState, ctx: TiersContext, says: ReturnType<typeof say>): void {
+function clearCache(replica: CacheReplicaState, cause: 'command' | 'crash', ctx: TiersContext): void {
   replica.cache = []
   replica.versions = {}
-  ctx.announce?.({ says, milestone: tiersMilestones.clearCache(ctx.self) })
+  ctx.note?.({ kind: 'cacheEmptied', cause })
 }
 
 /** Marks a key as the most recently used. Returns false if the key is not cached. */
@@ -95,23 +59,13 @@ function handleGet(replica: CacheReplicaState, request: TiersRequestIdAndKey, we
   const { op, key } = request
   if (touch(replica, key)) {
     replica.hits++
-    ctx.explain?.({
-      line: 'ask.if',
-      value: 'hit',
-      outcome: false,
-      says: say`Cache hit: replica ${nodeInSentence(ctx.self)} finds ${keyInSentence(key)} in memory`,
-    })
+    ctx.note?.({ kind: 'cacheHit', key })
     sendReply(replica, 'part', request, replica.versions[key] ?? 0, web, ctx)
     return
   }
   replica.misses++
   ctx.send(INDEX_NODE, { kind: 'find', op, key, shard: replica.shard, web, asker: ctx.self })
-  ctx.announce?.({
-    line: 'ask.find',
-    says: say`Cache miss: replica ${nodeInSentence(ctx.self)} does not have ${keyInSentence(key)}`,
-    sends: say`sends ${messageInSentence(`find(${key})`)} to the index in the second tier`,
-    milestone: tiersMilestones.cacheMiss(ctx.self),
-  })
+  ctx.note?.({ kind: 'cacheMiss', key })
 }
 
 function sendReply(
@@ -125,8 +79,5 @@ function sendReply(
   const message = { kind, op, key, version, shard: replica.shard, isStalled: replica.isStalled }
   replica.isStalled = false
   ctx.send(web, message)
-  ctx.explain?.({
-    line: kind === 'part' ? 'ask.return' : 'put.return',
-    sends: say`sends ${messageInSentence(formatTiersMessage(message))} to web server ${nodeInSentence(web)}${message.isStalled ? ', but this reply will be slow' : ''}`,
-  })
+  ctx.note?.({ kind: 'replicaReplied', message, web, isStalled: message.isStalled })
 }

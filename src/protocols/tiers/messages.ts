@@ -1,4 +1,4 @@
-import type { Address, HandlerContext, OperationId, Role, TimerId } from '../../engine/kernel/role.ts'
+import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
 
 export interface TiersRequest {
   readonly do: 'request' | 'update'
@@ -91,9 +91,6 @@ export type TiersNodeState =
   | IndexServerState
   | TiersDatabaseState
   | BackgroundJobsState
-
-export type TiersContext = HandlerContext<TiersMessage, TiersTimer>
-export type TiersRole<S> = Role<S, TiersMessage, TiersTimer, TiersCommand>
 
 /** Default handlers for roles that have no timers or take no commands. */
 export const NO_OP_TIERS_HANDLERS = { onTimer(): void {}, onCommand(): void {} }

@@ -1,20 +1,13 @@
 import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import {
-  type Address,
-  type Behavior,
-  errorInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
-import type { World } from '../../engine/kernel/world.ts'
-import type { LabProtocol, StuckWork } from '../../engine/run/protocol.ts'
+import type { Address, Behavior } from '../../engine/kernel/role.ts'
+import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { validationError } from '../../engine/scenario/validationError.ts'
 import { createCacheReplicaRole } from './cacheReplica.ts'
 import { TIERS_USERS, type TiersAction, type TiersConfig } from './config.ts'
+import type { TiersRole } from './facts.ts'
 import { tiersScenarioFormat } from './format.ts'
 import { createTiersMessageDelaySampler } from './latencies.ts'
 import { createTiersPseudocode } from './listing.ts'
@@ -23,14 +16,13 @@ import {
   type TiersCommand,
   type TiersMessage,
   type TiersNodeState,
-  type TiersRole,
   type TiersTimer,
 } from './messages.ts'
 import { BACKGROUND_JOBS_NODE, DATABASE_NODE, INDEX_NODE, LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
 import { describeTiersParameters } from './parameters.ts'
 import { createInitialTiersNodes } from './population.ts'
-import { didPageMissConfirmedUpdate, getTiersRequest, tiersProperties, wasPageJudgedStale } from './properties.ts'
-import { buildTiersResult, getRequestLatency_ms } from './result.ts'
+import { didPageMissConfirmedUpdate, tiersProperties } from './properties.ts'
+import { buildTiersResult } from './result.ts'
 import { backgroundJobsRole, indexServerRole, tiersDatabaseRole } from './secondTier.ts'
 import { loadBalancerRole, tiersUserRole } from './userAndBalancer.ts'
 import { createWebServerRole } from './webServer.ts'
@@ -94,12 +86,7 @@ export const tiersProtocol: LabProtocol<TiersNodeState, TiersMessage, TiersTimer
         : [validationError('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', target)]
     },
   },
-  progress: { stuck: findTiersStuckWork },
   checking: { evaluateResult: didPageMissConfirmedUpdate, modelCheckSpec: () => tiersModelCheckSpec },
-  narration: {
-    remark: (one) =>
-      say` after ${Math.round(getRequestLatency_ms(one) ?? 0)} ms${wasPageJudgedStale(one) ? say`. This is ${errorInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
-  },
   display: { fieldLabels: tiersFieldLabels, parameters: describeTiersParameters },
 }
 
@@ -128,26 +115,4 @@ function instructions(action: TiersAction): KernelInstruction<TiersCommand>[] {
   if (action.do === 'request' || action.do === 'update')
     return [createCommandInstruction(action.user, { do: action.do, key: action.key })]
   return [createCommandInstruction(action.do === 'rebuild' ? BACKGROUND_JOBS_NODE : action.node, { do: action.do })]
-}
-
-/** Returns the requests that got no reply, except those that the user repeated later. */
-function findTiersStuckWork(world: World<TiersNodeState>): StuckWork[] {
-  const repairActions = [
-    ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),
-    ...world.addresses
-      .filter((name) => world.status(name) === 'crashed')
-      .map((name) => ({ do: 'recover', node: name })),
-  ]
-  const latest = new Map(
-    world.operations.map((operation) => [JSON.stringify([operation.node, operation.description]), operation]),
-  )
-  return [...latest.values()]
-    .filter((item) => item.returned_us === undefined)
-    .map((item) => ({
-      says: say`User ${nodeInSentence(item.node)} has received no reply to ${messageInSentence(`${getTiersRequest(item).do}(${getTiersRequest(item).key})`)}`,
-      remedy: {
-        label: repairActions.length > 0 ? 'Repair all failures and retry' : 'Retry the request',
-        actions: [...repairActions, { ...getTiersRequest(item), user: item.node }],
-      },
-    }))
 }

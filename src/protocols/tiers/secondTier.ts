@@ -1,23 +1,12 @@
-import {
-  changedValueInSentence,
-  errorInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
+import type { TiersContext, TiersRole } from './facts.ts'
 import { INDEX_LOOKUP_ms, INDEX_REBUILD_ms } from './latencies.ts'
 import {
   type BackgroundJobsState,
-  formatTiersMessage,
   type IndexServerState,
   NO_OP_TIERS_HANDLERS,
-  type TiersContext,
   type TiersDatabaseState,
-  type TiersRole,
 } from './messages.ts'
-import { tiersMilestones } from './milestones.ts'
 import { DATABASE_NODE, INDEX_NODE } from './names.ts'
 
 /**
@@ -38,29 +27,16 @@ export const indexServerRole: TiersRole<IndexServerState> = {
   onMessage(state, message, _, ctx) {
     if (message.kind === 'publish') {
       state.versions = { ...message.versions }
-      ctx.announce?.({
-        line: 'rebuild.publish',
-        says: say`The ${nodeInSentence(INDEX_NODE)} ${changedValueInSentence('switches to its new version')}, which the background job has built`,
-        milestone: tiersMilestones.publishIndex(),
-      })
+      ctx.note?.({ kind: 'indexSwitched' })
     } else if (message.kind === 'row') {
       ctx.send(message.asker, { ...message, seeks: 0 })
-      ctx.explain?.({
-        line: 'find.return',
-        says: say`The ${nodeInSentence(INDEX_NODE)} forwards ${messageInSentence(formatTiersMessage(message))} from the database to ${message.asker === message.web ? 'web server' : 'replica'} ${nodeInSentence(message.asker)}`,
-      })
+      ctx.note?.({ kind: 'rowForwarded', message, to: message.asker, isForWebServer: message.asker === message.web })
     } else if (state.line.length >= MAX_QUEUE_LENGTH) {
       state.refused++
-      ctx.explain?.({
-        line: 'find.line',
-        says: say`The ${nodeInSentence(INDEX_NODE)} ${errorInSentence('drops')} ${messageInSentence(formatTiersMessage(message))}, because its queue is full`,
-      })
+      ctx.note?.({ kind: 'lookupDropped', message })
     } else if (message.kind === 'find') {
       if (state.line.push({ ...message }) === 1) startWorkTimer(INDEX_LOOKUP_ms, ctx)
-      ctx.explain?.({
-        line: 'find.line',
-        says: say`The ${nodeInSentence(INDEX_NODE)} adds ${messageInSentence(formatTiersMessage(message))} to its queue, at position ${state.line.length}`,
-      })
+      ctx.note?.({ kind: 'lookupQueued', message, position: state.line.length })
     }
   },
   onTimer(state, _, ctx) {
@@ -68,15 +44,11 @@ export const indexServerRole: TiersRole<IndexServerState> = {
     if (miss === undefined) return
     ctx.send(DATABASE_NODE, { ...miss, kind: 'read', indexed: state.versions[miss.key] ?? 0 })
     if (state.line.length > 0) startWorkTimer(INDEX_LOOKUP_ms, ctx)
-    ctx.explain?.({
-      line: 'find.place',
-      says: say`The ${nodeInSentence(INDEX_NODE)} looks up where ${keyInSentence(miss.key)} is stored`,
-      sends: say`sends ${messageInSentence(`read(${miss.key})`)} to the database`,
-    })
+    ctx.note?.({ kind: 'rowLocated', key: miss.key })
   },
   onRecover(state, ctx) {
     state.line = []
-    ctx.explain?.({ says: say`The ${nodeInSentence(INDEX_NODE)} recovers with an empty queue` })
+    ctx.note?.({ kind: 'indexRecovered' })
   },
 }
 
@@ -89,27 +61,15 @@ export const tiersDatabaseRole: TiersRole<TiersDatabaseState> = {
       const row = { ...miss, kind: 'row', version, seeks: version === indexed ? 1 : 2 } as const
       state.reads++
       ctx.send(from, row)
-      ctx.explain?.({
-        line: 'db.read',
-        says: say`Database ${nodeInSentence(DATABASE_NODE)} reads ${keyInSentence(miss.key)} from disk${row.seeks > 1 ? ' with two seeks, because the index is out of date' : ''}`,
-        sends: say`returns ${messageInSentence(formatTiersMessage(row))} to the index`,
-      })
+      ctx.note?.({ kind: 'rowRead', row, key: row.key, seeks: row.seeks })
     } else if (message.kind === 'write') {
       const version = (state.versions[message.key] ?? 0) + 1
       state.versions[message.key] = version
       ctx.send(from, { ...message, kind: 'written', version })
-      ctx.announce?.({
-        line: 'db.write',
-        says: say`Database ${nodeInSentence(DATABASE_NODE)} ${changedValueInSentence(`writes version ${version}`)} of ${keyInSentence(message.key)}`,
-        sends: say`confirms the write to web server ${nodeInSentence(from)}`,
-        milestone: tiersMilestones.writeDatabase(version),
-      })
+      ctx.note?.({ kind: 'rowWritten', key: message.key, version, web: from })
     } else {
       ctx.send(from, { kind: 'table', versions: { ...state.versions } })
-      ctx.explain?.({
-        line: 'db.scan',
-        says: say`Database ${nodeInSentence(DATABASE_NODE)} sends its whole ${messageInSentence('table')} to the ${nodeInSentence(from)} node`,
-      })
+      ctx.note?.({ kind: 'tableSent', to: from })
     }
   },
 }
@@ -117,33 +77,21 @@ export const tiersDatabaseRole: TiersRole<TiersDatabaseState> = {
 export const backgroundJobsRole: TiersRole<BackgroundJobsState> = {
   onCommand(_, __, ctx) {
     ctx.send(DATABASE_NODE, { kind: 'scan' })
-    ctx.explain?.({
-      line: 'rebuild.scan',
-      says: say`The ${nodeInSentence(ctx.self)} node starts a background job to rebuild the index`,
-      sends: say`sends a ${messageInSentence('scan')} request to the database to read all rows`,
-    })
+    ctx.note?.({ kind: 'scanRequested' })
   },
   onMessage(state, message, _, ctx) {
     if (message.kind !== 'table') return
     if (state.input === null) startWorkTimer(INDEX_REBUILD_ms, ctx)
     state.input = { ...message.versions }
-    ctx.announce?.({
-      line: 'rebuild.work',
-      says: say`The ${nodeInSentence(ctx.self)} node processes all rows. This takes ${INDEX_REBUILD_ms / 1000} s, but no user is waiting for it`,
-      milestone: tiersMilestones.startRebuild(),
-    })
+    ctx.note?.({ kind: 'rebuildStarted' })
   },
   onTimer(state, _, ctx) {
     ctx.send(INDEX_NODE, { kind: 'publish', versions: { ...state.input } })
     state.input = null
-    ctx.explain?.({
-      line: 'rebuild.publish',
-      says: say`The ${nodeInSentence(ctx.self)} node finishes the background job`,
-      sends: say`sends the rebuilt index to the ${nodeInSentence(INDEX_NODE)} node in a ${messageInSentence('publish')} message`,
-    })
+    ctx.note?.({ kind: 'rebuildFinished' })
   },
   onRecover(state, ctx) {
     state.input = null
-    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} node recovers. Any job that was running is lost` })
+    ctx.note?.({ kind: 'backgroundJobsRecovered' })
   },
 }

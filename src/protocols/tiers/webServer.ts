@@ -1,24 +1,10 @@
-import {
-  type Address,
-  errorInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
 import type { TiersConfig } from './config.ts'
+import type { MissingReplies, TiersContext, TiersRole } from './facts.ts'
 import { WEB_SERVER_TIMEOUT_ms } from './latencies.ts'
-import {
-  formatTiersMessage,
-  NO_OP_TIERS_HANDLERS,
-  type PendingWebRequest,
-  type TiersContext,
-  type TiersRole,
-  type WebServerState,
-} from './messages.ts'
-import { tiersMilestones } from './milestones.ts'
+import { NO_OP_TIERS_HANDLERS, type PendingWebRequest, type WebServerState } from './messages.ts'
 import {
   DATABASE_NODE,
   getShardReplicaName,
@@ -50,10 +36,7 @@ export function createWebServerRole(config: TiersConfig, code: CodeVariant): Tie
       const isPart = message.kind === 'part' || message.kind === 'row'
       const index = pending?.missing.indexOf(isPart ? message.shard : from) ?? -1
       if (pending === undefined || index < 0 || !('version' in message) || message.version === null) {
-        ctx.explain?.({
-          line: isPart ? 'answer.reply' : 'update.reply',
-          says: say`Web server ${nodeInSentence(ctx.self)} ignores ${messageInSentence(formatTiersMessage(message))} from ${nodeInSentence(from)}, because it is no longer waiting for this reply`,
-        })
+        ctx.note?.({ kind: 'replyIgnored', message, from })
         return
       }
       // Remove the entry by moving the last one into its slot, which avoids shifting thousands of entries.
@@ -63,7 +46,7 @@ export function createWebServerRole(config: TiersConfig, code: CodeVariant): Tie
       if (message.kind === 'written') {
         const replicaNames = propagateUpdate(pending, message.version, config, ctx)
         if (awaitsAcks) pending.missing = replicaNames
-      } else explainReply(pending, from, ctx)
+      } else ctx.note?.({ kind: 'replyCounted', from, missing: missingRepliesOf(pending) })
       if (pending.missing.length === 0) reply(web, pending, ctx)
     },
     onTimer(web, timer, ctx) {
@@ -71,17 +54,13 @@ export function createWebServerRole(config: TiersConfig, code: CodeVariant): Tie
       if (pending === undefined) return
       const isRequest = pending.do === 'request'
       if (timer.do === 'hedge') {
-        ctx.announce?.({
-          says: say`After ${config.hedge_ms} ms, web server ${describeWaiting(pending, ctx)}, so it makes a hedged request`,
-          milestone: tiersMilestones.hedge(ctx.self),
-        })
-        queryReplicas(pending, 'answer.hedge', config, ctx)
+        ctx.note?.({ kind: 'hedgeDue', after_ms: config.hedge_ms, missing: missingRepliesOf(pending) })
+        queryReplicas(pending, 'hedge', config, ctx)
         return
       }
-      ctx.explain?.({ says: say`${errorInSentence('Timeout')}: web server ${describeWaiting(pending, ctx)}` })
+      ctx.note?.({ kind: 'timedOut', missing: missingRepliesOf(pending) })
       if (isRequest && pending.tries < config.replicas && code.has('answer.retry')) {
-        ctx.announce?.({ milestone: tiersMilestones.retry(ctx.self) })
-        queryReplicas(pending, 'answer.retry', config, ctx)
+        queryReplicas(pending, 'retry', config, ctx)
       } else if (isRequest && pending.tries <= config.replicas && code.has('answer.index'))
         queryIndex(pending, config, ctx)
       else return reply(web, pending, ctx)
@@ -89,9 +68,7 @@ export function createWebServerRole(config: TiersConfig, code: CodeVariant): Tie
     },
     onRecover(web, ctx) {
       web.open = []
-      ctx.explain?.({
-        says: say`Web server ${nodeInSentence(ctx.self)} recovers. Any requests that it was handling are lost`,
-      })
+      ctx.note?.({ kind: 'webServerRecovered' })
     },
   }
 }
@@ -107,29 +84,21 @@ function startTimer(
 
 function fanOut(pending: PendingWebRequest, config: TiersConfig, ctx: TiersContext): void {
   pending.missing = getShardsStoringPage(pending.key, config)
-  ctx.announce?.({
-    says:
-      pending.missing.length > 1
-        ? say`Web server ${nodeInSentence(ctx.self)} reads the page from ${pending.missing.length} shards in parallel`
-        : say`Web server ${nodeInSentence(ctx.self)} finds that page ${pending.key} belongs to shard ${pending.missing[0] as number}`,
-    milestone:
-      pending.missing.length > 1
-        ? tiersMilestones.fanOut(ctx.self, pending.missing.length)
-        : tiersMilestones.askShard(ctx.self, pending.missing[0] as Address),
-  })
-  queryReplicas(pending, 'answer.ask', config, ctx)
+  ctx.note?.({ kind: 'pageLocated', key: pending.key, shards: [...pending.missing] })
+  queryReplicas(pending, 'ask', config, ctx)
 }
 
-function queryReplicas(pending: PendingWebRequest, line: string, { replicas }: TiersConfig, ctx: TiersContext): void {
+function queryReplicas(
+  pending: PendingWebRequest,
+  cause: 'ask' | 'hedge' | 'retry',
+  { replicas }: TiersConfig,
+  ctx: TiersContext,
+): void {
   const replica = (pending.turn + pending.tries++) % replicas
   const message = { kind: 'ask', op: pending.op, key: pending.key } as const
   const asked = pending.missing.map((shard) => getShardReplicaName(shard as number, replica))
   for (const name of asked) ctx.send(name, message)
-  ctx.explain?.({
-    line,
-    value: `${asked.length} sent`,
-    sends: say`sends ${messageInSentence(formatTiersMessage(message))} to ${asked.length > 1 ? `${pending.tries > 1 ? 'another' : 'one'} replica of each shard` : say`replica ${nodeInSentence(asked[0] as string)}`}`,
-  })
+  ctx.note?.({ kind: 'replicasQueried', message, replicas: [...asked], cause, tries: pending.tries })
 }
 
 function queryIndex(pending: PendingWebRequest, { replicas }: TiersConfig, ctx: TiersContext): void {
@@ -137,20 +106,13 @@ function queryIndex(pending: PendingWebRequest, { replicas }: TiersConfig, ctx: 
   pending.tries = replicas + 1
   for (const shard of pending.missing)
     ctx.send(INDEX_NODE, { kind: 'find', op, key, shard: shard as number, web: ctx.self, asker: ctx.self })
-  ctx.announce?.({
-    line: 'answer.index',
-    sends: say`sends ${messageInSentence(`find(${key})`)} directly to the index in the second tier`,
-    milestone: tiersMilestones.askIndex(ctx.self),
-  })
+  ctx.note?.({ kind: 'indexQueried', key })
 }
 
 function write(pending: PendingWebRequest, ctx: TiersContext): void {
   pending.missing = [DATABASE_NODE]
   ctx.send(DATABASE_NODE, { kind: 'write', op: pending.op, key: pending.key })
-  ctx.explain?.({
-    line: 'update.write',
-    says: say`Web server ${nodeInSentence(ctx.self)} starts the update by sending ${messageInSentence(`write(${pending.key})`)} to the database`,
-  })
+  ctx.note?.({ kind: 'writeSent', key: pending.key })
 }
 
 /** Sends the new version to every replica of the page, and returns those replicas. */
@@ -163,27 +125,8 @@ function propagateUpdate(
   const replicaNames = getShardsStoringPage(key, config).flatMap((shard) => getShardReplicas(shard, config))
   const message = { kind: 'put', op, key, version } as const
   for (const replica of replicaNames) ctx.send(replica, message)
-  ctx.announce?.({
-    line: 'update.put',
-    value: `${replicaNames.length} sent`,
-    says: say`Web server ${nodeInSentence(ctx.self)} updates the caches`,
-    sends: say`sends ${messageInSentence(formatTiersMessage(message))} to every replica of the page`,
-    milestone: tiersMilestones.propagate(ctx.self, version),
-  })
+  ctx.note?.({ kind: 'updatePropagated', message, version, replicaCount: replicaNames.length })
   return replicaNames
-}
-
-function explainReply(pending: PendingWebRequest, from: Address, ctx: TiersContext): void {
-  const left = pending.missing.length
-  ctx.explain?.({
-    line: pending.do === 'request' ? 'answer.wait' : 'update.wait',
-    value: `${left} left`,
-    says:
-      left > 0
-        ? say`Web server ${nodeInSentence(ctx.self)} receives the reply from ${nodeInSentence(from)} and is still waiting for ${describePendingReplies(pending)}`
-        : say`Web server ${nodeInSentence(ctx.self)} receives the reply from ${nodeInSentence(from)} and now has all the replies that it needs`,
-  })
-  if (left === 1) ctx.announce?.({ milestone: tiersMilestones.awaitLastReply() })
 }
 
 function reply(web: WebServerState, pending: PendingWebRequest, ctx: TiersContext): void {
@@ -193,17 +136,11 @@ function reply(web: WebServerState, pending: PendingWebRequest, ctx: TiersContex
   for (const timer of timers) ctx.cancelTimer(timer)
   web.open = web.open.filter((item) => item.op !== op)
   ctx.send(LOAD_BALANCER_NODE, message)
-  ctx.explain?.({
-    line: isPage ? 'answer.reply' : 'update.reply',
-    sends: say`sends ${messageInSentence(formatTiersMessage(message))} back to the user`,
-  })
+  ctx.note?.({ kind: 'responseSent', message })
 }
 
-function describePendingReplies({ do: verb, missing }: PendingWebRequest): string {
-  if (missing.length > 1) return `${missing.length} ${verb === 'request' ? 'shards' : 'replicas'}`
-  if (missing[0] === DATABASE_NODE) return 'the database'
-  return `${verb === 'request' ? 'shard' : 'replica'} ${missing[0]}`
-}
-
-const describeWaiting = (pending: PendingWebRequest, ctx: TiersContext): Sentence =>
-  say`${nodeInSentence(ctx.self)} is still waiting for ${describePendingReplies(pending)}`
+const missingRepliesOf = ({ do: verb, missing }: PendingWebRequest): MissingReplies => ({
+  verb,
+  count: missing.length,
+  next: missing[0],
+})
