@@ -7,8 +7,8 @@ import { findFailedResultChecks, type RunResultSnapshot, resultSnapshotOfFrame }
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { formatValueForError } from '../engine/scenario/validationError.ts'
+import { describeScenarioTooLargeForPage } from '../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
-import { describeScenarioTooLargeForPage } from '../protocols/pageLimits.ts'
 import { PAGE_FACT_LOADERS } from './pageFacts.ts'
 
 export interface FailedLectureClaim {

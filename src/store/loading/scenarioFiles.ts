@@ -1,9 +1,9 @@
 import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { prepareScenario } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { assertScenarioFitsInBrowser } from '../../protocols/pageLimits.ts'
 import { precomputeUserFunctions } from '../user-code/precompute.ts'
 import { readResponseText } from './readResponseText.ts'
 
