@@ -30,6 +30,8 @@ export async function findSparkProgramError(
     const trial = withScenarioFiles(checked.scenario, scenario.files)
     await precomputeUserFunctions(trial, controller, onProgress)
     if (!controller.signal.aborted) await recordTrialRun(trial, controller.signal)
+    // The caller records the run again and draws it. In the same browser task, that would be one long pause.
+    await new Promise((resolve) => setTimeout(resolve))
     return undefined
   } catch (thrown) {
     return thrown instanceof UserCodeError ? thrown : new UserCodeError(thrownErrorMessage(thrown))
