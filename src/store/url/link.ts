@@ -304,13 +304,21 @@ function failure(kind: LinkError['kind'], ...found: readonly string[]): LinkPars
 // A cache, because compressing a large scenario is slow and the link is rewritten at every step.
 const packedScenarios = new WeakMap<Scenario, { readonly name: string | undefined }>()
 
+/** Compressing megabytes would block the page, so a long text is judged by samples, with a wide margin. */
+function isTooLargeToPack(json: string): boolean {
+  if (json.length < 2 * MAX_LINK_LENGTH) return false
+  const sample = [0.1, 0.3, 0.5, 0.7, 0.9].map((at) => json.slice(at * json.length).slice(0, 16_000)).join('')
+  const estimate = (compressForUrl(sample).length / sample.length) * json.length
+  return json.length > MAX_PACKED_LENGTH || estimate > 2 * MAX_LINK_LENGTH
+}
+
 function packedScenario(scenario: Scenario): string | undefined {
   const known = packedScenarios.get(scenario)
   if (known !== undefined) return known.name
   // Omit key steps that are inherited from the original scenario, to keep the link short enough for a QR code.
   const { beats: _, ...withoutKeySteps } = scenario
   const document = toScenarioDocument(hasKeyStepsOfOriginal(scenario) ? withoutKeySteps : scenario)
-  const isLarge = JSON.stringify(document).length > MAX_PACKED_LENGTH
+  const isLarge = isTooLargeToPack(JSON.stringify(document))
   const name = isLarge ? undefined : `~${compressForUrl({ v: VERSION, scenario: document })}`
   packedScenarios.set(scenario, { name })
   return name

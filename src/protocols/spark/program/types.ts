@@ -25,7 +25,7 @@ export interface SparkWarning {
   readonly text: string
 }
 
-export type RddOperation =
+type RddOperation =
   | 'textFile'
   | 'parallelize'
   | 'map'

@@ -39,7 +39,7 @@ export function checkSparkSource(source: string): CheckedSource {
   const positionOf = (offset: number) => {
     const { line, column } = getLineInfo(source, offset)
     // The interpreter counts columns in code points.
-    return { line, column: [...source.slice(offset - column, offset)].length + 1 }
+    return { line, column: Array.from(source.slice(offset - column, offset)).length + 1 }
   }
   const warnings: SparkWarning[] = []
   const variableNames = new Map<string, string>()
