@@ -5,15 +5,11 @@
 export interface Milestone {
   /** The name of its entry in the protocol's table of milestones, such as `adopt`. */
   readonly kind: string
+  readonly args: readonly MilestoneArgument[]
   /** The kind with its arguments, such as `adopt(58, 50)`. Stored files contain it, so it never changes. */
   readonly id: string
   /** The text on the timeline. It may be reworded, so no logic reads it. */
   readonly label: string
-  /**
-   * The label that this milestone had in an older version of the app (commit c050a76). Scenario files from that version
-   * refer to milestones by label, so it is needed to read them.
-   */
-  readonly releasedLabel: string | undefined
 }
 
 /**
@@ -29,23 +25,15 @@ type MilestoneFactories<Labels extends LabelTable> = {
   readonly [Kind in keyof Labels]: (...args: Parameters<Labels[Kind]> & MilestoneArgument[]) => Milestone
 }
 
-/**
- * Turns a protocol's table of labels into functions that create its milestones.
- *
- * @param releasedLabels The labels of an older version of the app (commit c050a76), which old scenario files refer to.
- * Milestones that were added later have no entry.
- */
-export function defineMilestones<Labels extends LabelTable>(
-  labels: Labels,
-  releasedLabels: NoInfer<Partial<Labels>> = {},
-): MilestoneFactories<Labels> {
+/** Turns a protocol's table of labels into functions that create its milestones. */
+export function defineMilestones<Labels extends LabelTable>(labels: Labels): MilestoneFactories<Labels> {
   const factories = Object.entries(labels).map(([kind, formatLabel]) => [
     kind,
     (...args: never[]): Milestone => ({
       kind,
+      args,
       id: `${kind}(${args.map(String).join(', ')})`,
       label: formatLabel(...args),
-      releasedLabel: releasedLabels[kind]?.(...args),
     }),
   ])
   return Object.fromEntries(factories)
@@ -53,5 +41,5 @@ export function defineMilestones<Labels extends LabelTable>(
 
 /** Creates the milestone that a scenario puts on one of its actions with `mark`. */
 export function createScenarioMilestone(label: string, id: string = label): Milestone {
-  return { kind: 'mark', id, label, releasedLabel: id }
+  return { kind: 'mark', args: [id], id, label }
 }

@@ -1,6 +1,7 @@
 import { eventNames } from '../run/eventNames.ts'
 import type { ScenarioKeyStep } from '../scenario/scenario.ts'
-import { addNumbersToRepeatedMilestones } from './milestoneNames.ts'
+import { RELEASED_LABELS } from '../upgrade/releasedLabels.ts'
+import { addNumbersToRepeatedMilestones, labelNumberer } from './milestoneNames.ts'
 import type { Recording } from './recording.ts'
 
 /**
@@ -16,10 +17,14 @@ export function findStepNumbersOfKeySteps(
   byEvent: boolean,
 ): (number | undefined)[] {
   const steps = new Map<string, number>()
-  for (const { id, releasedLabel, step } of addNumbersToRepeatedMilestones(recording.milestones)) {
-    if (releasedLabel !== undefined) steps.set(releasedLabel, step)
-    steps.set(id, step)
+  for (const labels of RELEASED_LABELS) {
+    const number = labelNumberer()
+    for (const { kind, args, id, step } of recording.milestones) {
+      const label = kind === 'mark' ? id : labels[kind]?.(...(args as never[]))
+      if (label !== undefined) steps.set(number(label), step)
+    }
   }
+  for (const { id, step } of addNumbersToRepeatedMilestones(recording.milestones)) steps.set(id, step)
   steps.set('start', 0)
   if (recording.complete) steps.set('end', recording.length)
   if (byEvent && keySteps.some(({ at }) => !steps.has(at))) {

@@ -6,7 +6,6 @@ interface Numbered {
   readonly milestones: RecordedMilestone[]
   readonly numberId: (id: string) => string
   readonly numberLabel: (label: string) => string
-  readonly numberReleasedLabel: (label: string) => string
 }
 
 /** Caches the numbered milestones of each recording. When the recording grows, only its new milestones need numbers. */
@@ -18,22 +17,15 @@ export function addNumbersToRepeatedMilestones(all: readonly RecordedMilestone[]
     milestones: [],
     numberId: createDuplicateNameNumberer(),
     numberLabel: labelNumberer(),
-    numberReleasedLabel: labelNumberer(),
   }
   numbered.set(all, known)
-  for (const { step, kind, id, label, releasedLabel } of all.slice(known.milestones.length)) {
-    known.milestones.push({
-      step,
-      kind,
-      id: known.numberId(id),
-      label: known.numberLabel(label),
-      releasedLabel: releasedLabel === undefined ? undefined : known.numberReleasedLabel(releasedLabel),
-    })
+  for (const milestone of all.slice(known.milestones.length)) {
+    known.milestones.push({ ...milestone, id: known.numberId(milestone.id), label: known.numberLabel(milestone.label) })
   }
   return known.milestones
 }
 
-function labelNumberer(): (label: string) => string {
+export function labelNumberer(): (label: string) => string {
   const counts = new Map<string, number>()
   return (label) => {
     const count = (counts.get(label) ?? 0) + 1

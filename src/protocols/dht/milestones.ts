@@ -1,9 +1,7 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
-import { LEGACY_DHT_MILESTONE_LABELS } from './releasedLabels.ts'
 
 /** The milestones of the actions that Chord and the other overlays share. */
-export const dhtMilestones = defineMilestones(
-  { failNodes: (count: number) => formatCountWithSeparators(count, 'node crashes', 'nodes crash') },
-  LEGACY_DHT_MILESTONE_LABELS,
-)
+export const dhtMilestones = defineMilestones({
+  failNodes: (count: number) => formatCountWithSeparators(count, 'node crashes', 'nodes crash'),
+})

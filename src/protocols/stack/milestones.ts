@@ -1,12 +1,8 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
-import { LEGACY_WHOLE_STACK_MILESTONES } from './releasedLabels.ts'
 
 /** The milestones that exist only in the lab that combines all systems. */
-export const wholeStackMilestones = defineMilestones(
-  {
-    crashMachine: (machine: string) => `${machine} crashes`,
-    jobLosesMachine: (machine: string) => `Jobtracker marks ${machine} dead`,
-    storeUnavailable: () => 'Store unavailable',
-  },
-  LEGACY_WHOLE_STACK_MILESTONES,
-)
+export const wholeStackMilestones = defineMilestones({
+  crashMachine: (machine: string) => `${machine} crashes`,
+  jobLosesMachine: (machine: string) => `Jobtracker marks ${machine} dead`,
+  storeUnavailable: () => 'Store unavailable',
+})

@@ -2,13 +2,9 @@ import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
 import type { ThreadViolation } from './releasedCodes.ts'
-import { LEGACY_THREADS_MILESTONE_LABELS } from './releasedLabels.ts'
 
-export const threadsMilestones = defineMilestones(
-  {
-    block: (thread: Address) => `${thread} blocks`,
-    violation: (violation: ThreadViolation) =>
-      THREADS_OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
-  },
-  LEGACY_THREADS_MILESTONE_LABELS,
-)
+export const threadsMilestones = defineMilestones({
+  block: (thread: Address) => `${thread} blocks`,
+  violation: (violation: ThreadViolation) =>
+    THREADS_OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
+})

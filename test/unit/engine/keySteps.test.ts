@@ -5,16 +5,13 @@ import { chordScenario, publicScenario, recordedChord } from '../../support/scen
 
 const keySteps = (...positions: string[]) => positions.map((at) => ({ at, claim: '', check: [] }))
 
-test('rewording a milestone changes neither its id nor its released label', () => {
-  const milestones = defineMilestones(
-    { adopt: (node: number, other: number) => `Node ${node} points to ${other}` },
-    { adopt: (node: number, other: number) => `${node} adopts ${other}` },
-  )
+test('rewording a milestone does not change its id', () => {
+  const milestones = defineMilestones({ adopt: (node: number, other: number) => `Node ${node} points to ${other}` })
   expect(milestones.adopt(58, 50)).toEqual({
     kind: 'adopt',
     id: 'adopt(58, 50)',
     label: 'Node 58 points to 50',
-    releasedLabel: '58 adopts 50',
+    args: [58, 50],
   })
 })
 

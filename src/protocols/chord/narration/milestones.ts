@@ -1,30 +1,26 @@
 import { defineMilestones, type Milestone } from '../../../engine/kernel/milestone.ts'
 import { formatHopCount } from '../../dht/lookupResults.ts'
-import { LEGACY_CHORD_MILESTONE_LABELS } from './releasedLabels.ts'
 
-export const chordMilestones = defineMilestones(
-  {
-    createRing: (_node: number) => `Ring created`,
-    sendJoin: () => 'Join request sent',
-    findSuccessor: (node: number, successor: number) => `${node}.succ = ${successor}`,
-    join: (node: number) => `Node ${node} joins`,
-    joinFailed: () => 'Join failed',
-    leave: (node: number) => `Node ${node} leaves`,
-    adopt: (node: number, other: number) => `Node ${node} points to ${other}`,
-    drop: (node: number, dead: number) => `Node ${node} marks ${dead} dead`,
-    ringRepaired: () => 'Ring repaired',
-    fingersRepaired: () => 'Fingers correct',
-    crash: (node: number) => `Node ${node} crashes`,
-    repairNeeded: () => 'Pointers out of date',
-    findOwner: (owner: number, hops: number) => `Owner is node ${owner} (${formatHopCount(hops)})`,
-    store: (node: number, key: number) => `Key ${key} stored on ${node}`,
-    read: (node: number, key: number) => `Key ${key} read from ${node}`,
-    readMissing: (node: number, key: number) => `Key ${key} not on node ${node}`,
-    lookupFailed: (key: number) => `Lookup of key ${key} fails`,
-    lookupTimeout: () => 'Lookup times out',
-  },
-  LEGACY_CHORD_MILESTONE_LABELS,
-)
+export const chordMilestones = defineMilestones({
+  createRing: (_node: number) => `Ring created`,
+  sendJoin: () => 'Join request sent',
+  findSuccessor: (node: number, successor: number) => `${node}.succ = ${successor}`,
+  join: (node: number) => `Node ${node} joins`,
+  joinFailed: () => 'Join failed',
+  leave: (node: number) => `Node ${node} leaves`,
+  adopt: (node: number, other: number) => `Node ${node} points to ${other}`,
+  drop: (node: number, dead: number) => `Node ${node} marks ${dead} dead`,
+  ringRepaired: () => 'Ring repaired',
+  fingersRepaired: () => 'Fingers correct',
+  crash: (node: number) => `Node ${node} crashes`,
+  repairNeeded: () => 'Pointers out of date',
+  findOwner: (owner: number, hops: number) => `Owner is node ${owner} (${formatHopCount(hops)})`,
+  store: (node: number, key: number) => `Key ${key} stored on ${node}`,
+  read: (node: number, key: number) => `Key ${key} read from ${node}`,
+  readMissing: (node: number, key: number) => `Key ${key} not on node ${node}`,
+  lookupFailed: (key: number) => `Lookup of key ${key} fails`,
+  lookupTimeout: () => 'Lookup times out',
+})
 
 // The milestones below copy an entry of `chordMilestones` and change only its label. They keep the entry's id, because
 // saved scenarios refer to milestones by id.

@@ -21,7 +21,7 @@ import {
   type QuorumRequest,
   type QuorumRole,
 } from '../messages.ts'
-import { quorumLeaderMilestones, quorumMilestones } from '../milestones.ts'
+import { quorumMilestones } from '../milestones.ts'
 import { clientAtSentenceStart, replicasInSentence } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, listSiblingValues, type ReplicaValue } from '../versions.ts'
@@ -149,7 +149,7 @@ function handleReply(
     milestone:
       op.do === 'put'
         ? quorumMilestones.putOkViaLeader(op.value, acks.length)
-        : quorumLeaderMilestones.getOk(...listSiblingValues(copy)),
+        : quorumMilestones.getOk(...listSiblingValues(copy)),
   })
 }
 

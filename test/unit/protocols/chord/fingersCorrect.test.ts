@@ -116,7 +116,7 @@ describe('the milestones of a repair', () => {
     const last = recording.milestones.at(-1)
     expect(last).toMatchObject(JOINED_WITH_STALE_FINGERS_MILESTONE)
     expect(last.label).not.toBe(chordMilestones.ringRepaired().label)
-    const stored = [{ at: last.id }, { at: chordMilestones.ringRepaired().releasedLabel }]
+    const stored = [{ at: last.id }, { at: 'ring repaired' }]
     expect(findStepNumbersOfKeySteps(recording, stored, false)).toEqual([last.step, last.step])
   })
 
