@@ -162,6 +162,8 @@ export type HdfsMessage =
     }
   | RecordAppendMessage
 
+export type HdfsMessageOf<Kind extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: Kind }>
+
 /** The messages of record append, following figure 2 of GFS (SOSP 2003). Only `push` carries data. */
 type RecordAppendMessage =
   /**

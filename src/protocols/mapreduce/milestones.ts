@@ -1,6 +1,6 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 
-/** The milestones of MapReduce and HDFS. */
+/** The milestones of a MapReduce job. */
 export const mapReduceMilestones = defineMilestones({
   inputWritten: () => 'Input in HDFS',
   backupTask: (task: string) => `Backup of ${task}`,
@@ -22,12 +22,4 @@ export const mapReduceMilestones = defineMilestones({
   slowDown: (worker: string) => `${worker} slows down`,
   speedUp: (worker: string) => `${worker} speeds up`,
   workerFailed: (worker: string) => `${worker} marked dead`,
-  fileWritten: (file: string) => `${file} written`,
-  leaseRecovered: (file: string) => `Lease on ${file} expired`,
-  recordAppended: (file: string) => `Appended to ${file}`,
-  markDead: (...datanodes: string[]) => `${datanodes.join(', ')} marked dead`,
-  markAlive: (datanode: string) => `${datanode} marked alive`,
-  fullyReplicated: () => 'Fully replicated',
-  balanced: () => 'Balanced',
-  nothingToBalance: () => 'Already balanced',
 })

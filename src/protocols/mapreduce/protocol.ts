@@ -17,7 +17,6 @@ import {
 } from '../hdfs/namenode/onDemandMaintenance.ts'
 import { describeTooManyBlocksForPage } from '../hdfs/validateLargeFiles.ts'
 import { jobsOf } from './chain/jobs.ts'
-import { outlineChainedJobs } from './chain/keySteps.ts'
 import { chainMasterRole, chainWorkerRole } from './chain/roles.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
@@ -50,7 +49,6 @@ import { mapReduceMasterRole } from './roles/master.ts'
 import { mapReduceWorkerRole } from './roles/workerRole.ts'
 import { fileDataBytesInMessage, type MapReduceRole, mapReduceSettingsOf, settingsOfEachJob } from './settings.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from './state.ts'
-import { findStuckMapReduceWork, findUserFunctionFailure } from './stuckWork.ts'
 
 const PARTITIONERS = {
   hash: 'partitioning by String hash',
@@ -172,11 +170,8 @@ export const mapReduceProtocol: MapReduceProtocol = {
     },
     whenSettled: nextCommandToStartMaintenance,
     shouldStopWaiting: isRepairBlockedByPartition,
-    stuck: findStuckMapReduceWork,
-    userCodeFailure: findUserFunctionFailure,
   },
   checking: { monitors: mapReduceMonitors, modelCheckSpec: mapReduceModelCheckSpec },
-  narration: { lessonStartsAt: 'inputWritten', outline: outlineChainedJobs },
   display: { fieldLabels: mapReduceFieldLabels, parameters: describeMapReduceParameters },
   tableFields: ['files', 'blocks', 'reads', 'writes', 'appends'],
 }

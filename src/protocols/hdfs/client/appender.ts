@@ -1,13 +1,10 @@
-import { messageInSentence, nodeInSentence, type OperationId, say } from '../../../engine/kernel/role.ts'
+import type { OperationId } from '../../../engine/kernel/role.ts'
 import { clearTimer } from '../../mapreduce/clearTimer.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
-import type { HdfsMessage } from '../messages.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { RecordAppendProgress } from '../state.ts'
-import { nodeAsSentenceObject, nodeAsSentenceSubject } from '../text/nodePhrases.ts'
-
-type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** Starts appending a record to a file: GFS (SOSP 2003), section 3.3 and figure 2. */
 export function startRecordAppend(
@@ -43,7 +40,7 @@ export function startRecordAppend(
 /** Handles the namenode's list of replicas, with the primary first. Pushes the record to all of them. */
 export function onPrimaryReplicaLocated(
   append: RecordAppendProgress,
-  message: Received<'primary'>,
+  message: HdfsMessageOf<'primary'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
@@ -52,7 +49,7 @@ export function onPrimaryReplicaLocated(
   if (append.phase !== 'locate') return
   if (wait_us !== null) {
     append.phase = 'wait'
-    ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} waits until the old primary’s lease expires` })
+    ctx.note?.({ kind: 'oldLeaseAwaited' })
     return restartTimer(append, wait_us, ctx)
   }
   if (leaseHolder !== undefined) return fail(append, { kind: 'fileLeased', file, node: leaseHolder }, ctx)
@@ -62,15 +59,9 @@ export function onPrimaryReplicaLocated(
   Object.assign(append, { phase: 'push', block, index, stamp, replicas: [...replicas], pushed: [] })
   append.isFull = false
   append.failed = null
-  const [first, ...others] = replicas as [string, ...string[]]
-  ctx.send(first, { kind: 'push', writer, data, route: [ctx.self, ...replicas], at: 1 })
+  ctx.send(replicas[0] as string, { kind: 'push', writer, data, route: [ctx.self, ...replicas], at: 1 })
   restartTimer(append, settings.replyTimeout(data.length, replicas.length), ctx)
-  ctx.explain?.({
-    line: 'append.push',
-    value: `${data.length} B`,
-    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(first)} is the primary replica of ${block}`,
-    sends: say`pushes the record (${messageInSentence(`${data.length} B`)}) ${others.length > 0 ? `down the pipeline ${replicas.join(' → ')}` : `to ${first}`}`,
-  })
+  ctx.note?.({ kind: 'recordPushed', block, replicas, bytes: data.length })
 }
 
 /**
@@ -86,38 +77,26 @@ export function onRecordBufferedByReplica(
   const { writer, record, block, stamp, replicas, pushed } = append
   if (append.phase !== 'push' || pushed.includes(from)) return
   pushed.push(from)
-  if (pushed.length < replicas.length) {
-    ctx.announce?.({
-      routine: true,
-      says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(from)} has buffered the record, and waits for the other replicas`,
-    })
-    return
-  }
+  if (pushed.length < replicas.length) return ctx.note?.({ kind: 'bufferingConfirmed', datanode: from })
   append.phase = 'append'
   const primary = replicas[0] as string
   ctx.send(primary, { kind: 'append', writer, record, block: block as string, stamp })
   // Allow three hops, because the primary may have to request a lease and must wait for the secondaries.
   restartTimer(append, settings.replyTimeout(0, 3), ctx)
-  ctx.explain?.({
-    line: 'append.order',
-    value: `${block}`,
-    says: say`${nodeAsSentenceSubject(ctx.self)} learns that every replica has buffered the record`,
-    sends: say`asks the primary ${nodeInSentence(primary)} to ${messageInSentence(`append it to ${block as string}`)}`,
-  })
+  ctx.note?.({ kind: 'appendRequested', block: block as string, primary })
 }
 
 /** Handles the primary's reply, which gives the record's offset or requires a retry. */
 export function onRecordAppendReply(
   append: RecordAppendProgress,
-  message: Received<'appended'>,
+  message: HdfsMessageOf<'appended'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { block, offset, isFull, failed } = message
   if (append.phase !== 'append' || block !== append.block) return
   if (offset === null) {
-    const why = failed === null ? '' : say`, because ${nodeInSentence(failed)} did not confirm it`
-    ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} learns that the append failed${why}` })
+    ctx.note?.({ kind: 'appendAttemptFailed', failed })
     return retry(append, failed, settings, ctx)
   }
   if (!isFull) {
@@ -130,12 +109,7 @@ export function onRecordAppendReply(
   append.isFull = true
   append.tries = 0
   append.phase = 'locate'
-  ctx.explain?.({
-    line: 'append.full',
-    value: block,
-    outcome: true,
-    says: say`${nodeAsSentenceSubject(ctx.self)} learns that the record does not fit into ${block}`,
-  })
+  ctx.note?.({ kind: 'blockFoundFull', block })
   requestPrimary(append, settings, ctx)
 }
 
@@ -153,9 +127,7 @@ export function onRecordAppendTimeout(
     return append.tries < MAX_REQUEST_TRIES ? requestPrimary(append, settings, ctx) : giveUp(append, ctx)
   }
   const silent = phase === 'push' ? replicas.find((replica) => !pushed.includes(replica)) : replicas[0]
-  ctx.explain?.({
-    says: say`${nodeAsSentenceSubject(ctx.self)} times out waiting for ${nodeAsSentenceObject(phase === 'locate' ? NAMENODE : (silent as string))}`,
-  })
+  ctx.note?.({ kind: 'timedOut', waitingFor: phase === 'locate' ? NAMENODE : (silent as string) })
   retry(append, phase === 'locate' ? append.failed : (silent ?? null), settings, ctx)
 }
 
@@ -170,7 +142,7 @@ function retry(
   append.tries++
   if (append.tries >= MAX_REQUEST_TRIES) return giveUp(append, ctx)
   append.phase = 'locate'
-  ctx.explain?.({ line: 'append.retry', value: failed === null ? 'failed' : `without ${failed}`, outcome: true })
+  ctx.note?.({ kind: 'appendRetried', failed })
   requestPrimary(append, settings, ctx)
 }
 
@@ -179,15 +151,10 @@ const giveUp = (append: RecordAppendProgress, ctx: MapReduceContext) => fail(app
 /** Asks the namenode for the last block and its primary. */
 function requestPrimary(append: RecordAppendProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const { writer, file, isFull, block, failed, stamp } = append
-  ctx.send(NAMENODE, { kind: 'findPrimary', writer, file, full: isFull ? block : null, failed, stamp })
+  const full = isFull ? block : null
+  ctx.send(NAMENODE, { kind: 'findPrimary', writer, file, full, failed, stamp })
   restartTimer(append, settings.replyTimeout(0), ctx)
-  ctx.explain?.({
-    line: 'append.locate',
-    value: file,
-    sends: isFull
-      ? say`asks the ${nodeInSentence(NAMENODE)} for a new block after ${block ?? ''}`
-      : say`asks the ${nodeInSentence(NAMENODE)} for the primary of the last block`,
-  })
+  ctx.note?.({ kind: 'primaryRequested', file, fullBlock: full })
 }
 
 function restartTimer(append: RecordAppendProgress, delay_us: number, ctx: MapReduceContext): void {

@@ -1,15 +1,10 @@
-import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { clearTimer } from '../../mapreduce/clearTimer.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
-import { concatFileData, type FileData, formatDataSize, sliceFileData } from '../fileData.ts'
-import type { HdfsMessage } from '../messages.ts'
+import { concatFileData, type FileData, sliceFileData } from '../fileData.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, FileReadProgress, StoredBlock } from '../state.ts'
-import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
-import { nodeAsSentenceObject, nodeAsSentenceSubject } from '../text/nodePhrases.ts'
-
-type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** The blocks on the reading node's disk. The client has none. */
 type Disk = Readonly<Record<BlockId, StoredBlock>>
@@ -61,7 +56,7 @@ export function stopFileRead(read: FileReadProgress, ctx: MapReduceContext): voi
 /** Handles the namenode's reply with a block's locations. A local replica is read without a message. */
 export function onBlockLocated(
   read: FileReadProgress,
-  message: Received<'located'>,
+  message: HdfsMessageOf<'located'>,
   disk: Disk,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -80,40 +75,30 @@ export function onBlockLocated(
   if (localReplica !== undefined) {
     const [from, to] = rangeInBlock(read, settings)
     const data = sliceFileData(localReplica.data, from, to)
-    ctx.explain?.({
-      line: 'read.local',
-      value: `${block} is local`,
-      outcome: true,
-      says: say`${nodeAsSentenceSubject(ctx.self)} reads ${formatDataSize(data)} of ${block} locally`,
-    })
+    ctx.note?.({ kind: 'blockReadLocally', block, data })
     return acceptData(read, data, settings, ctx)
   }
   if (locations.length === 0) return fail(read, { kind: 'blockUnavailable', file: read.file, index }, ctx)
   read.phase = 'fetch'
   read.locations = [...locations]
-  ctx.explain?.({
-    line: 'read.local',
-    value: `${block} is local`,
-    outcome: false,
-    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${block} has replicas on ${locations.join(', ')}`,
-  })
+  ctx.note?.({ kind: 'replicasLocated', block, locations })
   sendRequest(read, settings, ctx)
 }
 
 /** Handles a datanode's reply to a read request. */
 export function onBlockData(
   read: FileReadProgress,
-  message: Received<'data'>,
+  message: HdfsMessageOf<'data'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { block, from, data } = message
   if (read.phase !== 'fetch' || block !== read.block || from !== rangeInBlock(read, settings)[0]) return
   if (data === null) {
-    ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} learns that the datanode has no replica of ${block}` })
+    ctx.note?.({ kind: 'replicaNotFound', block })
     return tryNextReplica(read, settings, ctx)
   }
-  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} receives ${formatDataSize(data)} of ${block}` })
+  ctx.note?.({ kind: 'blockDataReceived', block, data })
   acceptData(read, data, settings, ctx)
 }
 
@@ -121,14 +106,14 @@ export function onBlockData(
 export function onFileReadTimeout(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   read.timer = null
   const asked = read.phase === 'fetch' ? (read.locations[0] as string) : NAMENODE
-  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} times out waiting for ${nodeAsSentenceObject(asked)}` })
+  ctx.note?.({ kind: 'timedOut', waitingFor: asked })
   if (read.phase === 'fetch') return tryNextReplica(read, settings, ctx)
   retryLocate(read, settings, ctx)
 }
 
 function tryNextReplica(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
-  const silent = read.locations.shift()
-  ctx.explain?.({ line: 'read.next', value: `skip ${silent}` })
+  const silent = read.locations.shift() as string
+  ctx.note?.({ kind: 'replicaSkipped', datanode: silent })
   if (read.locations.length > 0) return sendRequest(read, settings, ctx)
   // Ask the namenode again, because the block's locations may have changed.
   read.phase = 'locate'
@@ -168,22 +153,14 @@ function sendRequest(read: FileReadProgress, settings: MapReduceSettings, ctx: M
   if (read.phase === 'locate') {
     ctx.send(NAMENODE, { kind: 'locate', reader, file, index })
     read.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
-    ctx.explain?.({
-      line: 'read.locate',
-      value: `${formatBlockPositionInFile(index)}`,
-      sends: say`asks the ${nodeInSentence(NAMENODE)} to locate the ${formatBlockPositionInFile(index)} of ${file}`,
-    })
+    ctx.note?.({ kind: 'locationsRequested', file, index })
     return
   }
   const [from, to] = rangeInBlock(read, settings)
   const datanode = read.locations[0] as string
   ctx.send(datanode, { kind: 'read', reader, block: block as string, from, to })
   read.timer = ctx.setTimer(timer, settings.replyTimeout(to - from), 'foreground')
-  ctx.explain?.({
-    line: 'read.remote',
-    value: `bytes ${from}–${to - 1}`,
-    sends: say`asks datanode ${nodeInSentence(datanode)} for bytes ${from} to ${to - 1} of ${block as string}`,
-  })
+  ctx.note?.({ kind: 'blockDataRequested', block: block as string, datanode, from, to })
 }
 
 /** Returns the range that is still needed from the current block, relative to the block's start. */

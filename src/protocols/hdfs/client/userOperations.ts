@@ -1,17 +1,9 @@
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
-import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
-import {
-  createDataWithoutContents,
-  type FileData,
-  formatFileSize,
-  hasFileContents,
-  MAX_BYTES_WITH_CONTENTS,
-} from '../fileData.ts'
+import { createDataWithoutContents, type FileData, hasFileContents, MAX_BYTES_WITH_CONTENTS } from '../fileData.ts'
 import { writerIdForUserOperation } from '../namenode/writeLeases.ts'
 import type {
   BlockId,
@@ -21,7 +13,6 @@ import type {
   RecordAppendProgress,
   StoredBlock,
 } from '../state.ts'
-import { nodeAsSentenceSubject } from '../text/nodePhrases.ts'
 import {
   onPrimaryReplicaLocated,
   onRecordAppendReply,
@@ -40,6 +31,7 @@ import {
 } from './writer.ts'
 
 type Disk = Readonly<Record<BlockId, StoredBlock>>
+type OperationProgress = FileReadProgress | FileWriteProgress | RecordAppendProgress
 
 /** The length of each line of sample text. Each line contains its own byte offset. */
 const SAMPLE_LINE_BYTES = 16
@@ -74,42 +66,32 @@ export function startHdfsOperation(
 ): void {
   const operation = ctx.begin({ ...command } satisfies MapReduceOperation)
   const { file } = command
+  ctx.note?.({ kind: 'operationStarted', command })
   switch (command.do) {
     case 'read': {
       const { offset, length } = command
       const reader = `read ${operation}`
-      ctx.explain?.({
-        says: say`${nodeAsSentenceSubject(ctx.self)} starts to read ${formatFileSize(length)} at offset ${offset}`,
-      })
       u.reads ??= {}
       u.reads[reader] = startFileRead(reader, file, offset, offset + length, settings, ctx)
       return
     }
     case 'write': {
-      const { bytes } = command
       const writer = writerIdForUserOperation(operation)
-      ctx.explain?.({
-        says: say`${nodeAsSentenceSubject(ctx.self)} starts to write a new file of ${formatFileSize(bytes)}`,
-      })
       u.writes ??= {}
-      u.writes[writer] = startFileWrite(writer, file, generateSampleFileData(file, bytes), settings, ctx)
+      u.writes[writer] = startFileWrite(writer, file, generateSampleFileData(file, command.bytes), settings, ctx)
       return
     }
-    case 'append': {
-      const { bytes } = command
-      ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} starts to append a record (${bytes} B) to ${file}` })
+    case 'append':
       u.appends ??= {}
       u.appends[`append ${operation}`] = startRecordAppend(
         operation,
         file,
-        generateSampleRecordText(operation, bytes),
+        generateSampleRecordText(operation, command.bytes),
         settings,
         ctx,
       )
       return
-    }
     case 'delete':
-      ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} no longer needs ${file}` })
       return requestDelete(u, `delete ${operation}`, file, 0, settings, ctx)
   }
 }
@@ -124,31 +106,44 @@ export function handleHdfsClientEvent(
 ): boolean {
   switch (event.kind) {
     case 'located':
-      return updateRead(u, event.reader, ctx, (read) => onBlockLocated(read, event, disk, settings, ctx))
+      return update(u.reads?.[event.reader], replyToRead, ctx, (read) =>
+        onBlockLocated(read, event, disk, settings, ctx),
+      )
     case 'data':
-      return updateRead(u, event.reader, ctx, (read) => onBlockData(read, event, settings, ctx))
+      return update(u.reads?.[event.reader], replyToRead, ctx, (read) => onBlockData(read, event, settings, ctx))
     case 'noRead':
-      return updateRead(u, event.reader, ctx, (read) => onFileReadTimeout(read, settings, ctx))
+      return update(u.reads?.[event.reader], replyToRead, ctx, (read) => onFileReadTimeout(read, settings, ctx))
     case 'allocated':
-      return updateWrite(u, event.writer, ctx, (write) => onBlockAllocated(write, event, settings, ctx))
+      return update(u.writes?.[event.writer], replyToWrite, ctx, (write) =>
+        onBlockAllocated(write, event, settings, ctx),
+      )
     case 'stored':
-      return event.at === 0 && updateWrite(u, event.writer, ctx, (write) => onBlockStored(write, event, settings, ctx))
+      return (
+        event.at === 0 &&
+        update(u.writes?.[event.writer], replyToWrite, ctx, (write) => onBlockStored(write, event, settings, ctx))
+      )
     case 'completed':
-      return updateWrite(u, event.writer, ctx, (write) => onFileCompleted(write, event, ctx))
+      return update(u.writes?.[event.writer], replyToWrite, ctx, (write) => onFileCompleted(write, event, ctx))
     case 'refused':
-      return updateWrite(u, event.writer, ctx, (write) => onFileWriteRefused(write, event, ctx))
+      return update(u.writes?.[event.writer], replyToWrite, ctx, (write) => onFileWriteRefused(write, event, ctx))
     case 'noWrite':
-      return updateWrite(u, event.writer, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
+      return update(u.writes?.[event.writer], replyToWrite, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
     case 'primary':
-      return updateAppend(u, event.writer, ctx, (append) => onPrimaryReplicaLocated(append, event, settings, ctx))
+      return update(u.appends?.[event.writer], replyToAppend, ctx, (append) =>
+        onPrimaryReplicaLocated(append, event, settings, ctx),
+      )
     case 'pushed':
-      return updateAppend(u, event.writer, ctx, (append) =>
+      return update(u.appends?.[event.writer], replyToAppend, ctx, (append) =>
         onRecordBufferedByReplica(append, event.datanode, settings, ctx),
       )
     case 'appended':
-      return updateAppend(u, event.writer, ctx, (append) => onRecordAppendReply(append, event, settings, ctx))
+      return update(u.appends?.[event.writer], replyToAppend, ctx, (append) =>
+        onRecordAppendReply(append, event, settings, ctx),
+      )
     case 'noAppend':
-      return updateAppend(u, event.writer, ctx, (append) => onRecordAppendTimeout(append, settings, ctx))
+      return update(u.appends?.[event.writer], replyToAppend, ctx, (append) =>
+        onRecordAppendTimeout(append, settings, ctx),
+      )
     case 'deleted':
       return onDeleted(u, event.user, ctx)
     case 'noDelete':
@@ -161,24 +156,10 @@ export function handleHdfsClientEvent(
 /** Fails all user operations that were in progress when the node crashed. */
 export function abortHdfsOperations(u: HdfsClientState, ctx: MapReduceContext): void {
   const why: HdfsFailure = Object.freeze({ kind: 'crashed', node: ctx.self })
-  for (const read of Object.values(u.reads ?? {})) {
-    if (isOver(read)) continue
-    read.phase = 'failed'
-    read.why = why
-    replyIfReadEnded(read, ctx)
-  }
-  for (const write of Object.values(u.writes ?? {})) {
-    if (isOver(write)) continue
-    write.phase = 'failed'
-    write.why = why
-    replyIfWriteEnded(write, ctx)
-  }
-  for (const append of Object.values(u.appends ?? {})) {
-    if (isOver(append)) continue
-    append.phase = 'failed'
-    append.why = why
-    replyIfAppendEnded(append, ctx)
-  }
+  const abort = (progress: OperationProgress) => Object.assign(progress, { phase: 'failed', why })
+  for (const read of Object.values(u.reads ?? {})) update(read, replyToRead, ctx, abort)
+  for (const write of Object.values(u.writes ?? {})) update(write, replyToWrite, ctx, abort)
+  for (const append of Object.values(u.appends ?? {})) update(append, replyToAppend, ctx, abort)
   for (const user of Object.keys(u.deletes ?? {})) ctx.reply(operationOf(user), failedReply(why))
   if (u.reads !== undefined) u.reads = {}
   if (u.writes !== undefined) u.writes = {}
@@ -186,101 +167,47 @@ export function abortHdfsOperations(u: HdfsClientState, ctx: MapReduceContext): 
   if (u.appends !== undefined) u.appends = {}
 }
 
-const failedReply = (failure: HdfsFailure | null) => ({ why: failure && formatHdfsFailure(failure) })
+const failedReply = (failure: HdfsFailure) => ({ why: formatHdfsFailure(failure) })
 
-const isOver = ({ phase }: FileReadProgress | FileWriteProgress | RecordAppendProgress) =>
-  phase === 'done' || phase === 'failed'
+const isOver = ({ phase }: OperationProgress) => phase === 'done' || phase === 'failed'
 
 /** Extracts the operation id from a key such as `read 3`. */
 const operationOf = (user: string) => Number(user.slice(user.indexOf(' ') + 1))
 
-function updateRead(
-  u: HdfsClientState,
-  reader: string,
+/** Passes an event to an unfinished operation, and replies if the operation ends. Returns whether the operation exists. */
+function update<Progress extends OperationProgress>(
+  progress: Progress | undefined,
+  reply: (ended: Progress, ctx: MapReduceContext) => void,
   ctx: MapReduceContext,
-  handle: (read: FileReadProgress) => void,
+  handle: (progress: Progress) => void,
 ): boolean {
-  const read = u.reads?.[reader]
-  if (read === undefined) return false
-  if (isOver(read)) return true
-  handle(read)
-  replyIfReadEnded(read, ctx)
+  if (progress === undefined) return false
+  if (isOver(progress)) return true
+  handle(progress)
+  if (isOver(progress)) reply(progress, ctx)
   return true
 }
 
-function replyIfReadEnded(read: FileReadProgress, ctx: MapReduceContext): void {
-  if (!isOver(read)) return
-  const { phase, reader, file, data, why } = read
-  const partial = read.isPartial ? { being_written: true } : {}
+function replyToRead({ reader, file, data, why, isPartial }: FileReadProgress, ctx: MapReduceContext): void {
+  const partial = isPartial ? { being_written: true } : {}
   const text = hasFileContents(data) ? { text: decodeUtf8(data) } : {}
-  ctx.reply(operationOf(reader), phase === 'done' ? { ...text, bytes: data.length, ...partial } : failedReply(why))
-  ctx.explain?.({
-    says:
-      phase === 'done'
-        ? say`${changedValueInSentence('The read is complete')}: it returned ${formatFileSize(data.length)} of ${file}${read.isPartial ? ', which is still being written' : ''}`
-        : say`${nodeAsSentenceSubject(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
-  })
+  ctx.reply(operationOf(reader), why ? failedReply(why) : { ...text, bytes: data.length, ...partial })
+  if (why) ctx.note?.({ kind: 'operationFailed', operation: 'read', file, why: { ...why } })
+  else ctx.note?.({ kind: 'fileRead', file, bytes: data.length, isPartial })
 }
 
-function updateWrite(
-  u: HdfsClientState,
-  writer: string,
-  ctx: MapReduceContext,
-  handle: (write: FileWriteProgress) => void,
-): boolean {
-  const write = u.writes?.[writer]
-  if (write === undefined) return false
-  if (isOver(write)) return true
-  handle(write)
-  replyIfWriteEnded(write, ctx)
-  return true
-}
-
-function replyIfWriteEnded(write: FileWriteProgress, ctx: MapReduceContext): void {
-  if (!isOver(write)) return
-  const { phase, writer, file, data, why } = write
+function replyToWrite({ writer, file, data, why }: FileWriteProgress, ctx: MapReduceContext): void {
   const refusal = why?.kind === 'fileExists' || why?.kind === 'fileLeased' ? { outcome: 'refused' } : {}
-  ctx.reply(operationOf(writer), phase === 'done' ? { bytes: data.length } : { ...failedReply(why), ...refusal })
-  if (phase === 'done') {
-    const says = say`${nodeAsSentenceSubject(ctx.self)} has ${changedValueInSentence(`finished writing ${file}`)}`
-    ctx.announce?.({ says, milestone: mapReduceMilestones.fileWritten(file) })
-  } else
-    ctx.explain?.({
-      says: say`${nodeAsSentenceSubject(ctx.self)} cannot write ${file}: ${why ? formatHdfsFailure(why) : ''}`,
-    })
+  ctx.reply(operationOf(writer), why ? { ...failedReply(why), ...refusal } : { bytes: data.length })
+  if (why) ctx.note?.({ kind: 'operationFailed', operation: 'write', file, why: { ...why } })
+  else ctx.note?.({ kind: 'fileWritten', file })
 }
 
-function updateAppend(
-  u: HdfsClientState,
-  writer: string,
-  ctx: MapReduceContext,
-  handle: (append: RecordAppendProgress) => void,
-): boolean {
-  const append = u.appends?.[writer]
-  if (append === undefined) return false
-  if (isOver(append)) return true
-  handle(append)
-  replyIfAppendEnded(append, ctx)
-  return true
-}
-
-function replyIfAppendEnded(append: RecordAppendProgress, ctx: MapReduceContext): void {
-  if (!isOver(append)) return
-  const { phase, record, file, block, offset, tries, why } = append
-  ctx.reply(record, phase === 'done' ? { block, from: append.from, offset } : failedReply(why))
-  if (phase === 'done') {
-    const again = tries > 0 ? '. Because of the retry, the file may contain it twice' : ''
-    const says = say`${nodeAsSentenceSubject(ctx.self)} learns that ${changedValueInSentence('the record was appended')} at offset ${offset ?? 0} of ${file}${again}`
-    ctx.announce?.({
-      line: 'append.done',
-      value: `${offset}`,
-      says,
-      milestone: mapReduceMilestones.recordAppended(file),
-    })
-  } else
-    ctx.explain?.({
-      says: say`${nodeAsSentenceSubject(ctx.self)} cannot append to ${file}: ${why ? formatHdfsFailure(why) : ''}`,
-    })
+function replyToAppend(append: RecordAppendProgress, ctx: MapReduceContext): void {
+  const { record, file, block, from, offset, tries, why } = append
+  ctx.reply(record, why ? failedReply(why) : { block, from, offset })
+  if (why) ctx.note?.({ kind: 'operationFailed', operation: 'append', file, why: { ...why } })
+  else ctx.note?.({ kind: 'recordAppended', file, offset: offset as number, wasRetried: tries > 0 })
 }
 
 function requestDelete(
@@ -295,7 +222,7 @@ function requestDelete(
   const timer = ctx.setTimer({ kind: 'noDelete', user }, settings.replyTimeout(0), 'foreground')
   u.deletes ??= {}
   u.deletes[user] = { file, tries, timer }
-  ctx.explain?.({ sends: say`asks the ${nodeInSentence(NAMENODE)} to ${messageInSentence(`delete ${file}`)}` })
+  ctx.note?.({ kind: 'deleteRequested', file })
 }
 
 function onDeleted(u: HdfsClientState, user: string, ctx: MapReduceContext): boolean {
@@ -304,9 +231,7 @@ function onDeleted(u: HdfsClientState, user: string, ctx: MapReduceContext): boo
   ctx.cancelTimer(deletion.timer)
   delete u.deletes[user]
   ctx.reply(operationOf(user), {})
-  ctx.explain?.({
-    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${changedValueInSentence(`${deletion.file} has been deleted`)}`,
-  })
+  ctx.note?.({ kind: 'deleteConfirmed', file: deletion.file })
   return true
 }
 
@@ -319,7 +244,7 @@ function onDeleteTimeout(
   const deletion = u.deletes?.[user]
   if (u.deletes === undefined || deletion === undefined) return false
   const { file, tries } = deletion
-  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} times out waiting for the ${nodeInSentence(NAMENODE)}` })
+  ctx.note?.({ kind: 'timedOut', waitingFor: NAMENODE })
   if (tries + 1 < MAX_REQUEST_TRIES) requestDelete(u, user, file, tries + 1, settings, ctx)
   else {
     delete u.deletes[user]

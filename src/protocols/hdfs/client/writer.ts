@@ -1,16 +1,11 @@
-import { messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { clearTimer } from '../../mapreduce/clearTimer.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
-import { type FileData, formatDataSizeLabel, hasFileContents, sliceFileData } from '../fileData.ts'
-import type { HdfsMessage } from '../messages.ts'
+import { type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import { isWriterIdOfUser } from '../namenode/writeLeases.ts'
 import type { FileWriteProgress } from '../state.ts'
-import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
-import { nodeAsSentenceObject, nodeAsSentenceSubject } from '../text/nodePhrases.ts'
-
-type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** Starts writing a file. `writer` identifies the write: the client, a reduce attempt, or a user's operation. */
 export function startFileWrite(
@@ -47,7 +42,7 @@ export function stopFileWrite(write: FileWriteProgress, ctx: MapReduceContext): 
 /** Handles the namenode's reply with a new block and its pipeline. */
 export function onBlockAllocated(
   write: FileWriteProgress,
-  message: Received<'allocated'>,
+  message: HdfsMessageOf<'allocated'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
@@ -58,23 +53,21 @@ export function onBlockAllocated(
   write.block = block
   write.pipeline = [...pipeline]
   write.tries = 0
-  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} learns which datanodes will store ${block}` })
+  ctx.note?.({ kind: 'pipelineReceived', block })
   sendRequest(write, settings, ctx)
 }
 
 /** Handles the pipeline's acknowledgment, which may report a failed datanode. */
 export function onBlockStored(
   write: FileWriteProgress,
-  message: Received<'stored'>,
+  message: HdfsMessageOf<'stored'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { block, replicas, failed } = message
   if (write.phase !== 'send' || block !== write.block) return
   if (failed !== null) {
-    ctx.explain?.({
-      says: say`${nodeAsSentenceSubject(ctx.self)} learns that datanode ${nodeInSentence(failed)} does not respond`,
-    })
+    ctx.note?.({ kind: 'pipelineFailed', datanode: failed })
     return exclude(write, failed, settings, ctx)
   }
   write.stored.push({ id: block, bytes: blockData(write, settings).length, replicas: [...replicas] })
@@ -82,13 +75,7 @@ export function onBlockStored(
   write.tries = 0
   write.phase = write.index * settings.blockBytes < write.data.length ? 'allocate' : 'complete'
   const skipped = excludeSkippedDatanodes(write, replicas, settings)
-  const exclusion =
-    skipped.length > 0 && write.phase === 'allocate'
-      ? `. It got no acknowledgment from ${skipped.join(' or ')}, which it excludes for the rest of the file`
-      : ''
-  ctx.explain?.({
-    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${block} is stored on ${replicas.join(', ')}${exclusion}`,
-  })
+  ctx.note?.({ kind: 'blockAcknowledged', block, replicas, excluded: write.phase === 'allocate' ? skipped : [] })
   sendRequest(write, settings, ctx)
 }
 
@@ -110,7 +97,11 @@ function excludeSkippedDatanodes(
 }
 
 /** Handles the namenode's reply to the request to close the file. */
-export function onFileCompleted(write: FileWriteProgress, message: Received<'completed'>, ctx: MapReduceContext): void {
+export function onFileCompleted(
+  write: FileWriteProgress,
+  message: HdfsMessageOf<'completed'>,
+  ctx: MapReduceContext,
+): void {
   if (write.phase !== 'complete' || message.file !== write.file) return
   if (message.late) return fail(write, { kind: 'leaseExpired' }, ctx)
   if (message.taken) return fail(write, { kind: 'fileExists', file: message.file }, ctx)
@@ -124,7 +115,7 @@ export function onFileCompleted(write: FileWriteProgress, message: Received<'com
  */
 export function onFileWriteRefused(
   write: FileWriteProgress,
-  { why }: Received<'refused'>,
+  { why }: HdfsMessageOf<'refused'>,
   ctx: MapReduceContext,
 ): void {
   if (write.phase === 'complete' && why.kind === 'fileExists') return
@@ -136,7 +127,7 @@ export function onFileWriteTimeout(write: FileWriteProgress, settings: MapReduce
   write.timer = null
   write.tries++
   const asked = write.phase === 'send' ? (write.pipeline[0] as string) : NAMENODE
-  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} times out waiting for ${nodeAsSentenceObject(asked)}` })
+  ctx.note?.({ kind: 'timedOut', waitingFor: asked })
   if (settings.isHdfsOnly && write.phase === 'send' && write.pipeline.length > 1) {
     // Continue with the remaining datanodes. The namenode replaces the missing replica later.
     write.pipeline.shift()
@@ -152,7 +143,7 @@ function exclude(write: FileWriteProgress, datanode: string, settings: MapReduce
   write.excluded.push(datanode)
   write.phase = 'allocate'
   write.tries = 0
-  ctx.explain?.({ line: 'write.retry', value: `exclude ${datanode}` })
+  ctx.note?.({ kind: 'datanodeExcluded', datanode })
   sendRequest(write, settings, ctx)
 }
 
@@ -172,16 +163,7 @@ function sendRequest(write: FileWriteProgress, settings: MapReduceSettings, ctx:
     const route = [ctx.self, ...pipeline]
     ctx.send(first, { kind: 'write', writer, file, index, block: block as string, data, route, at: 1 })
     write.timer = ctx.setTimer(timer, settings.replyTimeout(data.length, pipeline.length), 'foreground')
-    const label = messageInSentence(`${block}: ${formatDataSizeLabel(data)}`)
-    const target = first === ctx.self ? say`its local datanode` : nodeInSentence(first)
-    ctx.explain?.({
-      line: 'write.send',
-      value: formatDataSizeLabel(data),
-      sends:
-        pipeline.length > 1
-          ? say`sends ${label} down the pipeline ${pipeline.join(' → ')}`
-          : say`sends ${label} to ${target}`,
-    })
+    ctx.note?.({ kind: 'blockSent', block: block as string, data, pipeline: [...pipeline] })
     return
   }
   write.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
@@ -189,19 +171,11 @@ function sendRequest(write: FileWriteProgress, settings: MapReduceSettings, ctx:
     const bytes = isWriterIdOfUser(writer) ? { bytes: blockData(write, settings).length } : {}
     const large = hasFileContents(write.data) ? {} : { isLarge: true as const }
     ctx.send(NAMENODE, { kind: 'allocate', writer, file, index, excluded: [...write.excluded], ...bytes, ...large })
-    ctx.explain?.({
-      line: 'write.allocate',
-      value: `${formatBlockPositionInFile(index)}`,
-      sends: say`asks the ${nodeInSentence(NAMENODE)} where to store the ${formatBlockPositionInFile(index)} of ${file}`,
-    })
+    ctx.note?.({ kind: 'blockRequested', file, index })
   } else {
     const blocks = write.stored.map((info) => ({ ...info, replicas: [...info.replicas] }))
     ctx.send(NAMENODE, { kind: 'complete', writer, file, blocks })
-    ctx.explain?.({
-      line: 'write.complete',
-      value: file,
-      sends: say`asks the ${nodeInSentence(NAMENODE)} to close ${file}`,
-    })
+    ctx.note?.({ kind: 'closeRequested', file })
   }
 }
 

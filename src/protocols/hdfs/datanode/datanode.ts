@@ -1,40 +1,27 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { forReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
-import { formatDataSizeLabel, hasFileContents, sliceFileData } from '../fileData.ts'
-import type { HdfsMessage } from '../messages.ts'
+import { hasFileContents, sliceFileData } from '../fileData.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId } from '../state.ts'
-import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 
 /** The part of a worker's state that belongs to its datanode. */
 type Datanode = Pick<MapReduceWorkerState, 'blocks' | 'relays' | 'heartbeatsUntilReport'>
 
-type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
-
 /** Stores a block and forwards it down the pipeline. The last datanode sends the acknowledgment. */
 export function storeAndForwardBlock(
   d: Datanode,
-  message: Received<'write'>,
+  message: HdfsMessageOf<'write'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { writer, file, index, block, data, route, at } = message
   const relay = d.relays[block]
-  if (relay?.at === at && relay.route.join() === route.join()) {
-    ctx.announce?.({
-      routine: true,
-      says: say`Datanode ${nodeInSentence(ctx.self)} ignores this duplicate message, because it is already forwarding ${block}`,
-    })
-    return
-  }
+  if (relay?.at === at && relay.route.join() === route.join())
+    return ctx.note?.({ kind: 'duplicateBlockIgnored', block })
   d.blocks[block] = { file, index, data }
-  ctx.explain?.({
-    line: 'store.disk',
-    value: `${block}: ${formatDataSizeLabel(data)}`,
-    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stores a replica of ${block}`)}, which belongs to ${file}`,
-  })
+  ctx.note?.({ kind: 'blockStored', block, file, data })
   if (route[at + 1] === undefined || !settings.lines.forwards) {
     return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
   }
@@ -43,22 +30,23 @@ export function storeAndForwardBlock(
 }
 
 /** Sends a block to the next datanode in its pipeline, and waits for the acknowledgment. */
-function forward(d: Datanode, message: Received<'write'>, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function forward(
+  d: Datanode,
+  message: HdfsMessageOf<'write'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const { writer, block, data, route, at } = message
   const next = route[at + 1] as string
   const hops = route.length - 1 - at
   const timer = ctx.setTimer({ kind: 'noRelay', block }, settings.replyTimeout(data.length, hops), 'foreground')
   d.relays[block] = { writer, route: [...route], at, timer }
   ctx.send(next, { ...message, route: [...route], at: at + 1 })
-  ctx.explain?.({
-    line: 'store.forward',
-    value: `${next}`,
-    sends: say`forwards ${messageInSentence(`${block}: ${formatDataSizeLabel(data)}`)} to ${nodeInSentence(next)}, the next datanode in the pipeline`,
-  })
+  ctx.note?.({ kind: 'blockForwarded', block, data, next })
 }
 
 /** Passes the acknowledgment from the rest of the pipeline on to the previous node. */
-export function onPipelineAck(d: Datanode, message: Received<'stored'>, ctx: MapReduceContext): void {
+export function onPipelineAck(d: Datanode, message: HdfsMessageOf<'stored'>, ctx: MapReduceContext): void {
   const { block, replicas, failed } = message
   const relay = d.relays[block]
   if (relay === undefined) return
@@ -66,10 +54,7 @@ export function onPipelineAck(d: Datanode, message: Received<'stored'>, ctx: Map
   const route = [...relay.route]
   clearRelay(d, block, ctx)
   const missing = failed === null ? route.slice(at + 1).filter((name) => !replicas.includes(name as string)) : [failed]
-  ctx.announce?.({
-    routine: true,
-    says: say`Datanode ${nodeInSentence(ctx.self)} learns that ${missing.length === 0 ? 'the rest of the pipeline has stored' : `no acknowledgment came from ${missing.join(' or ')} for`} ${block}`,
-  })
+  ctx.note?.({ kind: 'pipelineAnswered', block, missing })
   acknowledge(block, writer, [ctx.self as string, ...replicas], failed, route, at, ctx)
 }
 
@@ -89,9 +74,7 @@ export function onPipelineTimeout(
   const route = [...relay.route]
   const next = route[at + 1] as string
   delete d.relays[block]
-  ctx.explain?.({
-    says: say`Datanode ${nodeInSentence(ctx.self)} times out waiting for an acknowledgment from ${nodeInSentence(next)}`,
-  })
+  ctx.note?.({ kind: 'pipelineTimedOut', next })
   // `stored` is undefined if the file was deleted in the meantime. The writer learns of the deletion when it asks the
   // namenode for a new pipeline.
   const stored = d.blocks[block]
@@ -122,11 +105,7 @@ export function sendDatanodeHeartbeat(
     d.heartbeatsUntilReport--
     ctx.send(NAMENODE, { kind: 'heartbeat', skipsReport: true })
     ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')
-    ctx.announce?.({
-      routine: true,
-      says: say`Datanode ${nodeInSentence(ctx.self)} reports that it is alive`,
-      sends: say`sends the ${nodeInSentence(NAMENODE)} a heartbeat`,
-    })
+    ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: false })
     return
   }
   const stored = tableEntries(forReading(d.blocks))
@@ -141,16 +120,15 @@ export function sendDatanodeHeartbeat(
   const grown = appended.length > 0 ? { grown: Object.fromEntries(appended) } : {}
   ctx.send(NAMENODE, { kind: 'heartbeat', blocks, ...(isBack ? { isBack } : {}), ...grown })
   ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')
-  if (!isBack)
-    ctx.announce?.({
-      routine: true,
-      says: say`Datanode ${nodeInSentence(ctx.self)} reports that it is alive`,
-      sends: say`sends the ${nodeInSentence(NAMENODE)} a heartbeat with its list of blocks`,
-    })
+  if (!isBack) ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: true })
 }
 
 /** Sends a replica of a block to another datanode, on the namenode's request. */
-export function sendReplica(d: Datanode, { block, to, stamp, moves }: Received<'copy'>, ctx: MapReduceContext): void {
+export function sendReplica(
+  d: Datanode,
+  { block, to, stamp, moves }: HdfsMessageOf<'copy'>,
+  ctx: MapReduceContext,
+): void {
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
   if (stored === undefined) return
   // The replica is sent with the stamp (version number) from the request, not with the stamp on disk. If a record is
@@ -159,55 +137,37 @@ export function sendReplica(d: Datanode, { block, to, stamp, moves }: Received<'
   const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
   const extraFields = { ...(stamp === undefined ? {} : { stamp }), ...(moves ? { moves } : {}) }
   ctx.send(to, { kind: 'replica', block, file, index, data, ...grown, ...extraFields })
-  ctx.explain?.({
-    line: 'copy.send',
-    value: `${block}: ${formatDataSizeLabel(data)}`,
-    says: say`Datanode ${nodeInSentence(ctx.self)} reads ${block} from its disk, because the ${nodeInSentence(NAMENODE)} asked for a new replica`,
-    sends: say`sends ${messageInSentence(`${block}: ${formatDataSizeLabel(data)}`)} to ${nodeInSentence(to)}`,
-  })
+  ctx.note?.({ kind: 'replicaSent', block, data, to })
 }
 
 /** Stores a replica that another datanode has sent, and reports it to the namenode. */
-export function storeBlockReplica(d: Datanode, message: Received<'replica'>, ctx: MapReduceContext): void {
+export function storeBlockReplica(d: Datanode, message: HdfsMessageOf<'replica'>, ctx: MapReduceContext): void {
   const { block, file, index, data, parts, stamp } = message
-  if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp) {
-    ctx.explain?.({
-      says: say`Datanode ${nodeInSentence(ctx.self)} ignores the transfer, because it already has a newer version of ${block}`,
-    })
-    return
-  }
+  if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp)
+    return ctx.note?.({ kind: 'outdatedReplicaIgnored', block })
   const extraFields = stamp === undefined ? {} : { stamp }
   const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
   d.blocks[block] = { file, index, data, ...grown, ...extraFields }
   ctx.send(NAMENODE, { kind: 'received', block, ...extraFields })
-  ctx.explain?.({
-    line: 'keep.tell',
-    value: block,
-    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stores a new replica of ${block}`)}, which belongs to ${file}`,
-    sends: say`reports the replica to the ${nodeInSentence(NAMENODE)}`,
-  })
+  ctx.note?.({ kind: 'replicaStored', block, file })
 }
 
 /** Deletes the garbage, stale or surplus replicas that the namenode has listed. */
 export function discardReplicas(
   d: Datanode,
-  { blocks: all, stamps = {} }: Received<'discard'>,
+  { blocks: all, stamps = {} }: HdfsMessageOf<'discard'>,
   ctx: MapReduceContext,
 ): void {
   const blocks = all.filter((block) => (d.blocks[block]?.stamp ?? 0) <= (stamps[block] ?? 0))
   if (blocks.length === 0) return
   for (const block of blocks) delete d.blocks[block]
-  ctx.explain?.({
-    line: 'discard.disk',
-    value: blocks.join(', '),
-    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`deletes ${blocks.join(', ')}`)} from its disk`,
-  })
+  ctx.note?.({ kind: 'replicasDeleted', blocks })
 }
 
 /** Sends a byte range of a block to a reader. */
 export function serveBlockRead(
   d: Datanode,
-  message: Received<'read'>,
+  message: HdfsMessageOf<'read'>,
   from: string | number,
   ctx: MapReduceContext,
 ): void {
@@ -215,18 +175,7 @@ export function serveBlockRead(
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
   const data = stored === undefined ? null : sliceFileData(stored.data, message.from, message.to)
   ctx.send(from, { kind: 'data', reader, block, from: message.from, data })
-  ctx.explain?.({
-    line: 'serve.return',
-    value: block,
-    says:
-      data === null
-        ? say`Datanode ${nodeInSentence(ctx.self)} has no replica of ${block}`
-        : say`Datanode ${nodeInSentence(ctx.self)} reads ${block} from its disk`,
-    sends:
-      data === null
-        ? say`returns an error to ${nodeAsSentenceObject(from)}`
-        : say`sends the data (${messageInSentence(formatDataSizeLabel(data))}) directly to ${nodeAsSentenceObject(from)}`,
-  })
+  ctx.note?.({ kind: 'blockServed', block, data, client: from })
 }
 
 function acknowledge(
@@ -240,15 +189,7 @@ function acknowledge(
 ): void {
   const before = route[at - 1] as string
   ctx.send(before, { kind: 'stored', writer, block, replicas, failed, at: at - 1 })
-  const isLocal = before === ctx.self
-  ctx.explain?.({
-    line: 'store.ack',
-    value: failed === null ? 'stored' : `${failed} timed out`,
-    sends:
-      failed !== null
-        ? say`reports the failure to ${isLocal ? 'the writer on the same machine' : nodeAsSentenceObject(before)}`
-        : say`sends an acknowledgment to ${isLocal ? 'the writer on the same machine' : nodeAsSentenceObject(before)}`,
-  })
+  ctx.note?.({ kind: 'blockAcknowledgmentSent', to: before, failed })
 }
 
 function clearRelay(d: Datanode, block: BlockId, ctx: MapReduceContext): void {

@@ -1,45 +1,26 @@
-import {
-  type Address,
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../../engine/kernel/role.ts'
+import type { Address } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
-import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
-import type { HdfsMessage } from '../messages.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, DatanodeAppendState, HeldPrimaryLease, PendingAppend, StoredBlock } from '../state.ts'
-import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 import { rebuildBlockFromRecords } from './blockRecords.ts'
 
 /** The part of a datanode's state that record append uses. */
 type Datanode = Pick<MapReduceWorkerState, 'blocks'> & DatanodeAppendState
 
-type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
-
 /** The duration of a primary's lease on a block (GFS, SOSP 2003, section 3.1). */
 export const PRIMARY_LEASE_DURATION_s = 60
 
 /** Buffers a record in memory and forwards it to the next replica. The primary chooses its offset later. */
-export function bufferPushedRecord(d: Datanode, message: Received<'push'>, ctx: MapReduceContext): void {
+export function bufferPushedRecord(d: Datanode, message: HdfsMessageOf<'push'>, ctx: MapReduceContext): void {
   const { writer, data, route, at } = message
   const next = route[at + 1]
   d.buffers ??= {}
   d.buffers[writer] = data
   if (next !== undefined) ctx.send(next, { ...message, route: [...route], at: at + 1 })
   ctx.send(route[0] as Address, { kind: 'pushed', writer, datanode: ctx.self as string })
-  const user = nodeAsSentenceObject(route[0] as Address)
-  ctx.explain?.({
-    line: next === undefined ? 'push.tell' : 'push.forward',
-    value: `${data.length} B`,
-    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence('buffers the record')} (${data.length} B) in memory`,
-    sends:
-      next === undefined
-        ? say`sends an acknowledgment to ${user}`
-        : say`forwards the record to ${nodeInSentence(next)} and sends an acknowledgment to ${user}`,
-  })
+  ctx.note?.({ kind: 'recordBuffered', bytes: data.length, client: route[0] as Address, next })
 }
 
 /**
@@ -48,24 +29,18 @@ export function bufferPushedRecord(d: Datanode, message: Received<'push'>, ctx: 
  */
 export function onRecordAppendRequest(
   d: Datanode,
-  message: Received<'append'>,
+  message: HdfsMessageOf<'append'>,
   from: Address,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { writer, record, block, stamp } = message
   const known = d.ordered?.[writer]
-  if (known !== undefined && known.offset !== null) {
-    ctx.announce?.({
-      routine: true,
-      says: say`Datanode ${nodeInSentence(ctx.self)} ignores the duplicate request, because it is already appending this record`,
-    })
-    return
-  }
+  if (known !== undefined && known.offset !== null) return ctx.note?.({ kind: 'duplicateAppendIgnored' })
   d.ordered ??= {}
   d.ordered[writer] = { writer, user: from, record, block, offset: null, isFull: false, waitsFor: [], timer: null }
   if (d.buffers?.[writer] === undefined) {
-    ctx.explain?.({ says: say`Datanode ${nodeInSentence(ctx.self)} no longer has the record in its buffer` })
+    ctx.note?.({ kind: 'recordNotBuffered' })
     return answer(d, d.ordered[writer], null, ctx)
   }
   const lease = d.primaryOf?.[block]
@@ -81,52 +56,36 @@ export function onRecordAppendRequest(
  * could keep this datanode primary after the namenode has chosen another.
  */
 function requestLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
-  const isOld = d.primaryOf?.[block] !== undefined
+  const hadLease = d.primaryOf?.[block] !== undefined
   dropLease(d, block, true, ctx)
   const timer = ctx.setTimer({ kind: 'leaseEnds', block }, fromSeconds(PRIMARY_LEASE_DURATION_s), 'background')
   d.primaryOf ??= {}
   d.primaryOf[block] = { timer, stamp: null, secondaries: [], base: 0 }
   const bytes = d.blocks[block]?.data.length ?? 0
   ctx.send(NAMENODE, { kind: 'askLease', block, asked: timer, bytes })
-  ctx.explain?.({
-    line: 'order.lease',
-    value: block,
-    says: isOld
-      ? say`Datanode ${nodeInSentence(ctx.self)} cannot use its old lease on ${block}, because the set of replicas has changed`
-      : say`Datanode ${nodeInSentence(ctx.self)} needs a lease on ${block} to act as its primary`,
-    sends: say`asks the ${nodeInSentence(NAMENODE)} for ${isOld ? 'a new lease' : 'the lease'}`,
-  })
+  ctx.note?.({ kind: 'leaseRequested', block, hadLease })
 }
 
 /** Handles the namenode's grant, which makes this datanode the primary of a block. */
 export function onLeaseGranted(
   d: Datanode,
-  message: Received<'lease'>,
+  message: HdfsMessageOf<'lease'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { block, asked, file, index, stamp, isFirst, secondaries } = message
   const lease = d.primaryOf?.[block]
-  if (lease?.timer !== asked || lease.stamp !== null) {
-    ctx.explain?.({
-      says: say`Datanode ${nodeInSentence(ctx.self)} ignores the lease, because its request has already timed out`,
-    })
-    return
-  }
+  if (lease?.timer !== asked || lease.stamp !== null) return ctx.note?.({ kind: 'lateLeaseIgnored' })
   const stored = d.blocks[block] ?? (isFirst ? { file, index, data: '', parts: [] } : undefined)
   if (stored === undefined) {
-    ctx.explain?.({
-      says: say`Datanode ${nodeInSentence(ctx.self)} cannot use the lease, because it has no replica of ${block}`,
-    })
+    ctx.note?.({ kind: 'leaseUnusable', block })
     return dropLease(d, block, false, ctx)
   }
   d.blocks[block] = { ...stored, stamp }
   lease.stamp = stamp
   lease.secondaries = [...secondaries]
   lease.base = stored.data.length
-  ctx.explain?.({
-    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence('gets the lease')} for ${PRIMARY_LEASE_DURATION_s} s`,
-  })
+  ctx.note?.({ kind: 'leaseReceived' })
   for (const { writer, block: other, offset } of Object.values(d.ordered ?? {})) {
     if (other === block && offset === null) appendAsPrimary(d, writer, lease, settings, ctx)
   }
@@ -155,14 +114,7 @@ function appendAsPrimary(
     const message = { writer, record, file, index, block, stamp: stamp as number, base, offset, isFull }
     ctx.send(datanode, { kind: 'apply', ...message })
   }
-  ctx.explain?.({
-    line: isFull ? 'order.pad' : 'order.offset',
-    value: `${offset}`,
-    says: isFull
-      ? say`The record does not fit, so the primary ${nodeInSentence(ctx.self)} ${changedValueInSentence(`pads ${block}`)} from offset ${offset} to its end`
-      : say`The primary ${nodeInSentence(ctx.self)} ${changedValueInSentence(`writes the record at offset ${offset}`)} of ${block}`,
-    ...(secondaries.length > 0 ? { sends: say`tells ${formatTruncatedList(secondaries)} to do the same` } : {}),
-  })
+  ctx.note?.({ kind: 'recordOrdered', block, offset, isFull, secondaries: [...secondaries] })
   if (secondaries.length === 0) return answer(d, ordered, null, ctx)
   ordered.timer = ctx.setTimer({ kind: 'noApply', writer }, settings.replyTimeout(0), 'foreground')
 }
@@ -200,7 +152,7 @@ function writeRecord(
 /** Applies the primary's write to this secondary's replica. */
 export function applyWriteAsSecondary(
   d: Datanode,
-  message: Received<'apply'>,
+  message: HdfsMessageOf<'apply'>,
   from: Address,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -219,39 +171,28 @@ export function applyWriteAsSecondary(
     ok = writeRecord(d, block, message, settings)
   }
   ctx.send(from, { kind: 'applied', writer, block, ok })
-  const done = isFull
-    ? `pads ${block} from offset ${offset} to its end`
-    : `writes the record at offset ${offset} of ${block}`
-  ctx.explain?.({
-    line: 'apply.put',
-    value: `${offset}`,
-    says: ok
-      ? say`The secondary ${nodeInSentence(ctx.self)} ${changedValueInSentence(done)}`
-      : say`The secondary ${nodeInSentence(ctx.self)} cannot apply the write to its replica of ${block}`,
-    sends: say`replies to the primary ${nodeInSentence(from)}`,
-  })
+  ctx.note?.({ kind: 'recordApplied', block, offset, isFull, ok, primary: from })
 }
 
 /** Handles a secondary's report that a write succeeded or failed. */
-export function onSecondaryReply(d: Datanode, message: Received<'applied'>, from: string, ctx: MapReduceContext): void {
+export function onSecondaryReply(
+  d: Datanode,
+  message: HdfsMessageOf<'applied'>,
+  from: string,
+  ctx: MapReduceContext,
+): void {
   const ordered = d.ordered?.[message.writer]
   if (ordered?.waitsFor.includes(from) !== true) return
   if (!message.ok) {
-    ctx.explain?.({
-      says: say`The primary ${nodeInSentence(ctx.self)} learns that the write failed on ${nodeInSentence(from)}`,
-    })
+    ctx.note?.({ kind: 'secondaryFailed', secondary: from })
     return answer(d, ordered, from, ctx)
   }
   ordered.waitsFor = ordered.waitsFor.filter((datanode) => datanode !== from)
-  const left = ordered.waitsFor.join(', ')
-  if (left === '') {
-    ctx.explain?.({ says: say`The primary ${nodeInSentence(ctx.self)} has an acknowledgment from every secondary` })
+  if (ordered.waitsFor.length === 0) {
+    ctx.note?.({ kind: 'allSecondariesConfirmed' })
     return answer(d, ordered, null, ctx)
   }
-  ctx.announce?.({
-    routine: true,
-    says: say`The primary ${nodeInSentence(ctx.self)} receives an acknowledgment from ${nodeInSentence(from)} and still waits for ${left}`,
-  })
+  ctx.note?.({ kind: 'secondaryConfirmed', secondary: from, waitsFor: [...ordered.waitsFor] })
 }
 
 /** Reports a secondary's timeout to the user, who must retry the append. */
@@ -259,32 +200,22 @@ export function onSecondaryTimeout(d: Datanode, writer: string, ctx: MapReduceCo
   const ordered = d.ordered?.[writer]
   if (ordered === undefined) return
   const silent = ordered.waitsFor[0] as string
-  ctx.explain?.({ says: say`The primary ${nodeInSentence(ctx.self)} times out waiting for ${nodeInSentence(silent)}` })
+  ctx.note?.({ kind: 'secondaryTimedOut', secondary: silent })
   answer(d, ordered, silent, ctx)
 }
 
 /** Returns the lease on the namenode's request, unless an append is in progress. */
-export function giveBackPrimaryLease(d: Datanode, { block }: Received<'revoke'>, ctx: MapReduceContext): void {
+export function giveBackPrimaryLease(d: Datanode, { block }: HdfsMessageOf<'revoke'>, ctx: MapReduceContext): void {
   const stamp = d.primaryOf?.[block]?.stamp ?? null
-  if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block)) {
-    ctx.announce?.({
-      routine: true,
-      says: say`Datanode ${nodeInSentence(ctx.self)} cannot return the lease on ${block}, because ${stamp === null ? 'it does not hold the lease' : 'an append is still in progress'}`,
-    })
-    return
-  }
+  if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block))
+    return ctx.note?.({ kind: 'leaseNotReturned', block, hasLease: stamp !== null })
   dropLease(d, block, false, ctx)
   ctx.send(NAMENODE, { kind: 'returned', block, stamp })
-  ctx.explain?.({
-    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stops being the primary of ${block}`)}`,
-    sends: say`returns the lease to the ${nodeInSentence(NAMENODE)}`,
-  })
+  ctx.note?.({ kind: 'leaseReturned', block })
 }
 
 export function onPrimaryLeaseExpired(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
-  ctx.explain?.({
-    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`is no longer the primary of ${block}`)}, because its lease has expired`,
-  })
+  ctx.note?.({ kind: 'primaryLeaseExpired', block })
   dropLease(d, block, false, ctx)
 }
 
@@ -314,14 +245,9 @@ function answer(
 ): void {
   if (timer !== null) ctx.cancelTimer(timer)
   const isDone = offset !== null && waitsFor.length === 0
-  ctx.send(user, { kind: 'appended', writer, block, offset: isDone ? offset : null, isFull: isDone && isFull, failed })
-  ctx.explain?.({
-    line: 'order.return',
-    value: isDone ? (isFull ? 'full' : `${offset}`) : 'failed',
-    sends: isDone
-      ? say`tells ${nodeAsSentenceObject(user)} that ${isFull ? '' : 'the record was '}${messageInSentence(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)}`
-      : say`tells ${nodeAsSentenceObject(user)} that the append failed`,
-  })
+  const outcome = { block, offset: isDone ? offset : null, isFull: isDone && isFull }
+  ctx.send(user, { kind: 'appended', writer, ...outcome, failed })
+  ctx.note?.({ kind: 'appendAnswered', client: user, ...outcome })
   delete d.ordered?.[writer]
 }
 

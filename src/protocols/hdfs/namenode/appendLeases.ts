@@ -1,22 +1,12 @@
-import {
-  type Address,
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../../engine/kernel/role.ts'
+import type { Address } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
-import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import { PRIMARY_LEASE_DURATION_s } from '../datanode/recordAppend.ts'
-import type { HdfsMessage } from '../messages.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockInfo, NamenodeState } from '../state.ts'
-import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 import { blockLeaseHolder, freezeBlockInfo, liveDatanodesOfBlock, updateBlockInfos } from './blockMetadata.ts'
 import { chooseReplicaTargets } from './replicaPlacement.ts'
 import { findLeasedFile } from './writeLeases.ts'
-
-type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /**
  * Returns the duration of a lease in ticks of the namenode's clock. One tick is added, because a lease can start in the
@@ -28,7 +18,7 @@ export const leaseDurationInTicks = ({ heartbeat_us }: MapReduceSettings, more_u
 /** Answers an append request with the last block of the file and its replicas, with the primary first. */
 export function onPrimaryLookupRequest(
   n: NamenodeState,
-  message: Received<'findPrimary'>,
+  message: HdfsMessageOf<'findPrimary'>,
   from: Address,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -52,27 +42,18 @@ export function onPrimaryLookupRequest(
       wait_us: null,
       leaseHolder,
     })
-    ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} refuses the append, because ${nodeAsSentenceObject(leaseHolder)} holds the lease on ${file}`,
-      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
-    })
+    ctx.note?.({ kind: 'appendToLeasedFile', client: from, file, leaseHolder })
     return
   }
   if (!Object.hasOwn(n.files, file)) {
-    ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} cannot find ${file} in its namespace`,
-      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
-    })
+    ctx.note?.({ kind: 'appendToMissingFile', client: from, file })
     return answer({}, [], null)
   }
   // A file is empty if its writer died before the first block was stored.
   const isEmpty = n.files[file]?.length === 0
   const isNew = (isEmpty || lastBlockOf(n, file).id === full) && addBlock(n, file, from, settings, ctx)
   if (isEmpty && !isNew) {
-    ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} finds no datanode that can store the first block of ${file}`,
-      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
-    })
+    ctx.note?.({ kind: 'firstBlockNotPlaced', client: from, file })
     return answer({}, [], null)
   }
   if (failed !== null) excludeReplica(n, file, failed, stamp, ctx)
@@ -81,36 +62,17 @@ export function onPrimaryLookupRequest(
   const holder = blockLeaseHolder(n, info.id)
   if (holder !== undefined && !live.includes(holder)) {
     const left_us = ((n.leases?.[info.id]?.until ?? 0) - n.tick) * settings.heartbeat_us
-    ctx.explain?.({
-      line: 'findPrimary.wait',
-      value: `${holder} is unavailable`,
-      outcome: true,
-      says: say`The ${nodeInSentence(ctx.self)} must wait until the lease on ${info.id}, held by ${nodeInSentence(holder)}, expires`,
-      sends: say`tells ${nodeAsSentenceObject(from)} to retry in ${Math.round(left_us / 1e6)} s`,
-    })
+    ctx.note?.({ kind: 'primaryUnavailable', client: from, block: info.id, holder, left_us })
     return answer(info, [], left_us)
   }
   const primary = holder ?? live[0]
   if (primary === undefined) {
-    ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} finds no live replica of ${info.id}, the last block of ${file}`,
-      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
-    })
+    ctx.note?.({ kind: 'lastBlockUnavailable', client: from, file, block: info.id })
     return answer(info, [], null)
   }
   const replicas = [primary, ...live.filter((datanode) => datanode !== primary)]
   answer(info, replicas, null)
-  ctx.explain?.({
-    line: 'findPrimary.return',
-    value: `${info.id}, ${primary}`,
-    ...(!isNew && {
-      says:
-        holder === undefined
-          ? say`The ${nodeInSentence(ctx.self)} chooses ${nodeInSentence(primary)} as the primary of ${info.id}`
-          : say`The ${nodeInSentence(ctx.self)} finds that ${nodeInSentence(primary)} holds the lease on ${info.id}`,
-    }),
-    sends: say`replies with the block ID and its primary: ${messageInSentence(`${info.id}, primary ${primary}`)}`,
-  })
+  ctx.note?.({ kind: 'primaryLocated', block: info.id, primary, isNew, hasLease: holder !== undefined })
 }
 
 const lastBlockOf = (n: NamenodeState, file: string) => n.files[file]?.at(-1) as BlockInfo
@@ -138,11 +100,7 @@ function addBlock(
     stamp: 0,
     isFirst: true,
   }
-  ctx.explain?.({
-    line: 'findPrimary.add',
-    value: id,
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`adds ${id} to ${file}`)} and places its replicas on ${formatTruncatedList(replicas)}`,
-  })
+  ctx.note?.({ kind: 'blockAdded', file, block: id, replicas: [...replicas] })
   return true
 }
 
@@ -158,18 +116,13 @@ function excludeReplica(n: NamenodeState, file: string, failed: string, stamp: n
     return
   if (blockLeaseHolder(n, id) === failed) return
   updateBlockInfos(n, file, (one) => (one.id === id ? { replicas: others, stamp: now + 1 } : undefined))
-  ctx.explain?.({
-    line: 'findPrimary.leave',
-    value: failed,
-    outcome: true,
-    says: say`Datanode ${failed} missed a record, so ${changedValueInSentence(`its replica of ${id} is stale`)}`,
-  })
+  ctx.note?.({ kind: 'replicaBecameStale', block: id, datanode: failed })
 }
 
 /** Grants a datanode the lease that makes it the primary of a block. No other datanode gets the lease until it ends. */
 export function grantPrimaryLease(
   n: NamenodeState,
-  message: Received<'askLease'>,
+  message: HdfsMessageOf<'askLease'>,
   from: string,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -180,12 +133,8 @@ export function grantPrimaryLease(
   const index = infos.findIndex(({ id }) => id === block)
   const { replicas = [], stamp: before = 0 } = infos[index] ?? {}
   const holder = blockLeaseHolder(n, block)
-  if (!replicas.includes(from) || (holder !== undefined && holder !== from)) {
-    ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} refuses to grant ${nodeInSentence(from)} the lease on ${block}`,
-    })
-    return
-  }
+  if (!replicas.includes(from) || (holder !== undefined && holder !== from))
+    return ctx.note?.({ kind: 'leaseRefused', block, datanode: from })
   const secondaries = liveDatanodesOfBlock(n, { replicas }).filter((datanode) => datanode !== from)
   const stamp = before + 1
   const isFirst = holder === from && n.leases?.[block]?.isFirst === true
@@ -202,12 +151,7 @@ export function grantPrimaryLease(
     one.id === block ? { bytes, replicas: [from, ...secondaries], stamp } : undefined,
   )
   ctx.send(from, { kind: 'lease', block, asked, file, index, stamp, isFirst, secondaries: [...secondaries] })
-  ctx.explain?.({
-    line: 'lease.grant',
-    value: from,
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`grants ${from} the lease on ${block}`)} for ${PRIMARY_LEASE_DURATION_s} s`,
-    sends: say`${secondaries.length > 0 ? `replies with the list of secondary replicas: ${formatTruncatedList(secondaries)}` : 'replies that there are no secondary replicas'}`,
-  })
+  ctx.note?.({ kind: 'leaseGranted', block, primary: from, secondaries })
 }
 
 /**
@@ -216,16 +160,12 @@ export function grantPrimaryLease(
  */
 export function onLeaseGivenBack(
   n: NamenodeState,
-  { block, stamp }: Received<'returned'>,
+  { block, stamp }: HdfsMessageOf<'returned'>,
   from: string,
   ctx: MapReduceContext,
 ): void {
   const lease = n.leases?.[block]
   if (n.leases === undefined || lease?.primary !== from || lease.stamp !== stamp) return
   delete n.leases[block]
-  ctx.explain?.({
-    line: 'lease.back',
-    value: block,
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`gets the lease on ${block} back`)}, so it can now re-replicate the block`,
-  })
+  ctx.note?.({ kind: 'leaseTakenBack', block })
 }

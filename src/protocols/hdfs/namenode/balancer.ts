@@ -1,11 +1,9 @@
-import { type Address, changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
+import type { Address } from '../../../engine/kernel/role.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
-import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { MAX_BYTES_WITH_CONTENTS } from '../fileData.ts'
 import type { BalancerOutcome, BalancerRun, BlockId, BlockInfo, BlockMove, NamenodeState } from '../state.ts'
-import { formatBalancerOutcome, formatBlockMoveReason, formatDiskUsage } from '../text/reasonTexts.ts'
+import { formatBalancerOutcome, formatBlockMoveReason } from '../text/reasonTexts.ts'
 import { findBlockById } from './blockIndex.ts'
 import {
   blockLeaseHolder,
@@ -65,7 +63,7 @@ export function startBalancer(n: NamenodeState, ctx: MapReduceContext): void {
   const operation = ctx.begin({ do: 'rebalance' } satisfies MapReduceOperation)
   if (n.balancing?.phase === 'running') {
     ctx.reply(operation, { moves: [], why: 'the balancer is already running' })
-    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} ignores the request, because it is already rebalancing` })
+    ctx.note?.({ kind: 'balancerAlreadyRunning' })
     return
   }
   n.balancing = { operation, phase: 'running', round: 0, idle: 0, moves: [], outcome: null }
@@ -166,13 +164,7 @@ function nextRound(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): voi
   if (b.idle >= MAX_IDLE_ROUNDS) return end(b, { kind: 'noProgress', rounds: MAX_IDLE_ROUNDS }, ctx)
   b.round++
   b.moves.push(...moves)
-  ctx.explain?.({
-    line: 'balance.pair',
-    value: `round ${b.round}`,
-    ...(b.round === 1 && {
-      says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('starts rebalancing')}, with ${formatCount(moves.length, 'block')} to move in the first round`,
-    }),
-  })
+  ctx.note?.({ kind: 'balancerRoundPlanned', round: b.round, moveCount: moves.length })
   startMoves(n, b, ctx)
 }
 
@@ -187,7 +179,7 @@ function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): vo
   const active = moves.filter(({ phase }) => phase === 'copying')
   const activeMovesOf = (datanode: string) =>
     active.reduce((count, { from, to }) => count + Number(from === datanode || to === datanode), 0)
-  let others = 0
+  let started = 0
   for (const move of moves) {
     const { block, from, to, phase } = move
     if (phase !== 'waiting' || activeMovesOf(from) >= MAX_CONCURRENT_MOVES || activeMovesOf(to) >= MAX_CONCURRENT_MOVES)
@@ -197,15 +189,9 @@ function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): vo
     active.push(move)
     const stamp = infoOf(n, move)?.stamp
     ctx.send(from, { kind: 'copy', block, to, ...(stamp === undefined ? {} : { stamp }), moves: true })
-    // Narrate only the first move in detail. The others appear in the list of moves.
-    if (others++ > 0) continue
-    ctx.explain?.({
-      line: 'balance.copy',
-      value: `${block} to ${to}`,
-      sends: say`moves ${block} from ${nodeInSentence(from)} (${formatDiskUsage(move.reason.sourceUse)} full) to ${nodeInSentence(to)} (${formatDiskUsage(move.reason.targetUse)} full)`,
-    })
+    if (started++ === 0) ctx.note?.({ kind: 'blockMoveStarted', block, from, to, ...move.reason })
   }
-  if (others > 1) ctx.explain?.({ sends: say`starts ${formatCount(others - 1, 'more move')}` })
+  if (started > 1) ctx.note?.({ kind: 'moreMovesStarted', count: started - 1 })
 }
 
 const infoOf = (n: NamenodeState, { block }: BlockMove) => findBlockById(n, block)?.info
@@ -229,12 +215,7 @@ export function completeBlockMove(n: NamenodeState, block: BlockId, from: Addres
   if (move.phase === 'done') {
     setReplicasOfBlock(n, block, others)
     ctx.send(move.from, { kind: 'discard', blocks: [block], ...versionsOfBlocksToDelete([block], () => info?.stamp) })
-    ctx.explain?.({
-      line: 'balance.delete',
-      value: move.from,
-      says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`has moved ${block} to ${move.to}`)}`,
-      sends: say`tells ${nodeInSentence(move.from)} to delete ${block}`,
-    })
+    ctx.note?.({ kind: 'blockMoved', block, from: move.from, to: move.to })
   }
   continueBalancing(n, b, ctx)
   return true
@@ -272,12 +253,7 @@ function end(b: BalancerRun, outcome: BalancerOutcome, ctx: MapReduceContext): v
     .filter(({ phase }) => phase === 'done')
     .map((move) => ({ block: move.block, from: move.from, to: move.to, why: formatBlockMoveReason(move) }))
   ctx.reply(b.operation, { rounds: b.round, moves, why })
-  ctx.announce?.({
-    line: 'balance.end',
-    value: formatCount(moves.length, 'move'),
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('stops rebalancing')}: ${why}`,
-    milestone: moves.length > 0 ? mapReduceMilestones.balanced() : mapReduceMilestones.nothingToBalance(),
-  })
+  ctx.note?.({ kind: 'balancerEnded', outcome: { ...outcome }, moveCount: moves.length })
 }
 
 /** Ends the balancer run after the namenode has crashed. */

@@ -1,10 +1,7 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
-import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
-import type { HdfsMessage } from '../messages.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '../state.ts'
-import { REPLICA_DELETION_REASON_TEXTS } from '../text/reasonTexts.ts'
 import { completeHdfsFiles, hasBlockWhere } from './blockIndex.ts'
 import {
   blockLeaseHolder,
@@ -16,8 +13,7 @@ import {
 import { chooseSurplusReplicas, datanodeFreeBytes } from './replicaPlacement.ts'
 import { rememberReplicasOfOpenFiles } from './writeLeases.ts'
 
-type Report = Required<Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'blocks'>> &
-  Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'grown'>
+type Report = Required<Pick<HdfsMessageOf<'heartbeat'>, 'blocks'>> & Pick<HdfsMessageOf<'heartbeat'>, 'grown'>
 
 /**
  * Processes the block report in a datanode's heartbeat. Tells the datanode to delete stale replicas, surplus replicas,
@@ -66,33 +62,7 @@ export function processBlockReport(
     blocks: discarded,
     ...versionsOfBlocksToDelete(discarded, (id) => grown[id]?.stamp),
   })
-  if (garbage.length > 0) {
-    ctx.explain?.({
-      line: 'report.garbage',
-      value: garbage.join(', '),
-      says: say`The ${nodeInSentence(ctx.self)} finds that ${formatTruncatedList(garbage)} on ${nodeInSentence(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
-    })
-  }
-  if (stale.length > 0) {
-    ctx.explain?.({
-      line: 'report.stale',
-      value: stale.join(', '),
-      says: say`The ${nodeInSentence(ctx.self)} finds that ${nodeInSentence(from)} has an outdated replica of ${formatTruncatedList(stale)}`,
-    })
-  }
-  for (const [block, reason] of ctx.explain === undefined ? [] : surplus) {
-    const sameReason = [...surplus.keys()].filter((other) => surplus.get(other) === reason)
-    ctx.explain?.({
-      line: 'report.surplus',
-      value: block,
-      ...(block === sameReason[0] && {
-        says: say`The ${nodeInSentence(ctx.self)} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${nodeInSentence(from)}, ${REPLICA_DELETION_REASON_TEXTS[reason]}`,
-      }),
-    })
-  }
-  ctx.explain?.({
-    sends: say`tells ${nodeInSentence(from)} to ${changedValueInSentence(`delete ${discarded.length === 1 ? 'that replica' : 'those replicas'}`)}`,
-  })
+  ctx.note?.({ kind: 'replicasRejected', datanode: from, garbage, stale, surplus: [...surplus] })
   return true
 }
 

@@ -1,19 +1,8 @@
-import {
-  type Address,
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../../engine/kernel/role.ts'
-import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
+import type { Address } from '../../../engine/kernel/role.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../../mapreduce/settings.ts'
-import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
-import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
-import type { HdfsMessage } from '../messages.ts'
+import type { HdfsFailure } from '../failures.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { NamenodeState } from '../state.ts'
-import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
-import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
-import { formatPlacementReason } from '../text/reasonTexts.ts'
 import { grantPrimaryLease, leaseDurationInTicks, onLeaseGivenBack, onPrimaryLookupRequest } from './appendLeases.ts'
 import { abortBalancer, expireBlockMoves, startBalancer } from './balancer.ts'
 import { freezeBlockInfo, liveDatanodesOfBlock } from './blockMetadata.ts'
@@ -32,13 +21,10 @@ import {
   deleteOpenFile,
   expireWriteLeases,
   findLeasedFile,
-  grantWriteLease,
   isWriterIdOfUser,
   leaseRevocationReason,
   rememberWritePipeline,
 } from './writeLeases.ts'
-
-type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** The namenode. It manages file names, blocks and replica locations. File data never passes through it (H2). */
 export function namenodeRole(settings: MapReduceSettings): MapReduceRole<NamenodeState> {
@@ -83,7 +69,7 @@ export function namenodeRole(settings: MapReduceSettings): MapReduceRole<Namenod
 
 function allocate(
   n: NamenodeState,
-  message: Received<'allocate'>,
+  message: HdfsMessageOf<'allocate'>,
   from: Address,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -91,13 +77,13 @@ function allocate(
   const { blockBytes, isHdfsOnly } = settings
   const { writer, file, index, excluded, bytes = blockBytes } = message
   const refusal = isWriterIdOfUser(writer) ? allocationRefusalReason(n, message) : undefined
-  if (refusal !== undefined) return refuse(writer, refusal, 'allocate.refuse', from, ctx)
+  if (refusal !== undefined) return refuse(writer, refusal, 'allocate', from, ctx)
   let open = n.open[writer]
-  const isCreated = open?.file !== file && isWriterIdOfUser(writer)
+  const isFileCreated = open?.file !== file && isWriterIdOfUser(writer)
   if (open?.file !== file) {
     open = { file, blocks: [] }
     n.open[writer] = open
-    if (isWriterIdOfUser(writer)) grantWriteLease(open, from, ctx)
+    if (isFileCreated) open.lease = { holder: from, blocks: [] }
   }
   if (settings.keepsBlocks || open.lease !== undefined)
     open.until = n.tick + leaseDurationInTicks(settings, settings.replyTimeout(bytes, n.replication + 1))
@@ -110,54 +96,30 @@ function allocate(
   const placements = chooseReplicaTargets(n, { source: from, has: [], count: n.replication, bytes, excluded })
   const pipeline = placements.map(({ datanode }) => datanode)
   if (open.lease !== undefined) rememberWritePipeline(open.lease, index, bytes, pipeline, message.isLarge)
-  // In a scenario with a MapReduce job, the narration is about the job, so it does not say why each datanode was
-  // chosen.
-  const targets = isHdfsOnly
-    ? placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
-    : pipeline
-  const placement =
-    pipeline.length === 0
-      ? say`finds no datanode that can store ${block}`
-      : say`${changedValueInSentence(`places ${block}`)} on ${formatTruncatedList(targets)}`
   ctx.send(from, { kind: 'allocated', writer, file, index, block, pipeline })
-  ctx.explain?.({ line: 'allocate.choose', value: pipeline.join(', ') || 'none' })
-  ctx.explain?.({
-    line: 'allocate.return',
-    value: block,
-    // If the file was just created, `grantWriteLease` has already begun the sentence with "The namenode". Only the rest
-    // is added here.
-    ...(isCreated
-      ? { sends: placement }
-      : {
-          says: say`The ${nodeInSentence(ctx.self)} ${placement}`,
-          sends: say`replies to ${nodeAsSentenceObject(from)}`,
-        }),
-  })
+  ctx.note?.({ kind: 'blockAllocated', client: from, file, block, placements, isFileCreated, isHdfsOnly })
 }
 
-function refuse(writer: string, why: HdfsFailure, line: string, to: Address, ctx: MapReduceContext): void {
-  ctx.send(to, { kind: 'refused', writer, why })
-  ctx.explain?.({
-    line,
-    outcome: true,
-    says: say`The ${nodeInSentence(ctx.self)} refuses the write, because ${formatHdfsFailure(why)}`,
-    sends: say`returns an error to ${nodeAsSentenceObject(to)}`,
-  })
+function refuse(
+  writer: string,
+  why: HdfsFailure,
+  request: 'allocate' | 'complete',
+  client: Address,
+  ctx: MapReduceContext,
+): void {
+  ctx.send(client, { kind: 'refused', writer, why })
+  ctx.note?.({ kind: 'writeRefused', client, request, why })
 }
 
-function complete(n: NamenodeState, message: Received<'complete'>, from: Address, ctx: MapReduceContext): void {
+function complete(n: NamenodeState, message: HdfsMessageOf<'complete'>, from: Address, ctx: MapReduceContext): void {
   const { writer, file, blocks } = message
   const revocation = leaseRevocationReason(n, writer, file)
-  if (revocation !== undefined) return refuse(writer, revocation, 'complete.refuse', from, ctx)
+  if (revocation !== undefined) return refuse(writer, revocation, 'complete', from, ctx)
   const allocated = n.open[writer]?.blocks ?? []
   const isFirst = !Object.hasOwn(n.files, file)
   if (isBlockMaintenanceActive(n) && isFirst && blocks.some(({ id }) => !allocated.includes(id))) {
     ctx.send(from, { kind: 'completed', writer, file, late: true })
-    ctx.explain?.({
-      line: 'complete.keep',
-      says: say`The ${nodeInSentence(ctx.self)} cannot close ${file}: the writer took too long, so its blocks were discarded`,
-      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
-    })
+    ctx.note?.({ kind: 'closeCameTooLate', client: from, file })
     return
   }
   // If several reduce attempts write the same file, the first one wins, and the others get no error. Only a user is
@@ -166,19 +128,12 @@ function complete(n: NamenodeState, message: Received<'complete'>, from: Address
   if (isFirst) n.files[file] = Object.freeze(blocks.map(freezeBlockInfo))
   delete n.open[writer]
   ctx.send(from, { kind: 'completed', writer, file, ...(isTaken ? { taken: true } : {}) })
-  ctx.explain?.({
-    line: 'complete.keep',
-    value: isFirst ? file : `${file} exists`,
-    says: isFirst
-      ? say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`closes ${file}`)} and records its blocks in the metadata`
-      : say`The ${nodeInSentence(ctx.self)} has already closed ${file}, so it leaves the file unchanged`,
-    sends: say`replies to ${nodeAsSentenceObject(from)}`,
-  })
+  ctx.note?.({ kind: 'fileClosed', client: from, file, isFirst })
 }
 
 function locate(
   n: NamenodeState,
-  message: Received<'locate'>,
+  message: HdfsMessageOf<'locate'>,
   from: Address,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -200,18 +155,7 @@ function locate(
     ...(open === undefined ? {} : { isOpen: true as const }),
   }
   ctx.send(from, { kind: 'located', reader, index, block, bytes, locations, ...flags })
-  ctx.explain?.({
-    line: 'locate.return',
-    value: block === null ? 'no such block' : `${block} on ${locations.join(', ') || 'none'}`,
-    says:
-      block === null
-        ? say`The ${nodeInSentence(ctx.self)} finds no ${isGone ? 'file named' : `${formatBlockPositionInFile(index)} in`} ${file}`
-        : say`The ${nodeInSentence(ctx.self)} looks up the ${formatBlockPositionInFile(index)} of ${file} in its metadata`,
-    sends:
-      block === null
-        ? say`tells ${nodeAsSentenceObject(from)} that the ${isGone ? 'file' : 'block'} does not exist`
-        : say`replies with the block ID and locations: ${messageInSentence(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
-  })
+  ctx.note?.({ kind: 'blockLocated', client: from, file, index, block, locations, isGone })
 }
 
 /** Returns a predicate for whether a datanode is in the same rack as `from`. */
@@ -229,29 +173,16 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
       }))
     : null
   ctx.send(from, { kind: 'blocks', files: blocks })
-  const count = blocks?.reduce((sum, file) => sum + file.blocks.length, 0) ?? 0
-  ctx.explain?.({
-    line: 'locate.return',
-    value: known ? `${count} blocks` : 'no such file',
-    says: say`The ${nodeInSentence(ctx.self)} looks up the job’s input and finds ${count === 1 ? '1 block' : `${count} blocks`}`,
-    sends: say`sends the block locations to ${nodeAsSentenceObject(from)}`,
-  })
+  ctx.note?.({ kind: 'inputListed', client: from, files: blocks })
 }
 
 /** Removes the file name immediately. The blocks are garbage-collected when their datanodes report them. */
-function deleteFile(n: NamenodeState, message: Received<'delete'>, from: Address, ctx: MapReduceContext): void {
+function deleteFile(n: NamenodeState, message: HdfsMessageOf<'delete'>, from: Address, ctx: MapReduceContext): void {
   const { user, file } = message
   const isKnown = deleteOpenFile(n, file) || Object.hasOwn(n.files, file)
   delete n.files[file]
   ctx.send(from, { kind: 'deleted', user, file })
-  ctx.explain?.({
-    line: 'delete.name',
-    value: isKnown ? file : 'no such file',
-    says: isKnown
-      ? say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
-      : say`The ${nodeInSentence(ctx.self)} cannot find ${file} in its namespace`,
-    sends: say`replies to ${nodeAsSentenceObject(from)}`,
-  })
+  ctx.note?.({ kind: 'fileDeleted', client: from, file, isKnown })
 }
 
 function startClock(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
@@ -275,15 +206,13 @@ function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: Ma
     if (open.until !== undefined) open.until = Math.max(open.until, n.tick + leaseDurationInTicks(settings))
   }
   startClock(n, settings, ctx)
-  ctx.explain?.({
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
-  })
+  ctx.note?.({ kind: 'maintenanceStarted' })
 }
 
 /** Handles a datanode's heartbeat, and starts the namenode's clock if it is stopped. */
 function onHeartbeat(
   n: NamenodeState,
-  { blocks, grown }: Received<'heartbeat'>,
+  { blocks, grown }: HdfsMessageOf<'heartbeat'>,
   from: string,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -294,22 +223,11 @@ function onHeartbeat(
   startClock(n, settings, ctx)
   const isBack = !datanode.alive
   datanode.alive = true
-  if (isBack) {
-    ctx.announce?.({
-      ...(isBlockMaintenanceActive(n) ? { milestone: mapReduceMilestones.markAlive(from) } : {}),
-      line: 'watch.back',
-      value: from,
-      says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`marks datanode ${from} alive`)} again`,
-    })
-  }
+  if (isBack) ctx.note?.({ kind: 'datanodeMarkedAlive', datanode: from, isMaintaining: isBlockMaintenanceActive(n) })
   const hasDiscarded =
     blocks !== undefined && processBlockReport(n, from, { blocks, grown }, targetReplicaCount(n), ctx)
   if (isBack) return updateUnderReplicatedBlocks(n, settings)
-  if (hasDiscarded) return
-  ctx.announce?.({
-    routine: true,
-    says: say`The ${nodeInSentence(ctx.self)} receives a heartbeat from datanode ${nodeInSentence(from)}`,
-  })
+  if (!hasDiscarded) ctx.note?.({ kind: 'datanodeHeartbeatReceived', datanode: from })
 }
 
 /** Runs once per tick: marks silent datanodes dead, then re-replicates blocks and expires leases. */
@@ -322,32 +240,17 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
     // During a job, datanodes send heartbeats only when the master pings them. If all are silent, the pings have
     // probably stopped, so no datanode is marked dead.
     n.ticking = false
-    ctx.announce?.({
-      routine: true,
-      says: say`The ${nodeInSentence(ctx.self)} receives no heartbeats at all, so it stops checking the datanodes for now`,
-    })
+    ctx.note?.({ kind: 'datanodeChecksPaused' })
     return
   }
   ctx.setTimer({ kind: 'datanodeTick' }, settings.heartbeat_us, 'background')
   const silent = names.filter((name) => n.datanodes[name]?.alive && missedHeartbeatsOf(name) >= settings.patience)
   for (const name of silent) (n.datanodes[name] as { alive: boolean }).alive = false
-  const orders = reReplicateBlocks(n, settings, ctx)
+  const repairs = reReplicateBlocks(n, settings, ctx)
   expireBlockMoves(n, settings, ctx)
-  const abandoned = isBlockMaintenanceActive(n) ? expireWriteLeases(n, ctx) : 0
-  if (silent.length === 0) {
-    if (orders > 0) ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} finds that replicas are missing` })
-    if (orders + abandoned > 0) return
-    ctx.announce?.({
-      routine: true,
-      says: say`The ${nodeInSentence(ctx.self)} checks the heartbeats and detects no new failure`,
-    })
-    return
-  }
-  ctx.announce?.({
-    ...(isBlockMaintenanceActive(n) ? { milestone: mapReduceMilestones.markDead(...silent) } : {}),
-    line: 'watch.lost',
-    value: silent.join(', '),
-    outcome: true,
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`marks ${formatTruncatedList(silent)} dead`)} after missed heartbeats`,
-  })
+  const isMaintaining = isBlockMaintenanceActive(n)
+  const expired = isMaintaining ? expireWriteLeases(n, ctx) : 0
+  if (silent.length > 0) ctx.note?.({ kind: 'datanodesMarkedDead', datanodes: silent, isMaintaining })
+  else if (repairs > 0) ctx.note?.({ kind: 'replicasMissing' })
+  else if (expired === 0) ctx.note?.({ kind: 'datanodesChecked' })
 }

@@ -1,10 +1,8 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import { MAPREDUCE_LIMITS } from '../../mapreduce/config.ts'
-import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
-import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
-import type { HdfsMessage } from '../messages.ts'
+import type { ReplicaTransfer } from '../facts.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, UnderReplicatedBlock } from '../state.ts'
 import { completeBlockMove } from './balancer.ts'
 import { filesWithBlockWhere, findBlockById } from './blockIndex.ts'
@@ -125,11 +123,10 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
   // If one block finds no source or no target, neither does the next block with the same replicas and size.
   const blockedSizes = new Map<readonly string[], number>()
   const live = Object.values(n.datanodes).filter(({ alive }) => alive).length
-  let transfers = 0
-  let first: { lack: (typeof n.lacking)[number]; from: string; to: string } | undefined
+  const transfers: ReplicaTransfer[] = []
   const revoked: { block: BlockId; primary: string }[] = []
   for (const [i, lack] of n.lacking.entries()) {
-    if (transfers === MAX_TRANSFERS_PER_DATANODE * live) break
+    if (transfers.length === MAX_TRANSFERS_PER_DATANODE * live) break
     if (lack.copy !== null || lack.queue === 4) continue
     const primary = blockLeaseHolder(n, lack.block)
     if (primary !== undefined) {
@@ -155,48 +152,24 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
     n.lacking[i] = { ...lack, copy: { from, to, reason, tick: n.tick } }
     const stamp = info.stamp === undefined ? {} : { stamp: info.stamp }
     ctx.send(from, { kind: 'copy', block: lack.block, to, ...stamp })
-    // Narrate only the first transfer in detail. The others appear in the list of under-replicated blocks.
-    if (transfers++ > 0) continue
-    ctx.explain?.({ line: 'repair.copy', value: `${lack.block} to ${to}` })
-    first = { lack, from, to }
+    transfers.push({ block: lack.block, from, to, live: lack.live, wanted: lack.wanted })
   }
-  if (first !== undefined) {
-    const { lack, from, to } = first
-    const block = `${lack.block} (${lack.live} of ${lack.wanted} replicas left)`
-    ctx.explain?.({
-      sends:
-        transfers === 1
-          ? say`re-replicates ${block} from ${nodeInSentence(from)} to ${nodeInSentence(to)}`
-          : say`re-replicates ${transfers} blocks, starting with ${block}`,
-    })
-  }
+  if (transfers.length > 0) ctx.note?.({ kind: 'reReplicationStarted', transfers })
   for (const { block, primary } of revoked) ctx.send(primary, { kind: 'revoke', block })
-  if (revoked.length > 0) {
-    const blocks = formatTruncatedList(revoked.map(({ block }) => block))
-    ctx.explain?.({
-      line: 'repair.lease',
-      value: blocks,
-      sends: say`revokes the lease on ${blocks}, so that no append is missed during re-replication`,
-    })
-  }
-  return transfers + revoked.length
+  if (revoked.length > 0) ctx.note?.({ kind: 'leasesRevoked', blocks: revoked.map(({ block }) => block) })
+  return transfers.length + revoked.length
 }
 
 /** Handles a datanode's report that it has stored a new replica. */
 export function onReplicaReceived(
   n: NamenodeState,
-  { block, stamp = 0 }: Extract<HdfsMessage, { kind: 'received' }>,
+  { block, stamp = 0 }: HdfsMessageOf<'received'>,
   from: string,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const info = findBlockById(n, block)?.info
-  if (stamp < (info?.stamp ?? 0)) {
-    ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} ignores the new replica on ${nodeInSentence(from)}, because a record was appended to ${block} during the transfer`,
-    })
-    return
-  }
+  if (stamp < (info?.stamp ?? 0)) return ctx.note?.({ kind: 'outdatedCopyIgnored', block, datanode: from })
   if (info !== undefined && !info.replicas.includes(from)) setReplicasOfBlock(n, block, [...info.replicas, from])
   if (completeBlockMove(n, block, from, ctx)) return
   const updated = findBlockById(n, block)?.info
@@ -209,15 +182,9 @@ export function onReplicaReceived(
   ) {
     updateEntryOfBlock(n, n.lacking, updated)
   } else updateUnderReplicatedBlocks(n, settings)
+  if (n.lacking?.length === 0) return ctx.note?.({ kind: 'fullyReplicated', block, datanode: from })
   const lack = n.lacking?.find((item) => item.block === block)
-  const says = say`The ${nodeInSentence(ctx.self)} records ${changedValueInSentence(`the new replica of ${block} on ${from}`)}`
-  if (n.lacking?.length === 0)
-    ctx.announce?.({
-      line: 'received.note',
-      says: say`${says}. Every block is fully replicated again`,
-      milestone: mapReduceMilestones.fullyReplicated(),
-    })
-  else ctx.explain?.({ line: 'received.note', value: lack ? `${lack.live} of ${lack.wanted}` : 'complete', says })
+  ctx.note?.({ kind: 'replicaRecorded', block, datanode: from, live: lack?.live, wanted: lack?.wanted })
 }
 
 /**

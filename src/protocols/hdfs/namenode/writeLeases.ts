@@ -2,18 +2,13 @@
 // (Shvachko et al., MSST 2010, section III.A). Only users' writes have leases. A job writes temporary files, which get
 // their names when they are complete.
 
-import { type Address, changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsFailure } from '../failures.ts'
-import { formatFileSize } from '../fileData.ts'
-import type { HdfsMessage } from '../messages.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, BlockInfo, HdfsFileBeingWritten, NamenodeState, WriteLease } from '../state.ts'
-import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 import { freezeBlockInfo } from './blockMetadata.ts'
 
-type Allocate = Extract<HdfsMessage, { kind: 'allocate' }>
+type Allocate = HdfsMessageOf<'allocate'>
 type LeasedFile = HdfsFileBeingWritten & { lease: WriteLease }
 
 /** Returns the writer id for a user's write operation. */
@@ -50,15 +45,6 @@ export function allocationRefusalReason(n: NamenodeState, { writer, file, index 
   // Only the request for the first block creates a file. A request for a later block of an unknown file must be a
   // delayed duplicate.
   return index > 0 ? { kind: 'noSuchFile', file } : undefined
-}
-
-export function grantWriteLease(open: HdfsFileBeingWritten, holder: Address, ctx: MapReduceContext): void {
-  open.lease = { holder, blocks: [] }
-  ctx.explain?.({
-    line: 'allocate.lease',
-    value: `${holder}`,
-    says: say`The ${nodeInSentence(ctx.self)} creates ${open.file} and ${changedValueInSentence('grants the writer a lease')}`,
-  })
 }
 
 /**
@@ -130,14 +116,7 @@ export function expireWriteLeases(n: NamenodeState, ctx: MapReduceContext): numb
   for (const [writer, { file, blocks, lease }] of expired) {
     // A job may have completed a file of the same name meanwhile.
     if (lease !== undefined && !Object.hasOwn(n.files, file)) recoverLease(n, writer, { file, blocks, lease }, ctx)
-    else {
-      ctx.announce?.({
-        line: 'expire.writer',
-        value: writer,
-        outcome: true,
-        says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`discards ${blocks.join(', ')}`)}, because the writer never closed ${file}`,
-      })
-    }
+    else ctx.note?.({ kind: 'abandonedFileDiscarded', writer, file, blocks: [...blocks] })
     delete n.open[writer]
   }
   return expired.length
@@ -149,12 +128,5 @@ function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: M
   n.files[open.file] = Object.freeze(blocks)
   n.revokedLeases ??= {}
   n.revokedLeases[writer] = { cause: 'expired', bytes }
-  const stored = formatCount(blocks.length, 'stored block')
-  ctx.explain?.({ line: 'expire.writer', value: open.file, outcome: true })
-  ctx.announce?.({
-    line: 'expire.close',
-    value: formatCount(blocks.length, 'block'),
-    says: say`The lease of ${nodeAsSentenceObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeInSentence(ctx.self)} ${changedValueInSentence(`closes the file with its ${stored}`)} (${formatFileSize(bytes)})`,
-    milestone: mapReduceMilestones.leaseRecovered(open.file),
-  })
+  ctx.note?.({ kind: 'leaseRecovered', file: open.file, holder: open.lease.holder, blockCount: blocks.length, bytes })
 }

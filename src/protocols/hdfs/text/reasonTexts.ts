@@ -1,5 +1,5 @@
 import { formatHdfsFailure } from '../failures.ts'
-import type { BalancerOutcome, BlockMove, PlacementReason, ReplicaDeletionReason } from '../state.ts'
+import type { BalancerOutcome, BlockMove, PlacementReason } from '../state.ts'
 
 export const formatDiskUsage = (fraction: number) => `${Math.round(fraction * 100)}%`
 
@@ -19,13 +19,6 @@ export function formatPlacementReason(reason: PlacementReason): string {
     case 'fallback':
       return 'has free space'
   }
-}
-
-/** Phrases that follow the name of the datanode that deletes its replica. */
-export const REPLICA_DELETION_REASON_TEXTS: Readonly<Record<ReplicaDeletionReason, string>> = {
-  overdue: 'whose heartbeat is overdue',
-  leastFreeSpace: 'which has the least free space',
-  tie: 'chosen from several equally suitable datanodes',
 }
 
 export function formatBlockMoveReason({ from, to, reason }: BlockMove): string {

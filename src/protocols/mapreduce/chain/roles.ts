@@ -45,6 +45,8 @@ function taggingContext(ctx: MapReduceContext, tag: ChainTag | undefined): MapRe
     begin: ctx.begin.bind(ctx),
     reply: ctx.reply.bind(ctx),
     stop: ctx.stop.bind(ctx),
+    note: ctx.note?.bind(ctx),
+    noteDetail: ctx.noteDetail?.bind(ctx),
     explain: ctx.explain?.bind(ctx),
     announce: ctx.announce?.bind(ctx),
     send: (to, message) =>

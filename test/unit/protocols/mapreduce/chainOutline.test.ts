@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { outlineChainedJobs } from '../../../../src/protocols/mapreduce/chain/keySteps.ts'
+import { outlineChainedJobs } from '../../../../src/narration/mapreduce/chainKeySteps.ts'
 
 const KINDS = ['mapsDone', 'shuffleDone', 'reduceDone', 'chainedJobDone']
 const milestonesOf = (jobs: number) =>

@@ -1,9 +1,9 @@
-import { nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
-import type { StuckWork } from '../../../engine/run/protocol.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
-import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
-import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
+import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'
+import type { MapReduceCluster } from '../../protocols/mapreduce/cluster.ts'
+import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 
 /** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
 export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluster): StuckWork[] {

@@ -1,5 +1,5 @@
-import type { RecordedMilestone } from '../../../engine/record/recording.ts'
-import type { LabeledStep } from '../../../engine/run/protocol.ts'
+import type { RecordedMilestone } from '../../engine/record/recording.ts'
+import type { LabeledStep } from '../../engine/run/protocol.ts'
 
 /** More key steps than this leave no space for their labels on the timeline. */
 const MAX_KEY_STEPS = 8

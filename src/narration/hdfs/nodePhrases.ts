@@ -1,5 +1,5 @@
-import { type Address, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../mapreduce/state.ts'
+import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../protocols/mapreduce/state.ts'
 
 const isRoleName = (address: Address) =>
   address === MAPREDUCE_CLIENT || address === MAPREDUCE_MASTER || address === NAMENODE

@@ -1,0 +1,38 @@
+import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import type { HdfsFact } from '../../protocols/hdfs/facts.ts'
+import type { FactMarks } from '../narrateFacts.ts'
+
+const milestones = defineMilestones({
+  fileWritten: (file: string) => `${file} written`,
+  leaseRecovered: (file: string) => `Lease on ${file} expired`,
+  recordAppended: (file: string) => `Appended to ${file}`,
+  markDead: (...datanodes: string[]) => `${datanodes.join(', ')} marked dead`,
+  markAlive: (datanode: string) => `${datanode} marked alive`,
+  fullyReplicated: () => 'Fully replicated',
+  balanced: () => 'Balanced',
+  nothingToBalance: () => 'Already balanced',
+})
+
+const routine = () => 'routine' as const
+
+export const hdfsMarks: FactMarks<HdfsFact> = {
+  fileWritten: ({ file }) => milestones.fileWritten(file),
+  leaseRecovered: ({ file }) => milestones.leaseRecovered(file),
+  recordAppended: ({ file }) => milestones.recordAppended(file),
+  datanodesMarkedDead: ({ datanodes, isMaintaining }) =>
+    isMaintaining ? milestones.markDead(...datanodes) : undefined,
+  datanodeMarkedAlive: ({ datanode, isMaintaining }) => (isMaintaining ? milestones.markAlive(datanode) : undefined),
+  fullyReplicated: () => milestones.fullyReplicated(),
+  balancerEnded: ({ moveCount }) => (moveCount > 0 ? milestones.balanced() : milestones.nothingToBalance()),
+
+  datanodeHeartbeatSent: routine,
+  datanodeHeartbeatReceived: routine,
+  datanodesChecked: routine,
+  datanodeChecksPaused: routine,
+  duplicateBlockIgnored: routine,
+  pipelineAnswered: routine,
+  duplicateAppendIgnored: routine,
+  bufferingConfirmed: routine,
+  secondaryConfirmed: routine,
+  leaseNotReturned: routine,
+}

@@ -1,0 +1,287 @@
+import {
+  type Address,
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../engine/kernel/role.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { PRIMARY_LEASE_DURATION_s } from '../../protocols/hdfs/datanode/recordAppend.ts'
+import type { NamenodeFact, ReplicaTransfer } from '../../protocols/hdfs/facts.ts'
+import { formatHdfsFailure } from '../../protocols/hdfs/failures.ts'
+import { formatFileSize } from '../../protocols/hdfs/fileData.ts'
+import type { BlockId, ReplicaDeletionReason } from '../../protocols/hdfs/state.ts'
+import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'
+import { formatBalancerOutcome, formatDiskUsage, formatPlacementReason } from '../../protocols/hdfs/text/reasonTexts.ts'
+import { NAMENODE } from '../../protocols/mapreduce/state.ts'
+import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
+import type { FactSentences } from '../narrateFacts.ts'
+import { nodeAsSentenceObject } from './nodePhrases.ts'
+
+const namenode = nodeInSentence(NAMENODE)
+const repliesTo = (client: Address) => say`replies to ${nodeAsSentenceObject(client)}`
+const returnsErrorTo = (client: Address) => say`returns an error to ${nodeAsSentenceObject(client)}`
+const recordsReplica = (block: BlockId, datanode: string) =>
+  say`The ${namenode} records ${changedValueInSentence(`the new replica of ${block} on ${datanode}`)}`
+
+/** Phrases that follow the name of the datanode that deletes its replica. */
+const DELETION_REASONS: Readonly<Record<ReplicaDeletionReason, string>> = {
+  overdue: 'whose heartbeat is overdue',
+  leastFreeSpace: 'which has the least free space',
+  tie: 'chosen from several equally suitable datanodes',
+}
+
+export const namenodeSentences: FactSentences<NamenodeFact> = {
+  blockAllocated({ client, file, block, placements, isFileCreated, isHdfsOnly }) {
+    const pipeline = placements.map(({ datanode }) => datanode)
+    // In a scenario with a MapReduce job, the narration is about the job, so it omits why each datanode was chosen.
+    const targets = isHdfsOnly
+      ? placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
+      : pipeline
+    const placement =
+      pipeline.length === 0
+        ? say`finds no datanode that can store ${block}`
+        : say`${changedValueInSentence(`places ${block}`)} on ${formatTruncatedList(targets)}`
+    const choice = { line: 'allocate.choose', value: pipeline.join(', ') || 'none' }
+    const reply = { line: 'allocate.return', value: block }
+    if (!isFileCreated) return [choice, { ...reply, says: say`The ${namenode} ${placement}`, sends: repliesTo(client) }]
+    const says = say`The ${namenode} creates ${file} and ${changedValueInSentence('grants the writer a lease')}`
+    return [{ line: 'allocate.lease', value: `${client}`, says }, choice, { ...reply, sends: placement }]
+  },
+  writeRefused: ({ client, request, why }) => ({
+    line: request === 'allocate' ? 'allocate.refuse' : 'complete.refuse',
+    outcome: true,
+    says: say`The ${namenode} refuses the write, because ${formatHdfsFailure(why)}`,
+    sends: returnsErrorTo(client),
+  }),
+  closeCameTooLate: ({ client, file }) => ({
+    line: 'complete.keep',
+    says: say`The ${namenode} cannot close ${file}: the writer took too long, so its blocks were discarded`,
+    sends: returnsErrorTo(client),
+  }),
+  fileClosed: ({ client, file, isFirst }) => ({
+    line: 'complete.keep',
+    value: isFirst ? file : `${file} exists`,
+    says: isFirst
+      ? say`The ${namenode} ${changedValueInSentence(`closes ${file}`)} and records its blocks in the metadata`
+      : say`The ${namenode} has already closed ${file}, so it leaves the file unchanged`,
+    sends: repliesTo(client),
+  }),
+  blockLocated: ({ client, file, index, block, locations, isGone }) =>
+    block === null
+      ? {
+          line: 'locate.return',
+          value: 'no such block',
+          says: say`The ${namenode} finds no ${isGone ? 'file named' : `${formatBlockPositionInFile(index)} in`} ${file}`,
+          sends: say`tells ${nodeAsSentenceObject(client)} that the ${isGone ? 'file' : 'block'} does not exist`,
+        }
+      : {
+          line: 'locate.return',
+          value: `${block} on ${locations.join(', ') || 'none'}`,
+          says: say`The ${namenode} looks up the ${formatBlockPositionInFile(index)} of ${file} in its metadata`,
+          sends: say`replies with the block ID and locations: ${messageInSentence(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
+        },
+  inputListed({ client, files }) {
+    const count = files?.flatMap(({ blocks }) => blocks).length ?? 0
+    return {
+      line: 'locate.return',
+      value: files ? `${count} blocks` : 'no such file',
+      says: say`The ${namenode} looks up the job’s input and finds ${formatCount(count, 'block')}`,
+      sends: say`sends the block locations to ${nodeAsSentenceObject(client)}`,
+    }
+  },
+  fileDeleted: ({ client, file, isKnown }) => ({
+    line: 'delete.name',
+    value: isKnown ? file : 'no such file',
+    says: isKnown
+      ? say`The ${namenode} ${changedValueInSentence(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
+      : say`The ${namenode} cannot find ${file} in its namespace`,
+    sends: repliesTo(client),
+  }),
+  abandonedFileDiscarded: ({ writer, file, blocks }) => ({
+    line: 'expire.writer',
+    value: writer,
+    outcome: true,
+    says: say`The ${namenode} ${changedValueInSentence(`discards ${blocks.join(', ')}`)}, because the writer never closed ${file}`,
+  }),
+  leaseRecovered: ({ file, holder, blockCount, bytes }) => [
+    { line: 'expire.writer', value: file, outcome: true },
+    {
+      line: 'expire.close',
+      value: formatCount(blockCount, 'block'),
+      says: say`The lease of ${nodeAsSentenceObject(holder)} on ${file} has expired, so the ${namenode} ${changedValueInSentence(`closes the file with its ${formatCount(blockCount, 'stored block')}`)} (${formatFileSize(bytes)})`,
+    },
+  ],
+
+  maintenanceStarted: () => ({
+    says: say`The ${namenode} ${changedValueInSentence('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
+  }),
+  datanodeHeartbeatReceived: ({ datanode }) => ({
+    says: say`The ${namenode} receives a heartbeat from datanode ${nodeInSentence(datanode)}`,
+  }),
+  datanodeMarkedAlive: ({ datanode }) => ({
+    line: 'watch.back',
+    value: datanode,
+    says: say`The ${namenode} ${changedValueInSentence(`marks datanode ${datanode} alive`)} again`,
+  }),
+  datanodesMarkedDead: ({ datanodes }) => ({
+    line: 'watch.lost',
+    value: datanodes.join(', '),
+    outcome: true,
+    says: say`The ${namenode} ${changedValueInSentence(`marks ${formatTruncatedList(datanodes)} dead`)} after missed heartbeats`,
+  }),
+  datanodesChecked: () => ({ says: say`The ${namenode} checks the heartbeats and detects no new failure` }),
+  datanodeChecksPaused: () => ({
+    says: say`The ${namenode} receives no heartbeats at all, so it stops checking the datanodes for now`,
+  }),
+  replicasRejected({ datanode, garbage, stale, surplus }) {
+    const holder = nodeInSentence(datanode)
+    const garbageNote = {
+      line: 'report.garbage',
+      value: garbage.join(', '),
+      says: say`The ${namenode} finds that ${formatTruncatedList(garbage)} on ${holder} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
+    }
+    const staleNote = {
+      line: 'report.stale',
+      value: stale.join(', '),
+      says: say`The ${namenode} finds that ${holder} has an outdated replica of ${formatTruncatedList(stale)}`,
+    }
+    const surplusNotes = surplus.map(([block, reason]) => {
+      const sameReason = surplus.flatMap(([other, otherReason]) => (otherReason === reason ? other : []))
+      return {
+        line: 'report.surplus',
+        value: block,
+        ...(block === sameReason[0] && {
+          says: say`The ${namenode} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${holder}, ${DELETION_REASONS[reason]}`,
+        }),
+      }
+    })
+    const replicas = garbage.length + stale.length + surplus.length === 1 ? 'that replica' : 'those replicas'
+    return [
+      ...(garbage.length > 0 ? [garbageNote] : []),
+      ...(stale.length > 0 ? [staleNote] : []),
+      ...surplusNotes,
+      { sends: say`tells ${holder} to ${changedValueInSentence(`delete ${replicas}`)}` },
+    ]
+  },
+
+  replicasMissing: () => ({ says: say`The ${namenode} finds that replicas are missing` }),
+  reReplicationStarted({ transfers }) {
+    // The other transfers appear in the list of under-replicated blocks.
+    const { block, from, to, live, wanted } = transfers[0] as ReplicaTransfer
+    const first = `${block} (${live} of ${wanted} replicas left)`
+    return {
+      line: 'repair.copy',
+      value: `${block} to ${to}`,
+      sends:
+        transfers.length === 1
+          ? say`re-replicates ${first} from ${nodeInSentence(from)} to ${nodeInSentence(to)}`
+          : say`re-replicates ${transfers.length} blocks, starting with ${first}`,
+    }
+  },
+  leasesRevoked: ({ blocks }) => ({
+    line: 'repair.lease',
+    value: formatTruncatedList(blocks),
+    sends: say`revokes the lease on ${formatTruncatedList(blocks)}, so that no append is missed during re-replication`,
+  }),
+  outdatedCopyIgnored: ({ block, datanode }) => ({
+    says: say`The ${namenode} ignores the new replica on ${nodeInSentence(datanode)}, because a record was appended to ${block} during the transfer`,
+  }),
+  replicaRecorded: ({ block, datanode, live, wanted }) => ({
+    line: 'received.note',
+    value: live === undefined ? 'complete' : `${live} of ${wanted}`,
+    says: recordsReplica(block, datanode),
+  }),
+  fullyReplicated: ({ block, datanode }) => ({
+    line: 'received.note',
+    says: say`${recordsReplica(block, datanode)}. Every block is fully replicated again`,
+  }),
+
+  appendToLeasedFile: ({ client, file, leaseHolder }) => ({
+    says: say`The ${namenode} refuses the append, because ${nodeAsSentenceObject(leaseHolder)} holds the lease on ${file}`,
+    sends: returnsErrorTo(client),
+  }),
+  appendToMissingFile: ({ client, file }) => ({
+    says: say`The ${namenode} cannot find ${file} in its namespace`,
+    sends: returnsErrorTo(client),
+  }),
+  firstBlockNotPlaced: ({ client, file }) => ({
+    says: say`The ${namenode} finds no datanode that can store the first block of ${file}`,
+    sends: returnsErrorTo(client),
+  }),
+  lastBlockUnavailable: ({ client, file, block }) => ({
+    says: say`The ${namenode} finds no live replica of ${block}, the last block of ${file}`,
+    sends: returnsErrorTo(client),
+  }),
+  primaryUnavailable: ({ client, block, holder, left_us }) => ({
+    line: 'findPrimary.wait',
+    value: `${holder} is unavailable`,
+    outcome: true,
+    says: say`The ${namenode} must wait until the lease on ${block}, held by ${nodeInSentence(holder)}, expires`,
+    sends: say`tells ${nodeAsSentenceObject(client)} to retry in ${Math.round(left_us / 1e6)} s`,
+  }),
+  primaryLocated: ({ block, primary, isNew, hasLease }) => ({
+    line: 'findPrimary.return',
+    value: `${block}, ${primary}`,
+    ...(!isNew && {
+      says: hasLease
+        ? say`The ${namenode} finds that ${nodeInSentence(primary)} holds the lease on ${block}`
+        : say`The ${namenode} chooses ${nodeInSentence(primary)} as the primary of ${block}`,
+    }),
+    sends: say`replies with the block ID and its primary: ${messageInSentence(`${block}, primary ${primary}`)}`,
+  }),
+  blockAdded: ({ file, block, replicas }) => ({
+    line: 'findPrimary.add',
+    value: block,
+    says: say`The ${namenode} ${changedValueInSentence(`adds ${block} to ${file}`)} and places its replicas on ${formatTruncatedList(replicas)}`,
+  }),
+  replicaBecameStale: ({ block, datanode }) => ({
+    line: 'findPrimary.leave',
+    value: datanode,
+    outcome: true,
+    says: say`Datanode ${datanode} missed a record, so ${changedValueInSentence(`its replica of ${block} is stale`)}`,
+  }),
+  leaseRefused: ({ block, datanode }) => ({
+    says: say`The ${namenode} refuses to grant ${nodeInSentence(datanode)} the lease on ${block}`,
+  }),
+  leaseGranted: ({ block, primary, secondaries }) => ({
+    line: 'lease.grant',
+    value: primary,
+    says: say`The ${namenode} ${changedValueInSentence(`grants ${primary} the lease on ${block}`)} for ${PRIMARY_LEASE_DURATION_s} s`,
+    sends:
+      secondaries.length > 0
+        ? say`replies with the list of secondary replicas: ${formatTruncatedList(secondaries)}`
+        : say`replies that there are no secondary replicas`,
+  }),
+  leaseTakenBack: ({ block }) => ({
+    line: 'lease.back',
+    value: block,
+    says: say`The ${namenode} ${changedValueInSentence(`gets the lease on ${block} back`)}, so it can now re-replicate the block`,
+  }),
+
+  balancerAlreadyRunning: () => ({ says: say`The ${namenode} ignores the request, because it is already rebalancing` }),
+  balancerRoundPlanned: ({ round, moveCount }) => ({
+    line: 'balance.pair',
+    value: `round ${round}`,
+    ...(round === 1 && {
+      says: say`The ${namenode} ${changedValueInSentence('starts rebalancing')}, with ${formatCount(moveCount, 'block')} to move in the first round`,
+    }),
+  }),
+  blockMoveStarted: ({ block, from, to, sourceUse, targetUse }) => ({
+    line: 'balance.copy',
+    value: `${block} to ${to}`,
+    sends: say`moves ${block} from ${nodeInSentence(from)} (${formatDiskUsage(sourceUse)} full) to ${nodeInSentence(to)} (${formatDiskUsage(targetUse)} full)`,
+  }),
+  moreMovesStarted: ({ count }) => ({ sends: say`starts ${formatCount(count, 'more move')}` }),
+  blockMoved: ({ block, from, to }) => ({
+    line: 'balance.delete',
+    value: from,
+    says: say`The ${namenode} ${changedValueInSentence(`has moved ${block} to ${to}`)}`,
+    sends: say`tells ${nodeInSentence(from)} to delete ${block}`,
+  }),
+  balancerEnded: ({ outcome, moveCount }) => ({
+    line: 'balance.end',
+    value: formatCount(moveCount, 'move'),
+    says: say`The ${namenode} ${changedValueInSentence('stops rebalancing')}: ${formatBalancerOutcome(outcome)}`,
+  }),
+}
