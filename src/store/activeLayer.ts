@@ -1,15 +1,15 @@
 import type { ProtocolLayerView } from './layerLens.ts'
 import type { LoadedRun } from './session/openRun.ts'
-import { useSession } from './session/session.ts'
-import { useView } from './view.ts'
+import { mainSession } from './session/session.ts'
+import { mainView } from './view.ts'
 
 /**
  * Returns the run as the user sees it. In a run that combines several systems, the user can open one of them (a layer,
  * such as HDFS). The result then has only that layer's steps, messages and pseudocode.
  */
 export function getVisibleRun(): LoadedRun | undefined {
-  const { opened } = useSession.getState()
-  return opened && (useView.getState().lens?.project(opened) ?? opened)
+  const { opened } = mainSession.getState()
+  return opened && (mainView.getState().lens?.project(opened) ?? opened)
 }
 
 /**
@@ -17,6 +17,6 @@ export function getVisibleRun(): LoadedRun | undefined {
  * selected node, the followed word and the open question, because names differ between layers.
  */
 export function setActiveProtocolLayer(lens: ProtocolLayerView | undefined): void {
-  if (lens !== useView.getState().lens)
-    useView.setState({ lens, selected: undefined, followedWord: undefined, posedQuestion: undefined })
+  if (lens !== mainView.getState().lens)
+    mainView.setState({ lens, selected: undefined, followedWord: undefined, posedQuestion: undefined })
 }

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { PaneId } from './paneId.ts'
-import { useSession } from './session/session.ts'
+import { mainSession } from './session/session.ts'
 
 /** The panel that replaces the whole sidebar, such as "Why?". At most one panel is open. */
 export const useCurrentPanel = create<{ readonly id: PaneId | undefined }>()(() => ({ id: undefined }))
@@ -21,7 +21,7 @@ export function closePanel(): void {
  */
 export function openPanel(id: PaneId, onStepChange: (cursor: number) => void = closePanel): void {
   unsubscribe?.()
-  unsubscribe = useSession.subscribe(({ opened }, { opened: before }) => {
+  unsubscribe = mainSession.subscribe(({ opened }, { opened: before }) => {
     if (opened === undefined || opened.recording !== before?.recording) closePanel()
     else if (opened.cursor !== before.cursor) onStepChange(opened.cursor)
   })

@@ -1,4 +1,4 @@
-import { type Context, use, useSyncExternalStore } from 'react'
+import { useSyncExternalStore } from 'react'
 
 /**
  * The read-only interface of a store. Several runs can be open at once, so each run passes its own stores to its
@@ -9,12 +9,11 @@ export interface ReadableRunStore<State> {
   subscribe(onChange: () => void): () => void
 }
 
-/** Selects a value from the store of the run that the component belongs to. */
+/** Selects a value from `store`, and renders the component again when that value changes. */
 export function useRunStore<State, Selected>(
-  StoreContext: Context<ReadableRunStore<State>>,
+  store: ReadableRunStore<State>,
   select: (state: State) => Selected,
 ): Selected {
-  const store = use(StoreContext)
   const getSelected = () => select(store.getState())
   return useSyncExternalStore(store.subscribe, getSelected, getSelected)
 }

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { useView } from './view.ts'
+import { mainView } from './view.ts'
 
 /**
  * Whether the run has ended and a summary is available. The sidebar shows the summary; in presenter mode, the user must
@@ -8,8 +8,8 @@ import { useView } from './view.ts'
 export const useRunSummaryAvailability = create<{ readonly isAvailable: boolean }>()(() => ({ isAvailable: false }))
 
 export function canShowSummary(): boolean {
-  const { presenting, pane } = useView.getState()
+  const { presenting, pane } = mainView.getState()
   return useRunSummaryAvailability.getState().isAvailable && presenting && pane !== 'Summary'
 }
 
-export const showSummary = (): void => useView.getState().showPane('Summary')
+export const showSummary = (): void => mainView.getState().showPane('Summary')

@@ -1,4 +1,4 @@
-import { createContext } from 'react'
+import { createContext, use } from 'react'
 import { createStore } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address, Sentence } from '../engine/kernel/role.ts'
@@ -132,8 +132,8 @@ export const mainView = createViewStore()
 
 export const ViewStoreContext = createContext<ReadableRunStore<ViewState>>(mainView)
 
-/** Selects from the view of the run that the component belongs to. `useView.getState()` reads the main run's view. */
-export const useView = Object.assign(
-  <Selected>(select: (view: ViewState) => Selected) => useRunStore(ViewStoreContext, select),
-  mainView,
-)
+/** Returns the view store of the component's run, to read it in an effect or event handler without subscribing. */
+export const useViewStore = () => use(ViewStoreContext)
+
+/** Selects from the view of the run that the component belongs to. */
+export const useView = <Selected>(select: (view: ViewState) => Selected) => useRunStore(useViewStore(), select)

@@ -1,7 +1,7 @@
 import type { FeatureCommand } from '../../features/featureCommand.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { isNavigationPending } from '../routing/pendingNavigation.ts'
 import type { CommandGroup } from './commandGroups.ts'
 
@@ -36,7 +36,7 @@ export function defineCommands(group: CommandGroup, specs: Readonly<Record<strin
  * Returns the run on screen. Returns undefined if another kind of page is shown, such as the home page, or if a
  * navigation is about to replace the run.
  */
-export const getActiveRun = () => (useView.getState().page || isNavigationPending() ? undefined : getVisibleRun())
+export const getActiveRun = () => (mainView.getState().page || isNavigationPending() ? undefined : getVisibleRun())
 
 export const isRunActive = () => getActiveRun() !== undefined
 

@@ -8,9 +8,9 @@ import { isEmbedded } from '../../store/embedded.ts'
 import { applyKeyStepSwitches, findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { entryToRedo, entryToUndo } from '../../store/session/undoHistory.ts'
-import { useView, type ViewState } from '../../store/view.ts'
+import { mainView, type ViewState } from '../../store/view.ts'
 import { redoLastAction, undoLastAction } from '../../ui/timeline/controls/undoRedo.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
@@ -29,9 +29,9 @@ import {
 } from './appCommand.ts'
 import { stepCommands } from './stepCommands.ts'
 
-const view = useView.getState
+const view = mainView.getState
 const camera = useCamera.getState
-const undoHistory = () => useSession.getState().undoHistory
+const undoHistory = () => mainSession.getState().undoHistory
 
 const canUndo = enabledIfActiveRun(() => entryToUndo(undoHistory()) !== undefined)
 const canRedo = enabledIfActiveRun(() => entryToRedo(undoHistory()) !== undefined)

@@ -4,8 +4,8 @@ import { findTopic, TOPICS } from '../../labs/topics.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 import { describeBranchOrigin } from '../../ui/timeline/timelineText.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { ADD_STEP_COMMAND, listEditorCommands } from '../lecture/editor/editorCommands.ts'
@@ -40,7 +40,7 @@ const otherCommands: readonly AppCommand[] = [
       run: () => {
         location.hash = '/'
       },
-      enabled: () => useView.getState().page?.kind !== 'home',
+      enabled: () => mainView.getState().page?.kind !== 'home',
     },
     'first-minute': { title: 'Restart the tour', keywords: 'introduction tutorial first minute', run: startTour },
   }),
@@ -65,13 +65,13 @@ const otherCommands: readonly AppCommand[] = [
     'add-to-lecture': {
       title: ADD_STEP_COMMAND.label,
       run: ADD_STEP_COMMAND.run,
-      enabled: () => isRunActive() || useView.getState().page?.kind === 'lab',
+      enabled: () => isRunActive() || mainView.getState().page?.kind === 'lab',
     },
     'take-along': {
       title: 'Export as an image, slides, a handout or a trace',
       keywords: 'svg png powerpoint pptx pdf gif jsonl download',
       run: createDialogOpener('take-along'),
-      enabled: () => isRunActive() || useView.getState().page?.kind === 'lab',
+      enabled: () => isRunActive() || mainView.getState().page?.kind === 'lab',
     },
   }),
   ...defineCommands('view', {
@@ -164,7 +164,7 @@ function branchCommands({ tree, branch: current, protocol, recording }: LoadedRu
       title: `Branch ${branch.id + 1}: ${describeBranchOrigin(branch, protocol, past)}`,
       run: () => {
         stopPlayback()
-        useSession.getState().switchTo(branch.id)
+        mainSession.getState().switchTo(branch.id)
       },
       enabled: () => branch.id !== current,
     })

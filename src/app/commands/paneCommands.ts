@@ -1,13 +1,13 @@
 import type { LabCommand } from '../../labs/lab.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { useSidebar } from '../../store/sidebar.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 
 /** In a narrower window, every pane has its own visible tab, so no commands are needed to open the panes. */
 const MIN_WIDTH_px = 900
 
-const view = () => useView.getState()
+const view = () => mainView.getState()
 
 /** Returns commands that bring a pane to the front or, in presenter mode, show it beside the figure. */
 export function createPaneCommands(panes: readonly SidebarPane[]): readonly LabCommand[] {

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } fro
 import type { LabPageProps } from '../../labs/lab.ts'
 import { COMPARED_RUN_NAMES } from '../../store/compareSide.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { UNDO_MERGE_WINDOW_ms } from '../../store/session/undoHistory.ts'
 import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -94,7 +94,7 @@ const fitsInLink = (path: string | undefined): path is string =>
  * link.
  */
 function pathsFromSession(lab: string): BothSides<string> | undefined {
-  const { opened, undoHistory } = useSession.getState()
+  const { opened, undoHistory } = mainSession.getState()
   if (opened?.scenario.lab !== lab) return [`/${lab}`, `/${lab}`]
   const [a, b] = [findPathOfRunToCompare(opened, undoHistory), formatLink(opened)]
   return fitsInLink(a) && fitsInLink(b) ? [a, b] : undefined

@@ -7,7 +7,7 @@ import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainView, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
@@ -74,7 +74,7 @@ export function MinimalRunPage({ views, home, children }: Props) {
   // Use presenter mode, because it hides the figure's buttons. Opening the home page turns presenter mode off, so turn
   // it on again whenever a run is shown.
   useEffect(() => {
-    if (page === undefined) useView.getState().present(true)
+    if (page === undefined) mainView.getState().present(true)
   }, [page])
   const opened = useSession((session) => session.opened)
   return (

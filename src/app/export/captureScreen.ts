@@ -1,6 +1,6 @@
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { getViewportRect } from '../../ui/dom/cssZoom.ts'
 import { EXCLUDED_FROM_IMAGES } from './domToSvg.ts'
 import type { TextRange } from './exportedScreen.ts'
@@ -32,7 +32,7 @@ export const waitForPaint = (): Promise<void> =>
 export async function inLightPresenterMode<Result>(capture: () => Promise<Result>): Promise<Result> {
   const root = document.documentElement
   const { theme } = root.dataset
-  const { presenting, present } = useView.getState()
+  const { presenting, present } = mainView.getState()
   root.dataset.theme = 'light'
   present(true)
   try {
@@ -85,7 +85,7 @@ const FIGURE_SELECTOR = ':is(svg, [role="group"]:has(> svg, > div > table))[aria
 function describePicture(main: Element, picture: SvgImage): string {
   // Keyboard hints do not apply to a picture.
   const description = main.querySelector(FIGURE_SELECTOR)?.ariaLabel?.replace(/\. Use the .*|\.$/s, '')
-  const run = useView.getState().page === undefined ? getVisibleRun() : undefined
+  const run = mainView.getState().page === undefined ? getVisibleRun() : undefined
   const details = run === undefined ? [describeText(picture)] : describeRun(main, run)
   return [description && `${description}.`, ...details].filter(Boolean).join(' ') || 'A figure.'
 }

@@ -4,7 +4,7 @@ import { getVisibleRun } from '../../store/activeLayer.ts'
 import { currentKeyStepHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { captureShownScreen, inLightPresenterMode, waitForPaint } from './captureScreen.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
@@ -25,13 +25,13 @@ async function* visitSteps(
     for (const [i, step] of steps.entries()) {
       seek(step)
       await waitForPaint()
-      const { opened } = useSession.getState()
+      const { opened } = mainSession.getState()
       if (opened?.scenario !== scenario) throw new Error('another scenario was opened during the export.')
       yield getVisibleRun() ?? opened
       await progress.report((i + 1) / steps.length)
     }
   } finally {
-    if (useSession.getState().opened?.scenario === scenario) seek(cursor)
+    if (mainSession.getState().opened?.scenario === scenario) seek(cursor)
     useImageCaptureStatus.setState({ isCapturing: false })
   }
 }

@@ -2,7 +2,7 @@ import { Download, Link, Pencil, Play } from 'lucide-react'
 import { useMemo } from 'react'
 import { countIncludedStops, type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { type PageRoute, useView } from '../../store/view.ts'
+import { mainView, type PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
@@ -81,6 +81,6 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
 
 /** → opens the screen that was shown last. The P key also calls this, after it has switched on presenter mode. */
 function continueLecture(lecture: LectureDocument, screen = listLectureScreens(lecture)[0]): void {
-  if (screen === undefined) useView.getState().present(false)
+  if (screen === undefined) mainView.getState().present(false)
   else openLectureAt(lecture, screen)
 }

@@ -2,8 +2,8 @@ import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { lectureKeyStepsOf, setLectureKeySteps } from '../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { usePresentedStop } from '../../store/presentedStop.ts'
-import { type SessionState, useSession } from '../../store/session/session.ts'
-import { useView, type ViewState } from '../../store/view.ts'
+import { mainSession, type SessionState } from '../../store/session/session.ts'
+import { mainView, type ViewState } from '../../store/view.ts'
 import { formatTopicLine, keyStepOfScreen } from './lectureScreens.ts'
 import { saveLecturePosition } from './lectureStorage.ts'
 import { isLectureScreenShown, leaveLecture, setLectureStepper, stopOfScreen, useLecture } from './lectureStore.ts'
@@ -15,8 +15,8 @@ export function connectLecture(): void {
   setLectureStepper(stepToAdjacentScreen)
   useLecture.subscribe(publishScreen)
   useLecture.subscribe(saveLecturePosition)
-  useView.subscribe(onViewChange)
-  useSession.subscribe(onSessionChange)
+  mainView.subscribe(onViewChange)
+  mainSession.subscribe(onSessionChange)
 }
 
 /** Tells the run page and the lab pages which key steps and topic line to show. */
@@ -28,7 +28,7 @@ function publishScreen(): void {
   const stop = isShown ? stopOfScreen(lecture, screen) : undefined
   const current = isShown ? keyStepOfScreen(lecture, screen) : undefined
   const onSelect = (keyStep: number) => screen?.stop !== undefined && void showScreen({ ...screen, keyStep })
-  if (setLectureKeySteps(stop && { stop, current, onSelect })) useSession.getState().refreshFrame()
+  if (setLectureKeySteps(stop && { stop, current, onSelect })) mainSession.getState().refreshFrame()
   usePresentedStop.setState({
     topic: isShown ? formatTopicLine(lecture, screen) : undefined,
     page:
@@ -61,7 +61,7 @@ function onSessionChange({ opened }: SessionState, { opened: before }: SessionSt
 
 /** Moves the lecture to the last key step that the user has reached in another way, such as with the timeline. */
 function followCursor(): void {
-  const { opened } = useSession.getState()
+  const { opened } = mainSession.getState()
   const { screen, isLoading } = useLecture.getState()
   const keySteps = opened && lectureKeyStepsOf(opened)
   if (opened === undefined || keySteps === undefined || screen?.stop === undefined) return

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { type LectureDocument, toLectureFile } from '../../engine/lecture/lecture.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { showInfoNotice } from '../../store/notices.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { hasScreen } from './lectureScreens.ts'
 import { LECTURE_POSITION_KEY, type LectureProgress, useLecture } from './lectureStore.ts'
@@ -33,7 +33,7 @@ export function saveLecturePosition(): void {
   if (lecture === undefined || !canUseStorage() || useImageCaptureStatus.getState().isCapturing) return
   try {
     if (lecture !== savedLecture) saveLecture(lecture)
-    const position = { id, screen, isActive, presenting: useView.getState().presenting }
+    const position = { id, screen, isActive, presenting: mainView.getState().presenting }
     if (isLectureStored) sessionStorage.setItem(LECTURE_POSITION_KEY, JSON.stringify(position))
   } catch {
     isLectureStored = false

@@ -6,8 +6,8 @@ import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.t
 import { usePlayer } from '../../store/player/player.ts'
 import { nextPlaybackStop } from '../../store/player/stops.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 
 /** The name in the URL of a lecture that is not built in. */
 export const OWN_LECTURE_ID = 'lecture'
@@ -55,12 +55,12 @@ export function isInLecture(): boolean {
 export function isLectureScreenShown(): boolean {
   const { lecture, screen, isActive } = useLecture.getState()
   if (!isActive || lecture === undefined || screen === undefined) return false
-  const { page } = useView.getState()
+  const { page } = mainView.getState()
   const stop = stopOfScreen(lecture, screen)
   // The title screen also stands in for a stop that cannot be shown.
   if (page?.kind === 'section' || stop === undefined) return page?.kind === 'section'
   if (page !== undefined) return page.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
-  const { opened } = useSession.getState()
+  const { opened } = mainSession.getState()
   if (opened === undefined || stop.scenario === undefined) return false
   return typeof stop.scenario === 'string'
     ? builtInScenarioNameOf(opened) === stop.scenario
@@ -78,7 +78,7 @@ export function followsLectureKeySteps(run: LoadedRun): boolean {
  */
 export function isLectureStep(direction: -1 | 1): boolean {
   if (!isInLecture()) return false
-  const { page } = useView.getState()
+  const { page } = mainView.getState()
   const player = usePlayer.getState()
   if (useLecture.getState().isLoading || page?.kind === 'section') return true
   if (page !== undefined) {

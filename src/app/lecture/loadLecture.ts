@@ -9,7 +9,7 @@ import { LABS } from '../../labs/registry.ts'
 import { type LectureReadResult, readLecture } from '../../loading/readLecture.ts'
 import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
 import { showInfoNotice } from '../../store/notices.ts'
-import { type PageRoute, useView } from '../../store/view.ts'
+import { mainView, type PageRoute } from '../../store/view.ts'
 
 /** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
 export async function readLectureText(text: string): Promise<LectureReadResult> {
@@ -29,8 +29,8 @@ export function showLectureWarnings(
   if (warnings.length === 0) return
   const options = { clearsOnNavigation: true, isPersistent: true }
   const show = () => void showInfoNotice('This lecture has warnings', formatErrorLines(warnings), options)
-  if (isPageOfLecture(useView.getState().page)) return show()
-  const unsubscribe = useView.subscribe(({ page }, before) => {
+  if (isPageOfLecture(mainView.getState().page)) return show()
+  const unsubscribe = mainView.subscribe(({ page }, before) => {
     if (page === before.page) return
     unsubscribe()
     if (isPageOfLecture(page)) queueMicrotask(show)

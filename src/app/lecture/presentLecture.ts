@@ -1,6 +1,6 @@
 import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { showErrorNotice } from '../../store/notices.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { addHistoryEntry } from '../routing/links.ts'
 import { connectLecture } from './connectLecture.ts'
@@ -13,7 +13,7 @@ import { waitUntilScreenIsDrawn } from './waitUntilScreenIsDrawn.ts'
 function selectLecture(lecture: LectureDocument): void {
   connectLecture()
   if (useLecture.getState().lecture === lecture) return
-  const { page } = useView.getState()
+  const { page } = mainView.getState()
   const overviewId = page?.kind === 'lecture' && page.lecture === lecture ? page.id : undefined
   useLecture.setState({ id: overviewId ?? findBuiltInLectureId(lecture) ?? OWN_LECTURE_ID, lecture, screen: undefined })
 }
@@ -41,7 +41,7 @@ export function presentLecture(lecture: LectureDocument, screen = listLectureScr
  */
 export function jumpToLectureScreen(lecture: LectureDocument, screen: LectureScreen): Promise<string | undefined> {
   selectLecture(lecture)
-  useView.getState().present(true)
+  mainView.getState().present(true)
   return showScreen(screen)
 }
 

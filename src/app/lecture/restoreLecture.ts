@@ -1,6 +1,6 @@
 import { usePlayer } from '../../store/player/player.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 import { connectLecture } from './connectLecture.ts'
 import { readStoredLecture } from './lectureStorage.ts'
 import { followsLectureKeySteps, isInLecture, useLecture } from './lectureStore.ts'
@@ -17,7 +17,7 @@ export async function restoreLecture(openUrl: () => Promise<void>): Promise<void
   connectLecture()
   useLecture.setState({ ...progress, isLoading: true })
   await openUrl()
-  const { page } = useView.getState()
+  const { page } = mainView.getState()
   const shownSection = page?.kind === 'section' && {
     id: page.id,
     lecture: page.lecture,
@@ -26,9 +26,9 @@ export async function restoreLecture(openUrl: () => Promise<void>): Promise<void
   useLecture.setState({ isLoading: false, ...(shownSection && { ...shownSection, isActive: true }) })
   if (!isInLecture()) return
   if (!location.hash.endsWith('/all-messages')) usePlayer.getState().setSteppingMode('beats')
-  if (presenting) useView.getState().present(true)
+  if (presenting) mainView.getState().present(true)
   // The URL of a run is written with a delay, so the stored screen can be newer than the URL.
-  const run = page === undefined ? useSession.getState().opened : undefined
+  const run = page === undefined ? mainSession.getState().opened : undefined
   if (run && stored.screen && followsLectureKeySteps(run) && wasPageReloaded()) await showScreen(stored.screen)
 }
 

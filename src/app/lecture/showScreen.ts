@@ -10,8 +10,8 @@ import { isRunOfStop } from '../../store/player/lectureKeySteps.ts'
 import { stopPlayback, usePlayer } from '../../store/player/player.ts'
 import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 import { addHistoryEntry, replaceView } from '../routing/links.ts'
 import { openScenario } from '../routing/openScenario.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
@@ -38,13 +38,13 @@ export async function showScreen(screen: LectureScreen): Promise<string | undefi
   const keyStep = keyStepOfScreen(lecture, screen)
   let problem: string | undefined
   // The Back button must be able to return to a run that the lecturer has changed.
-  if (useView.getState().page === undefined && useSession.getState().undoHistory.position > 0) addHistoryEntry()
+  if (mainView.getState().page === undefined && mainSession.getState().undoHistory.position > 0) addHistoryEntry()
   stopPlayback()
   useNotices.getState().clearStepNotices()
   useLecture.setState({ screen, isActive: true, isLoading: true })
   usePlayer.getState().setSteppingMode('beats')
   await replaceView(async (isCurrent) => {
-    const showTitle = () => useView.getState().showPage({ kind: 'section', id, lecture, section: screen.section })
+    const showTitle = () => mainView.getState().showPage({ kind: 'section', id, lecture, section: screen.section })
     try {
       if (stop === undefined) showTitle()
       else if (stop.page === undefined) await showRun(stop, keyStep, isCurrent)
@@ -71,15 +71,15 @@ async function showLabPage(path: string, rest: string, isCurrent: () => boolean)
   const { pages } = await loadLabWithContents(findLab(lab))
   // Load the page first, so that the audience does not see an empty screen.
   await pages.find((page) => page.id === id)?.load?.()
-  if (isCurrent()) useView.getState().showPage({ kind: 'lab', lab, id, rest })
+  if (isCurrent()) mainView.getState().showPage({ kind: 'lab', lab, id, rest })
 }
 
 async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, isCurrent: () => boolean) {
-  const { opened, switchTo } = useSession.getState()
+  const { opened, switchTo } = mainSession.getState()
   if (opened !== undefined && isRunOfStop(opened, stop)) {
     switchTo(0)
     setActiveProtocolLayer(undefined)
-    useView.getState().showPage(undefined)
+    mainView.getState().showPage(undefined)
   } else await openRunOfStop(stop, isCurrent)
   await whenRunMeetsCondition(
     (run) => !isCurrent() || (run.branch === 0 && (!run.isRecording || findStepOfKeyStep(run, keyStep) !== undefined)),

@@ -3,8 +3,8 @@ import { SHOW_UNTIL_NEXT_STEP, showInfoNotice, useNotices } from '../../store/no
 import { usePlayer } from '../../store/player/player.ts'
 import { playbackStopsInKeyStepMode } from '../../store/player/stops.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 import { findAdjacentScreen, findScreenBeyondStop, keyStepOfScreen } from './lectureScreens.ts'
 import { followsLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
 import { findStepOfKeyStep, showScreen } from './showScreen.ts'
@@ -15,7 +15,7 @@ export function stepToAdjacentScreen(direction: -1 | 1): void {
   usePlayer.getState().pause()
   const { lecture, screen, isLoading } = useLecture.getState()
   if (lecture === undefined || screen === undefined) return
-  const run = isLoading || useView.getState().page !== undefined ? undefined : useSession.getState().opened
+  const run = isLoading || mainView.getState().page !== undefined ? undefined : mainSession.getState().opened
   const target = findTarget(lecture, screen, run, direction)
   if (target === undefined) {
     if (direction > 0) showInfoNotice(LECTURE_END_TITLE, [], { ...SHOW_UNTIL_NEXT_STEP, isBesideTopicLine: true })

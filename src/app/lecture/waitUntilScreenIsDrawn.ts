@@ -1,6 +1,6 @@
 import { PAGE_FACT_LOADERS } from '../../experiments/pageFacts.ts'
 import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 
 /** A screen counts as drawn once its elements have not changed for this long. Pages compute in several rounds. */
 const QUIET_ms = { run: 60, page: 300 } as const
@@ -13,7 +13,7 @@ const BUSY_SELECTOR =
 
 /** Resolves when the run or page on screen has its results and has stopped moving, or when `isWanted` turns false. */
 export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<void> {
-  const { page } = useView.getState()
+  const { page } = mainView.getState()
   if (page === undefined) await whenRunMeetsCondition(({ isRecording }) => !isRecording || !isWanted())
   else if (page.kind === 'lab') await (await PAGE_FACT_LOADERS[`${page.lab}/${page.id}`]?.())?.(page.rest)
   await document.fonts.ready

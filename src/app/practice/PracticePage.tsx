@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { PracticeProblem, ProblemType } from '../../experiments/problems/problem.ts'
 import { PROBLEM_TYPES } from '../../experiments/problems/problemTypes.ts'
-import { useView } from '../../store/view.ts'
+import { mainView, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import styles from './PracticePage.module.css'
@@ -42,7 +42,7 @@ export function PracticePage({ rest }: { rest: string }) {
           weight="quiet"
           className={styles.exit}
           aria-label="Exit presenter mode"
-          onClick={() => useView.getState().present(false)}
+          onClick={() => mainView.getState().present(false)}
         >
           <X aria-hidden="true" />
         </Button>

@@ -1,4 +1,4 @@
-import { type ReactNode, use, useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import type { LocatedKeyStep } from '../../scene/keyStepClaims.ts'
 import {
   applyKeyStepSwitches,
@@ -7,8 +7,8 @@ import {
 } from '../../store/player/keyStepDisplay.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { deriveRunStore } from '../../store/runStore.ts'
-import { SessionStoreContext, useSession } from '../../store/session/session.ts'
-import { ViewStoreContext } from '../../store/view.ts'
+import { SessionStoreContext, useSession, useSessionStore } from '../../store/session/session.ts'
+import { useViewStore, ViewStoreContext } from '../../store/view.ts'
 
 function useDisplayedKeyStep(): LocatedKeyStep | undefined {
   const opened = useSession((session) => session.opened)
@@ -19,7 +19,7 @@ function useDisplayedKeyStep(): LocatedKeyStep | undefined {
 
 /** Makes its children see the view with the current key step's `show` applied. The user's settings do not change. */
 export function KeyStepSwitchesScope({ children }: { children: ReactNode }) {
-  const userView = use(ViewStoreContext)
+  const userView = useViewStore()
   const show = useDisplayedKeyStep()?.beat.show
   const view = useMemo(
     () => (show ? deriveRunStore(userView, (state) => applyKeyStepSwitches(state, show)) : userView),
@@ -30,7 +30,7 @@ export function KeyStepSwitchesScope({ children }: { children: ReactNode }) {
 
 /** At an `in_flight` key step, makes its children see the run with the step's message still in flight. */
 export function InFlightScope({ children }: { children: ReactNode }) {
-  const run = use(SessionStoreContext)
+  const run = useSessionStore()
   const keyStep = useDisplayedKeyStep()
   const pausedStep = keyStep?.beat.in_flight ? keyStep.step : undefined
   const session = useMemo(

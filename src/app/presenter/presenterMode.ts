@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
 import { useCurrentPanel } from '../../store/panel.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { useDialogs } from '../dialogs/dialogStore.ts'
 
@@ -18,26 +18,26 @@ let isFullScreenPostponed = false
 
 /** Starts presenter mode without full screen, so that the lecturer can first move the window to the projector. */
 export function presentInWindow(): void {
-  useView.getState().present(true)
+  mainView.getState().present(true)
   isFullScreenPostponed = document.fullscreenEnabled && !hasRequestedFullScreen
 }
 
 /** Starts or ends presenter mode. After `presentInWindow`, it first switches to full screen. */
 export function togglePresenterMode(): void {
-  const { presenting, present } = useView.getState()
+  const { presenting, present } = mainView.getState()
   if (presenting && !isFullScreenPostponed) present(false)
   else enterPresenterMode()
 }
 
 /** Starts presenter mode in full screen. Browsers allow full screen only in response to a key press or a click. */
 export function enterPresenterMode(): void {
-  useView.getState().present(true)
+  mainView.getState().present(true)
   isFullScreenPostponed = false
   if (!document.fullscreenEnabled || document.fullscreenElement) return
   hasRequestedFullScreen = true
   document.documentElement.requestFullscreen().then(
     // The user may have left presenter mode while the browser was switching.
-    () => useView.getState().presenting || exitFullScreen(),
+    () => mainView.getState().presenting || exitFullScreen(),
     // Presenter mode also works in a window, so a refusal needs no notice.
     () => {
       hasRequestedFullScreen = false
@@ -61,7 +61,7 @@ function onFullScreenChange(): void {
   hasRequestedFullScreen = false
   const isCovered = useDialogs.getState().open !== undefined || useCurrentPanel.getState().id !== undefined
   if (useBlankScreen.getState().isBlank) setScreenBlank(false)
-  else if (!isCovered) useView.getState().present(false)
+  else if (!isCovered) mainView.getState().present(false)
 }
 
 /** Ends full screen and presenter mode together. Call it once per page. */
@@ -70,7 +70,7 @@ export function useFullScreenSync(): void {
     document.addEventListener('fullscreenchange', onFullScreenChange)
     return combineCleanups(
       () => document.removeEventListener('fullscreenchange', onFullScreenChange),
-      useView.subscribe(({ presenting }, before) => {
+      mainView.subscribe(({ presenting }, before) => {
         if (presenting || !before.presenting) return
         setScreenBlank(false)
         exitFullScreen()

@@ -4,11 +4,11 @@ import { showErrorNotice, showLoadErrorNotice, useNotices } from '../../store/no
 import { stopPlayback, usePlayer } from '../../store/player/player.ts'
 import { steppingModeForLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { entryToUndo, type UndoEntry } from '../../store/session/undoHistory.ts'
 import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { repairLinkPath } from '../../store/url/repairLinkPath.ts'
-import { type PageRoute, useView } from '../../store/view.ts'
+import { mainView, type PageRoute } from '../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { loadLabRunPage, loadLabWithContents } from '../shell/labLoaders.ts'
 import { type LinkOpeningError, type LinkTarget, loadLinkTarget, UNLINKED_HISTORY_STATE } from './linkTarget.ts'
@@ -85,7 +85,7 @@ export class UrlSync {
     }
     this.#stop = combineCleanups(
       listenToWindow({ popstate: navigated, hashchange: navigated, pagehide: () => this.flush() }),
-      useSession.subscribe(({ opened }, before) => {
+      mainSession.subscribe(({ opened }, before) => {
         if (opened?.scenario !== before.opened?.scenario) useNotices.getState().clearPageNotices()
         if (opened?.tree !== before.opened?.tree || opened?.cursor !== before.opened?.cursor) {
           useNotices.getState().clearStepNotices()
@@ -95,7 +95,7 @@ export class UrlSync {
       usePlayer.subscribe(({ steppingMode }, before) => {
         if (steppingMode !== before.steppingMode) this.#onViewSettingChange()
       }),
-      useView.subscribe(({ page, lens, logicalTime }, before) => {
+      mainView.subscribe(({ page, lens, logicalTime }, before) => {
         if (logicalTime !== before.logicalTime) this.#onViewSettingChange()
         if (lens !== before.lens) this.#onLayerChange(lens?.id)
         if (getPageKey(page) !== getPageKey(before.page)) useNotices.getState().clearPageNotices()
@@ -115,8 +115,8 @@ export class UrlSync {
     await show()
     if (navigationId !== this.#navigationId) return
     this.#isReplacingView = false
-    const { page } = useView.getState()
-    this.#syncedRun = useSession.getState().opened
+    const { page } = mainView.getState()
+    this.#syncedRun = mainSession.getState().opened
     if (page === undefined) return this.#syncedRun && this.#write('replace', this.#syncedRun)
     try {
       this.#replace(formatPagePath(page))
@@ -177,17 +177,17 @@ export class UrlSync {
     if (navigationId !== this.#navigationId) return
     if (openInEditor !== undefined) return this.replaceView(openInEditor)
     this.#loading = false
-    const { opened } = useSession.getState()
+    const { opened } = mainSession.getState()
     // If the link failed and no run is open, show the lab's first scenario or the home page instead of an empty page.
     const fallback = this.#fallbackPath(path)
     if (opened === undefined) await this.#open(path === fallback ? HOME_PATH : fallback)
-    else if ('title' in shown && useView.getState().page?.kind === 'home') this.#openHome()
+    else if ('title' in shown && mainView.getState().page?.kind === 'home') this.#openHome()
     if ('title' in shown) {
       const { title, lines, canRetry } = shown
       const action = canRetry ? { label: 'Try again', run: () => void this.#open(path) } : undefined
       showErrorNotice(title, lines, { clearsOnNavigation: true, action })
     }
-    if (opened === undefined || useView.getState().page !== undefined) return
+    if (opened === undefined || mainView.getState().page !== undefined) return
     this.#syncedRun = opened
     // Make the URL match the screen. For example, the screen still shows the previous run if the link failed. One
     // exception: an old link whose step was renumbered still works, so it stays in the URL until the user steps.
@@ -207,7 +207,7 @@ export class UrlSync {
     this.#isApplyingUrl = true
     show()
     this.#isApplyingUrl = false
-    this.#syncedRun = useSession.getState().opened
+    this.#syncedRun = mainSession.getState().opened
     return true
   }
 
@@ -219,7 +219,7 @@ export class UrlSync {
   #openPage(page: PageRoute, path: string): void {
     this.#loading = false
     stopPlayback()
-    useView.getState().showPage(page)
+    mainView.getState().showPage(page)
     this.#replace(path)
   }
 
@@ -243,11 +243,11 @@ export class UrlSync {
 
   /** Writes the state of a lab page to the URL. Does nothing if another page is now shown. */
   savePageState(lab: string, id: string, rest: string): void {
-    const { page } = useView.getState()
+    const { page } = mainView.getState()
     if (page?.kind !== 'lab' || page.lab !== lab || page.id !== id || page.rest === rest) return
     if (this.#hasUrlChanged()) return
     const path = `/${lab}/${id}${rest === '' ? '' : `/${rest}`}`
-    useView.getState().showPage({ ...page, rest })
+    mainView.getState().showPage({ ...page, rest })
     this.#replace(path)
   }
 
@@ -256,13 +256,13 @@ export class UrlSync {
    * open scenario, shows its run again and returns true.
    */
   #restoreUnlinkedRun(path: string): boolean {
-    const { opened } = useSession.getState()
+    const { opened } = mainSession.getState()
     if (opened === undefined || path !== this.#unlinked?.path) return false
     if (opened.scenario !== this.#unlinked.scenario) return false
     this.#syncedRun = opened
     this.#writtenPath = path
     this.#loading = false
-    useView.getState().showPage(undefined)
+    mainView.getState().showPage(undefined)
     return true
   }
 
@@ -298,13 +298,13 @@ export class UrlSync {
       // A link includes the stepping mode only in some cases, depending on the run's key steps. The end of the
       // recording can add key steps, so write the URL again.
       const hasEnded = before.isRecording && !opened.isRecording
-      const isBehindPage = useView.getState().page !== undefined
+      const isBehindPage = mainView.getState().page !== undefined
       if (!isBehindPage && (opened.cursor !== before.cursor || hasEnded)) this.#writeSoon()
     }
   }
 
   #onViewSettingChange(): void {
-    if (!this.#loading && !this.#isReplacingView && useView.getState().page === undefined) this.#writeSoon()
+    if (!this.#loading && !this.#isReplacingView && mainView.getState().page === undefined) this.#writeSoon()
   }
 
   #writeSoon(): void {
@@ -315,8 +315,8 @@ export class UrlSync {
   #onLayerChange(layer: string | undefined): void {
     this.flush()
     this.#layer = layer
-    const { opened } = useSession.getState()
-    if (opened === undefined || this.#isApplyingUrl || this.#isReplacingView || useView.getState().page !== undefined)
+    const { opened } = mainSession.getState()
+    if (opened === undefined || this.#isApplyingUrl || this.#isReplacingView || mainView.getState().page !== undefined)
       return
     this.#syncedRun = opened
     this.#write('push', opened)
@@ -327,13 +327,13 @@ export class UrlSync {
    * entry, so they also share one browser history entry.
    */
   #isStillEditing(): boolean {
-    const last = entryToUndo(useSession.getState().undoHistory)
+    const last = entryToUndo(mainSession.getState().undoHistory)
     return last !== undefined && last !== this.#lastUndoEntry && last.before === this.#lastUndoEntry?.before
   }
 
   #write(mode: 'push' | 'replace', opened: LoadedRun): void {
     const path = this.#pathOf(opened)
-    this.#lastUndoEntry = entryToUndo(useSession.getState().undoHistory)
+    this.#lastUndoEntry = entryToUndo(mainSession.getState().undoHistory)
     try {
       if (mode === 'push' && path !== getPathFromUrl()) history.pushState(null, '', `#${path}`)
       this.#replace(path)
@@ -346,7 +346,7 @@ export class UrlSync {
   }
 
   #pathOf(opened: LoadedRun): string {
-    const path = formatLink(opened, this.#layer, steppingModeForLink(opened), useView.getState().logicalTime)
+    const path = formatLink(opened, this.#layer, steppingModeForLink(opened), mainView.getState().logicalTime)
     if (path !== undefined) return path
     const { scenario } = opened.tree.branch(opened.branch)
     const isNew = this.#unlinked?.scenario !== opened.scenario

@@ -5,9 +5,9 @@ import { isLecturePreview } from '../../store/embedded.ts'
 import { showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { steppingModeForLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { navigateToPath, setUrlWriterBeforeNavigation } from './openPath.ts'
 import { formatPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
@@ -62,8 +62,8 @@ export function savePageStateInUrl(lab: string, id: string, rest: string): void 
  * link.
  */
 export function getCurrentLink(): string | undefined {
-  const { page, lens, logicalTime } = useView.getState()
-  const { opened } = useSession.getState()
+  const { page, lens, logicalTime } = mainView.getState()
+  const { opened } = mainSession.getState()
   const path =
     page === undefined
       ? opened && formatLink(opened, lens?.id, steppingModeForLink(opened), logicalTime)
@@ -103,7 +103,7 @@ async function copyForCurrentStep(
   itemName: string,
   formatText: (link: string, opened: LoadedRun) => string,
 ): Promise<void> {
-  const { opened } = useSession.getState()
+  const { opened } = mainSession.getState()
   const link = getCurrentLink()
   if (opened === undefined) return
   if (link === undefined) {

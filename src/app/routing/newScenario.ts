@@ -2,7 +2,7 @@ import type { LabContents } from '../../labs/lab.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { showErrorNotice } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { openScenario } from './openScenario.ts'
 import { startNavigation } from './pendingNavigation.ts'
 
@@ -22,7 +22,7 @@ export function openNewScenario({ blankScenario }: Pick<LabContents, 'blankScena
 
 /** Renames the open scenario, which turns it into a custom scenario. */
 export function renameScenario(title: string): void {
-  useSession.getState().edit((before) => {
+  mainSession.getState().edit((before) => {
     const { basedOn: _, ...old } = before
     return { ...old, title }
   })

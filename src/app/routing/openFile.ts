@@ -16,8 +16,8 @@ import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { showRunInDefaultSteppingMode } from '../../store/player/steppingMode.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
 import { openLabPage } from './links.ts'
 import { markSavedBranch } from './markSavedBranch.ts'
@@ -90,10 +90,10 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
  * counts as an edit, so Undo restores the previous run. Returns whether the scenario was replaced.
  */
 function replaceInput(scenario: Scenario): boolean {
-  const { opened, edit } = useSession.getState()
-  if (opened?.scenario.lab !== scenario.lab || useView.getState().page !== undefined) return false
+  const { opened, edit } = mainSession.getState()
+  if (opened?.scenario.lab !== scenario.lab || mainView.getState().page !== undefined) return false
   stopPlayback()
-  useView.getState().followWord(undefined)
+  mainView.getState().followWord(undefined)
   return edit(() => scenario, 0, 'text').length === 0
 }
 
@@ -126,7 +126,7 @@ async function findPage(
 
 /** Finds a lab page that reads the file directly. */
 function findPageForFile(file: File): Promise<PageRoute | undefined> {
-  const { page } = useView.getState()
+  const { page } = mainView.getState()
   const isShown = (lab: string, id: string) => page?.kind === 'lab' && page.lab === lab && page.id === id
   return findPage(({ id, urlStateForFile }, lab) => urlStateForFile?.(file, isShown(lab, id)))
 }
@@ -151,7 +151,7 @@ async function createScenarioFromText(name: string, text: string): Promise<Scena
   const lab = (await loadLabsWithContents(LABS)).find(({ readsText }) => readsText)
   if (lab === undefined) return readScenario(text)
   const [views] = await Promise.all([loadLabViews(lab), loadProtocol(lab.id)])
-  const { scenario: current, source } = useSession.getState().opened ?? {}
+  const { scenario: current, source } = mainSession.getState().opened ?? {}
   const isBuiltIn = source?.builtIn !== undefined
   const created = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
   return created === undefined ? readScenario(text) : validateScenario(created, scenarioFormats)

@@ -7,8 +7,8 @@ import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
-import { type SessionPosition, useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession, type SessionPosition } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 import { finishNavigation } from './pendingNavigation.ts'
 
 /**
@@ -17,7 +17,7 @@ import { finishNavigation } from './pendingNavigation.ts'
  * @param source the JSON text of the file.
  */
 export async function showScenarioWarnings(source?: string): Promise<void> {
-  const tree = useSession.getState().opened?.tree
+  const tree = mainSession.getState().opened?.tree
   // The scenario is open and works even if this module cannot be loaded.
   const loaded = await import('./warningNotice.ts').catch(() => undefined)
   loaded?.showWarningNotice(tree, source)
@@ -47,16 +47,16 @@ export async function openScenario(
     // The previous run may have shown only one of its layers. The new run may not have that layer, so return to the
     // normal view.
     setActiveProtocolLayer(undefined)
-    const opening = useSession.getState().open(placed.scenario, source, place)
+    const opening = mainSession.getState().open(placed.scenario, source, place)
     // Clear the selected node, the word that the user followed through MapReduce, and the logical time diagram. They
     // belong to the previous scenario.
-    useView.setState({ logicalTime: undefined })
-    useView.getState().select(undefined)
-    useView.getState().followWord(undefined)
-    useView.getState().showPage(undefined)
+    mainView.setState({ logicalTime: undefined })
+    mainView.getState().select(undefined)
+    mainView.getState().followWord(undefined)
+    mainView.getState().showPage(undefined)
     finishNavigation()
     const opened = await opening
-    if (placed.strays.length > 0 && useSession.getState().opened?.scenario === placed.scenario) {
+    if (placed.strays.length > 0 && mainSession.getState().opened?.scenario === placed.scenario) {
       showInfoNotice(
         'Could not reproduce the saved run exactly',
         placed.strays.map(
@@ -68,7 +68,7 @@ export async function openScenario(
     }
     return opened
   } catch (error) {
-    if (error instanceof UserCodeError && useSession.getState().opened?.scenario.config !== scenario.config)
+    if (error instanceof UserCodeError && mainSession.getState().opened?.scenario.config !== scenario.config)
       onCodeError?.()
     if (throwsErrors) throw error
     showErrorNotice(`Could not run ${scenario.title === '' ? 'this scenario' : `“${scenario.title}”`}`, [

@@ -6,7 +6,7 @@ import { LABS } from '../../labs/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { loadLabViews } from '../shell/labLoaders.ts'
 import { openScenario } from './openScenario.ts'
 
@@ -29,7 +29,7 @@ export async function findEditorForRefusedCode(document: unknown): Promise<(() =
   if (standIn === undefined) return undefined
   return async () => {
     // Presenter mode has no editor.
-    useView.getState().present(false)
+    mainView.getState().present(false)
     if ((await openScenario(standIn.scenario, { builtIn: undefined })) === undefined) return
     standIn.showEditor()
     const lines = [...formatErrorLines(errors), 'The code is open in the editor, where you can fix it.']

@@ -1,6 +1,6 @@
 import { serializeScenario } from '../../engine/scenario/parse.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
 import { startNavigation } from './pendingNavigation.ts'
 
@@ -36,7 +36,7 @@ export async function openFirstFile(files: readonly File[]): Promise<void> {
 
 /** Downloads the scenario of the current branch, including the user's actions. Opening the file reproduces the run. */
 export function downloadScenario(): void {
-  const { opened } = useSession.getState()
+  const { opened } = mainSession.getState()
   if (opened === undefined) return
   const { scenario } = opened.tree.branch(opened.branch)
   downloadFile(formatFileName(scenario.title), 'application/json', serializeScenario(scenario))

@@ -11,10 +11,10 @@ import {
   whenRunMeetsCondition,
 } from '../../store/player/steppingMode.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { findStepByEventHash } from '../../store/url/eventHash.ts'
 import { resolveLink, upgradeLegacyLink } from '../../store/url/resolveLink.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { isInLecture } from '../lecture/lectureStore.ts'
 import type { LinkOpeningError, LinkTarget } from './linkTarget.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
@@ -39,7 +39,7 @@ export async function showLinkTarget(
 ): Promise<LinkNavigationResult | LinkOpeningError> {
   const { link, scenario, source } = target
   const matchesTarget = (state: SessionSnapshot) => isInSnapshot(target, state)
-  const { opened, undoHistory } = useSession.getState()
+  const { opened, undoHistory } = mainSession.getState()
   const isOpen = opened !== undefined && matchesTarget(opened)
   const isInUndoHistory =
     opened && undoHistory.entries.some(({ before, after }) => matchesTarget(before) || matchesTarget(after))
@@ -50,33 +50,33 @@ export async function showLinkTarget(
   if ('kind' in place) return place
   const { cursor, event, hasUnmatchedActions } = place
   let opening: ReturnType<typeof openScenario> | undefined
-  const showLinkedDiagram = () => useView.setState({ logicalTime: link.logicalTime })
+  const showLinkedDiagram = () => mainView.setState({ logicalTime: link.logicalTime })
   const wasApplied = applyIfCurrent(() => {
     if ('tree' in place) opening = openScenario(place.scenario, source, place)
     else {
       stopPlayback()
-      if (!isOpen) useSession.getState().restoreSnapshot(matchesTarget)
-      useSession.getState().switchTo(link.branch)
-      useSession.getState().goTo(cursor)
-      useView.getState().showPage(undefined)
+      if (!isOpen) mainSession.getState().restoreSnapshot(matchesTarget)
+      mainSession.getState().switchTo(link.branch)
+      mainSession.getState().goTo(cursor)
+      mainView.getState().showPage(undefined)
       finishNavigation()
     }
     // Select the linked layer only if the run was opened. After a failure, the previous run is still on screen and may
     // have no layers.
-    if (useSession.getState().opened?.scenario.lab === scenario.lab) setActiveProtocolLayer(target.lens)
+    if (mainSession.getState().opened?.scenario.lab === scenario.lab) setActiveProtocolLayer(target.lens)
     showLinkedDiagram()
   })
   const failedToOpen = opening !== undefined && (await opening) === undefined
-  const { recording, cursor: reached } = useSession.getState().opened ?? {}
+  const { recording, cursor: reached } = mainSession.getState().opened ?? {}
   if (!wasApplied || failedToOpen || recording === undefined) return { hasMoved: false }
   const hasUserInput = source.builtIn === undefined || link.branches.length > 0
   if (opening !== undefined && hasUserInput) void showScenarioWarnings()
   const found = await findLinkedStep(event, cursor, recording)
-  const now = useSession.getState().opened
+  const now = mainSession.getState().opened
   // The user has opened another run in the meantime, so show no notice.
   if (now?.recording !== recording) return { hasMoved: false }
   if (found !== undefined && found !== cursor && now.cursor === reached)
-    applyIfCurrent(() => useSession.getState().goTo(found))
+    applyIfCurrent(() => mainSession.getState().goTo(found))
   await setMode(target)
   // Moving to the linked step may have reset the diagram to the settings of a key step.
   if (link.logicalTime !== undefined) applyIfCurrent(showLinkedDiagram)
@@ -89,7 +89,7 @@ async function setMode({ link, hasStep }: LinkTarget): Promise<void> {
   if (hasStep) return applySteppingModeFromLink(link.pace)
   // Normally the run chooses its default stepping mode. Keep the current mode instead during a lecture, or if the user
   // is presenting in Key steps mode.
-  const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().steppingMode === 'beats'
+  const isPresentingKeySteps = mainView.getState().presenting && usePlayer.getState().steppingMode === 'beats'
   return isInLecture() || isPresentingKeySteps ? goToFirstKeyStepWhenReady() : showRunInDefaultSteppingMode()
 }
 
@@ -136,7 +136,7 @@ function isSameJson(a: unknown, b: unknown): boolean {
  * @param step set only if the linked event no longer occurs. It is the step number from the link.
  */
 function notifyRunChanged(step: number | undefined): void {
-  const { cursor = 0, recording } = useSession.getState().opened ?? {}
+  const { cursor = 0, recording } = mainSession.getState().opened ?? {}
   showInfoNotice(
     'Could not reproduce the linked run exactly',
     [
@@ -149,7 +149,7 @@ function notifyRunChanged(step: number | undefined): void {
 }
 
 function notifyStepMissing(step: number): void {
-  const { length } = useSession.getState().opened ?? { length: 0 }
+  const { length } = mainSession.getState().opened ?? { length: 0 }
   const lines = [`The run has only ${formatCount(length, 'step')}. Showing the last step instead.`]
   const action = { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) }
   showErrorNotice(`This run has no step ${step}`, lines, { ...SHOW_UNTIL_NEXT_STEP, action })

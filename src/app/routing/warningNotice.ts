@@ -2,11 +2,11 @@ import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { findScenarioWarnings } from '../../loading/scenarioWarnings.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import type { BranchTree } from '../../store/session/branchTree.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 
 /** Shows the warnings of the current branch, unless the user has left `tree` while this module was loading. */
 export function showWarningNotice(tree: BranchTree | undefined, source?: string): void {
-  const { opened } = useSession.getState()
+  const { opened } = mainSession.getState()
   if (opened === undefined || opened.tree !== tree) return
   const lines = formatErrorLines(findScenarioWarnings(tree.branch(opened.branch).scenario, source))
   if (lines.length === 0) return

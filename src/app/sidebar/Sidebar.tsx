@@ -1,7 +1,7 @@
 import { type ComponentType, Fragment, useEffect, useMemo, useState } from 'react'
 import type { PaneId } from '../../store/paneId.ts'
 import { sidebarTabOf, useSidebar } from '../../store/sidebar.ts'
-import { useView } from '../../store/view.ts'
+import { useView, useViewStore } from '../../store/view.ts'
 import { InvariantSummaryPortalsContext } from '../../ui/invariants/InvariantSummary.tsx'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { FeatureSlot } from '../../ui/slots.tsx'
@@ -98,10 +98,11 @@ function useActiveTabbedPane(tabbedPanes: readonly SidebarPane[]): PaneId | unde
   const chosen = useView((view) => view.pane)
   const showPane = useView((view) => view.showPane)
   const selected = useView((view) => view.selected)
+  const store = useViewStore()
   useEffect(() => {
     // Presenter mode keeps the pane that the presenter chose.
-    if (selected !== undefined && !useView.getState().presenting) showPane('State')
-  }, [selected, showPane])
+    if (selected !== undefined && !store.getState().presenting) showPane('State')
+  }, [selected, showPane, store])
   return tabbedPanes.some(({ id }) => id === chosen) ? chosen : tabbedPanes[0]?.id
 }
 

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useRunSummaryAvailability } from '../../store/summary.ts'
-import { useView } from '../../store/view.ts'
+import { mainView, useView } from '../../store/view.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { isAtEndOfRun, useSummaryContainerStore } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
@@ -25,7 +25,7 @@ export function useSummaryCardContainer(opened: LoadedRun | undefined): HTMLElem
     useRunSummaryAvailability.setState({ isAvailable: true })
     return () => {
       useRunSummaryAvailability.setState({ isAvailable: false })
-      if (useView.getState().pane === 'Summary') useView.getState().showPane(undefined)
+      if (mainView.getState().pane === 'Summary') mainView.getState().showPane(undefined)
     }
   }, [isForSidebar])
   return isDue ? (slot ?? 'sidebar') : undefined

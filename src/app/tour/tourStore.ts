@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import { usePreferences } from '../../store/preferences.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { leaveLecture, useLecture } from '../lecture/lectureStore.ts'
 import { openBuiltInScenario } from '../routing/links.ts'
@@ -29,7 +29,7 @@ export function endTour(): void {
 /** Restarts the introductory tour. */
 export function startTour(): void {
   leaveLecture()
-  useView.getState().present(false)
+  mainView.getState().present(false)
   usePreferences.setState({ isNewcomer: true })
   openBuiltInScenario('chord', TOUR_SCENARIO)
 }
@@ -41,8 +41,8 @@ export function startTour(): void {
 export function syncTourWithSession(): () => void {
   let before: LoadedRun | undefined
   const update = () => {
-    const { opened } = useSession.getState()
-    const { page, presenting } = useView.getState()
+    const { opened } = mainSession.getState()
+    const { page, presenting } = mainView.getState()
     if (opened === undefined || page !== undefined) return endTour()
     const { scenario, source, branch, cursor } = opened
     const [hasMoved, isOther] = [cursor !== before?.cursor, scenario !== before?.scenario]
@@ -56,7 +56,7 @@ export function syncTourWithSession(): () => void {
     // The tour is shown only once, and never to a user who started with another run.
     if (isNewcomer && (isOther || isTourActive())) usePreferences.setState({ isNewcomer: false })
   }
-  return combineCleanups(...[useSession, useView, useLecture, usePreferences].map((store) => store.subscribe(update)))
+  return combineCleanups(...[mainSession, mainView, useLecture, usePreferences].map((store) => store.subscribe(update)))
 }
 
 function advanceTour(reached: number, cursor: number): void {

@@ -1,4 +1,4 @@
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import type { TryItEntryDefinition, TryItExampleScenario, TryItTabContext } from '../../ui/tryIt.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 
@@ -35,12 +35,12 @@ function startInExample(
   context: TryItTabContext,
   { lab, name, step }: TryItExampleScenario,
 ): void {
-  const unsubscribe = useSession.subscribe(({ opened }) => {
+  const unsubscribe = mainSession.subscribe(({ opened }) => {
     if (opened === undefined || opened.tree === context.opened.tree || opened.isRecording) return
     unsubscribe()
     // A newly opened run first moves to its first key step. Start the feature only after that move.
     setTimeout(() => {
-      const now = useSession.getState().opened
+      const now = mainSession.getState().opened
       const plan = now?.source.builtIn === name ? feature.plan({ ...context, opened: now }) : undefined
       if (plan !== undefined && 'start' in plan) plan.start()
     })

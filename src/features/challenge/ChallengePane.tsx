@@ -4,7 +4,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { describeAllowedChallengeActions } from '../../store/session/allowedMoves.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession, useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
@@ -31,12 +31,13 @@ const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
 export function ChallengePane() {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
+  const showPane = useView((view) => view.showPane)
   const goal = opened?.scenario.goal
   const tree = opened?.tree
   useEffect(() => {
     // Show this pane after each move, because it reports the move's result.
-    if (goal !== undefined && tree !== undefined) useView.getState().showPane('Goal')
-  }, [goal, tree])
+    if (goal !== undefined && tree !== undefined) showPane('Goal')
+  }, [goal, tree, showPane])
   if (opened === undefined || goal === undefined) return null
   const attempt = evaluateChallengeAttempt(opened, opened.branch) as ChallengeAttempt
   const attempts = listChallengeAttempts(opened)
@@ -142,8 +143,8 @@ function ChallengeHelp({ opened, attempts }: { opened: LoadedRun; attempts: read
               const [action, ...later] = solution
               if (action === undefined) return
               usePlayer.getState().pause()
-              if (shown === undefined) useSession.getState().addBranch({ parent: 0, action, later })
-              else useSession.getState().switchTo(shown.branch)
+              if (shown === undefined) mainSession.getState().addBranch({ parent: 0, action, later })
+              else mainSession.getState().switchTo(shown.branch)
               usePlayer.getState().seek(action.at_step ?? 0)
               usePlayer.getState().play()
             }}
@@ -159,7 +160,7 @@ function ChallengeHelp({ opened, attempts }: { opened: LoadedRun; attempts: read
 /** Returns to the start of the original scenario, before any moves. */
 function tryAgain(): void {
   usePlayer.getState().pause()
-  useSession.getState().switchTo(0)
+  mainSession.getState().switchTo(0)
   usePlayer.getState().seek(0)
 }
 

@@ -1,8 +1,8 @@
 import type { KeyStepLogicalTime } from '../../engine/scenario/scenario.ts'
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { useSession } from '../../store/session/session.ts'
-import { LOGICAL_TIME_CLOSED, useView } from '../../store/view.ts'
+import { mainSession, useSession } from '../../store/session/session.ts'
+import { LOGICAL_TIME_CLOSED, mainView, useView } from '../../store/view.ts'
 
 /** The choices in the logical time diagram. They come from a key step or a link, so they may not fit the run. */
 export type LogicalTimeSettings = KeyStepLogicalTime
@@ -28,12 +28,12 @@ export function parseLogicalTimeSettings(segment: string): LogicalTimeSettings {
 }
 
 export function showLogicalTime(settings: LogicalTimeSettings = DEFAULT_SETTINGS): void {
-  useView.setState({ logicalTime: formatLogicalTimeSettings(settings) })
+  mainView.setState({ logicalTime: formatLogicalTimeSettings(settings) })
 }
 
 export function closeLogicalTime(): void {
-  const isOpenByDefault = useSession.getState().opened?.scenario.beats?.some((beat) => beat.logical_time)
-  useView.setState({ logicalTime: isOpenByDefault ? LOGICAL_TIME_CLOSED : undefined })
+  const isOpenByDefault = mainSession.getState().opened?.scenario.beats?.some((beat) => beat.logical_time)
+  mainView.setState({ logicalTime: isOpenByDefault ? LOGICAL_TIME_CLOSED : undefined })
 }
 
 /** Returns the settings of the displayed key step, if it has any. */

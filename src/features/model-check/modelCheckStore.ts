@@ -3,9 +3,9 @@ import type { ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { BranchId } from '../../store/session/branchTree.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { useSidebar } from '../../store/sidebar.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { listenToWorker } from '../../store/worker/runWorkerTask.ts'
 import type { NarratedCounterexample } from './counterexampleSearch.ts'
 import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from './modelCheckWorker.ts'
@@ -64,7 +64,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
   function search(target: CheckTarget, faultBudget: FaultBudget): void {
     worker?.terminate()
     set({ target, faultBudget, report: undefined })
-    const { opened } = useSession.getState()
+    const { opened } = mainSession.getState()
     if (opened === undefined) return
     const { property, branch, step } = target
     worker = new Worker(new URL('./modelCheckWorker.ts', import.meta.url), { type: 'module' })
@@ -86,7 +86,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
     report: undefined,
 
     startCheck(property, from) {
-      const { opened } = useSession.getState()
+      const { opened } = mainSession.getState()
       if (opened === undefined) return
       if (get().target === undefined) {
         stopWatching = watchOpenCheck()
@@ -117,7 +117,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
     showCounterexample() {
       const { target, report } = get()
       const counterexample = counterexampleOfReport(report)
-      const { opened, addBranch, switchTo } = useSession.getState()
+      const { opened, addBranch, switchTo } = mainSession.getState()
       if (target === undefined || counterexample === undefined || opened === undefined) return
       // Reuse the existing branch if this counterexample was opened before.
       const existingBranch = opened.tree.branches.find(({ origin }) => origin?.action === counterexample.origin.action)
@@ -142,7 +142,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
  */
 function watchOpenCheck(): () => void {
   // The result applies only to one run. Restart the check after an edit, and close it when another scenario opens.
-  const stopSession = useSession.subscribe(({ opened, undoHistory }, before) => {
+  const stopSession = mainSession.subscribe(({ opened, undoHistory }, before) => {
     const { target, startCheck, close } = useModelCheckStore.getState()
     if (target === undefined) return
     const branchExists = opened?.tree.branches[target.branch] !== undefined
@@ -154,7 +154,7 @@ function watchOpenCheck(): () => void {
     else startCheck(target.property, target.step === 0 ? 'start' : undefined)
   })
   // The run continues after the violation, so playback pauses there.
-  const stopCursor = useSession.subscribe(({ opened }, before) => {
+  const stopCursor = mainSession.subscribe(({ opened }, before) => {
     const { report } = useModelCheckStore.getState()
     const counterexample = counterexampleOfReport(report)
     if (counterexample === undefined || opened === undefined || opened.cursor === before.opened?.cursor) return
@@ -162,7 +162,7 @@ function watchOpenCheck(): () => void {
     if (isShown && opened.cursor === counterexample.steps.at(-1)?.step) usePlayer.setState({ playing: false })
   })
   // When presenter mode starts, keep the check visible beside the figure.
-  const stopView = useView.subscribe(({ presenting, showPane }, before) => {
+  const stopView = mainView.subscribe(({ presenting, showPane }, before) => {
     if (presenting && !before.presenting) showPane('Checks')
   })
   return () => {

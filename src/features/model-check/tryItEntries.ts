@@ -4,7 +4,7 @@ import { searchFramesFromCursor, suggestLineToDisable, suggestStepForFault } fro
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import type { TryItActionOrWhyNot, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
 import { useModelCheckStore } from './modelCheckStore.ts'
 
@@ -37,7 +37,7 @@ function planDisableLine({
   return {
     start() {
       usePlayer.getState().seek(point.step)
-      useView.getState().showPane('Code')
+      mainView.getState().showPane('Code')
       useSidebar.getState().reveal('Code')
       sendRequestToOpenMenu({
         line: point.found,

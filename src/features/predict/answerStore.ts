@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { Recording } from '../../engine/record/recording.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import type { QuizAnswer } from './answers.ts'
 
 type Run = Recording<unknown>
@@ -20,7 +20,7 @@ export function setQuizAnswers(run: Run, all: readonly QuizAnswer[]): void {
 /** Moves to the point just before a step and asks the question about that step. */
 export function askQuizQuestion(run: Run, step: number): void {
   usePlayer.getState().seek(run.stopBefore(step))
-  useView.setState({ posedQuestion: { step } })
+  mainView.setState({ posedQuestion: { step } })
 }
 
 /** Records the answer and plays the step. Only the first answer to a question is scored. */
@@ -35,7 +35,7 @@ export function submitQuizAnswer(run: Run, answer: QuizAnswer): void {
   const { steppingMode, seek, forward, forwardInOtherMode } = usePlayer.getState()
   // Seek first. If a message's arrival is already being animated, stepping forward would advance one step too far.
   seek(run.stopBefore(step))
-  useView.setState({ posedQuestion: { step, guess: answer.choice.label } })
+  mainView.setState({ posedQuestion: { step, guess: answer.choice.label } })
   if (steppingMode === 'events') forward()
   else forwardInOtherMode()
 }
@@ -45,5 +45,5 @@ export function askQuizQuestionAboutNextStep(): void {
   const step = getVisibleRun()?.frame.next?.index
   // Do not replace an existing question. The copy of the page in the speaker window gets its question from the main
   // window.
-  if (step !== undefined) useView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))
+  if (step !== undefined) mainView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))
 }

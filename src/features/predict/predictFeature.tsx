@@ -2,8 +2,8 @@ import { use, useEffect, useState } from 'react'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
 import type { PredictionQuizView } from './PredictionQuizView.tsx'
@@ -47,9 +47,9 @@ function LazyPredictView(props: FeatureSlotProps['PageOverlay']) {
  * quiz. Returns a cleanup function, which also closes the question.
  */
 function watchPosedQuestion(): () => void {
-  const withdraw = () => useView.setState({ posedQuestion: undefined })
-  const unsubscribe = useSession.subscribe(({ opened }, { opened: before }) => {
-    const { posedQuestion } = useView.getState()
+  const withdraw = () => mainView.setState({ posedQuestion: undefined })
+  const unsubscribe = mainSession.subscribe(({ opened }, { opened: before }) => {
+    const { posedQuestion } = mainView.getState()
     const isSameRun = opened?.recording === before?.recording
     if (posedQuestion === undefined || (isSameRun && opened?.cursor === before?.cursor)) return
     const questionStep = posedQuestion.guess === undefined ? getVisibleRun()?.frame.next?.index : opened?.cursor

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { closePanel } from '../../store/panel.ts'
-import { useView } from '../../store/view.ts'
+import { mainView, useView } from '../../store/view.ts'
 import type { FeatureCommand } from '../featureCommand.ts'
 
 export const CHOICE_LETTERS = ['A', 'B', 'C'] as const
@@ -20,7 +20,7 @@ export const useIsPredicting = (): boolean => useView((view) => !view.revealsFut
 /** Turns Predict mode on or off. The quiz needs the sidebar, so starting it closes any open panel. */
 export function setPredicting(on: boolean): void {
   if (on) closePanel()
-  useView.setState({ revealsFuture: !on })
+  mainView.setState({ revealsFuture: !on })
 }
 
 export const TOGGLE_QUIZ_MODE_COMMAND: FeatureCommand = {
@@ -29,7 +29,7 @@ export const TOGGLE_QUIZ_MODE_COMMAND: FeatureCommand = {
   group: 'view',
   keys: ['q'],
   keywords: 'quiz question',
-  run: () => setPredicting(useView.getState().revealsFuture),
+  run: () => setPredicting(mainView.getState().revealsFuture),
 }
 
 export const QUIZ_COMMANDS: readonly FeatureCommand[] = [

@@ -3,7 +3,7 @@ import { narrateStep } from '../../engine/record/narrate.ts'
 import { currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useView } from '../../store/view.ts'
+import { mainView, useView } from '../../store/view.ts'
 import { askQuizQuestion, askQuizQuestionAboutNextStep, submitQuizAnswer, useQuizAnswers } from './answerStore.ts'
 import { limitQuizChoices, type QuestionGenerator, type QuizChoice, type QuizContext } from './question.ts'
 import { CHOICE_LETTERS, useQuizControls } from './quizControls.ts'
@@ -74,8 +74,8 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
   })
   const narrationPrompt = isOpen && isPosed ? question.prompt : narration
   useLayoutEffect(() => {
-    useView.setState({ narrationPrompt })
-    return () => useView.setState({ narrationPrompt: undefined })
+    mainView.setState({ narrationPrompt })
+    return () => mainView.setState({ narrationPrompt: undefined })
   }, [narrationPrompt])
   const steps = [...new Set([...quizSteps, ...answered])].sort((a, b) => a - b)
   return {

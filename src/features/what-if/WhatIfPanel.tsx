@@ -3,7 +3,7 @@ import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession, useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { useKeyboardFocusWhileOpen } from '../../ui/hooks/useKeyboardFocusWhileOpen.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
@@ -44,7 +44,7 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
     const player = usePlayer.getState()
     player.seek(cursor)
     player.setSteppingMode('events')
-    useSession.getState().addBranch(branchOriginForDeliveryOrder(opened, result.order))
+    mainSession.getState().addBranch(branchOriginForDeliveryOrder(opened, result.order))
     player.play()
   }
   return (
@@ -85,10 +85,10 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
 
 /** Shows a summary of the outcomes above the figure while the panel is open. */
 function useOutcomeNarration(reordering: ReorderingSummary | undefined, outcomes: readonly WhatIfOutcome[]): void {
+  const overrideNarration = useView((view) => view.overrideNarration)
   useEffect(() => {
     if (reordering === undefined) return
-    const { overrideNarration } = useView.getState()
     overrideNarration(summarizeOutcomes({ ...reordering, moved: reordering.messages.length }, outcomes))
     return () => overrideNarration(undefined)
-  }, [reordering, outcomes])
+  }, [reordering, outcomes, overrideNarration])
 }

@@ -22,9 +22,10 @@ export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
   const { frame, protocol } = opened
   const { wordTracing } = useLabExplanations()
   const selected = useView((view) => view.selected)
+  const followWord = useView((view) => view.followWord)
   const node = (selected !== undefined && frame.status(selected) ? selected : frame.last?.node) ?? undefined
   const follow = (word: string) => {
-    useView.getState().followWord(word)
+    followWord(word)
     openQuestionInWhyPanel({ word })
   }
   return (

@@ -1,7 +1,7 @@
 import { findNarrationHighlightTargets, type MentionedItem } from '../../scene/mention.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { findStatePathOfField } from './stateValues.ts'
 import { openQuestionInWhyPanel } from './whyStore.ts'
 
@@ -19,10 +19,10 @@ export function showCausesOfNodeField(address: string | undefined, name: string)
   const frame = getVisibleRun()?.frame
   const node = frame?.addresses.find((candidate) => String(candidate) === address)
   const path = node === undefined ? undefined : findStatePathOfField(frame?.state(node), name)
-  if (node !== undefined && path === undefined) useView.getState().select(node)
+  if (node !== undefined && path === undefined) mainView.getState().select(node)
   openQuestionInWhyPanel(
     node === undefined || path === undefined
       ? { tab: 'values' }
-      : { value: { node: useView.getState().lens?.part.toGlobal(node) ?? node, path } },
+      : { value: { node: mainView.getState().lens?.part.toGlobal(node) ?? node, path } },
   )
 }

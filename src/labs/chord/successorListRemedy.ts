@@ -7,7 +7,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import type { StuckRunFix } from '../lab.ts'
 import { editConfigAndShowOutcome } from '../showOutcome.ts'
 import { listJoinedChordNodes } from './model/contacts.ts'
@@ -29,9 +29,9 @@ export function suggestSuccessorListFix({ frame, scenario }: LoadedRun): StuckRu
 }
 
 function repair(successors: number): void {
-  const before = useSession.getState().opened?.tree
+  const before = mainSession.getState().opened?.tree
   editConfigAndShowOutcome<ChordConfig>('the successor list', { successors })
-  const edited = useSession.getState().opened?.tree
+  const edited = mainSession.getState().opened?.tree
   if (edited === before) return
   void whenRunIsFullyRecorded((opened) => opened.tree === edited && stabilizeAtEnd(opened))
 }

@@ -1,4 +1,4 @@
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import type { LabCommand } from '../lab.ts'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import { runMaintenanceOnAllNodes } from './maintenance.ts'
@@ -18,6 +18,6 @@ export const createDhtCommands = (lab: string, maintenanceTitle: string): readon
 ]
 
 function hasLiveNode(): boolean {
-  const frame = useSession.getState().opened?.frame
+  const frame = mainSession.getState().opened?.frame
   return frame?.addresses.some((address) => frame.status(address) === 'up') ?? false
 }

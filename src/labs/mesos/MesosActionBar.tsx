@@ -6,7 +6,7 @@ import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainView } from '../../store/view.ts'
 import { ActionForm } from '../../ui/controls/ActionForm.tsx'
 import {
   type ActionFieldOption,
@@ -167,7 +167,7 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
 /** Selects the agent with the given name, ignoring case. Returns whether that agent exists. */
 function selectAgentByName(query: string, agents: readonly string[]): boolean {
   const found = agents.find((agent) => agent.toLowerCase() === query.toLowerCase())
-  if (found !== undefined) useView.getState().select(found)
+  if (found !== undefined) mainView.getState().select(found)
   else {
     const lines = [`There is no agent named “${query}”. The agents are ${agents[0]} to ${agents.at(-1)}.`]
     useNotices

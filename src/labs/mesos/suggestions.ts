@@ -9,13 +9,13 @@ import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { editScenarioConfig } from '../../store/session/editConfig.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { LAST_STEP } from '../showOutcome.ts'
 import { openOfferAnswerEditor } from './answer/draft.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 
 function keySteps() {
-  const { opened } = useSession.getState()
+  const { opened } = mainSession.getState()
   return opened === undefined ? [] : keyStepsOfRun(opened)
 }
 
@@ -47,7 +47,7 @@ export function performActionAtKeyStep(at: string, action: ScenarioAction): void
 
 /** Opens the answer editor for the first offer that waits for the user. */
 export function startAnsweringFirstOffer(): void {
-  const frame = useSession.getState().opened?.frame
+  const frame = mainSession.getState().opened?.frame
   const [answer] = frame === undefined ? [] : findOffersAwaitingUser(frame as World<MesosNodeState>)
   if (answer !== undefined) openOfferAnswerEditor(answer)
 }

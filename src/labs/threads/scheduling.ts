@@ -5,8 +5,8 @@ import type { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { mainView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { lastStepOfCodeLine } from './model/threadsViewModel.ts'
 
@@ -15,7 +15,7 @@ import { lastStepOfCodeLine } from './model/threadsViewModel.ts'
  * have not started yet, the action is performed after they have started.
  */
 function performBetweenLines(action: ScenarioAction): boolean {
-  const { opened } = useSession.getState()
+  const { opened } = mainSession.getState()
   if (opened === undefined) return false
   const { recording, cursor, scenario } = opened
   const started = ThreadProgramCode.of(programSetupOf(scenario)).threads.length
@@ -25,13 +25,13 @@ function performBetweenLines(action: ScenarioAction): boolean {
   // The action creates a new run, which is recorded in the background. Wait until the recording is complete, and then
   // go to the action's result.
   const show = () => {
-    const now = useSession.getState().opened
+    const now = mainSession.getState().opened
     if (now?.isRecording) return
     stop()
     if (now !== undefined)
-      useSession.getState().goTo(lastStepOfCodeLine(now.recording, now.recording.stopAfter(at_step)))
+      mainSession.getState().goTo(lastStepOfCodeLine(now.recording, now.recording.stopAfter(at_step)))
   }
-  const stop = useSession.subscribe(show)
+  const stop = mainSession.subscribe(show)
   show()
   return true
 }
@@ -44,7 +44,7 @@ export const scheduleThreadsRandomly = (): boolean => performBetweenLines({ do: 
 export function applyInterleaving(order: readonly Address[]): void {
   // Presenter mode shows the list of interleavings only at the end of a run. Turn the list on explicitly, so that it
   // stays visible after the jump to the start.
-  useView.getState().setLayer('orders', true)
+  mainView.getState().setLayer('orders', true)
   editScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
 }
 

@@ -1,4 +1,4 @@
-import { useView } from '../view.ts'
+import { mainView } from '../view.ts'
 
 /** The moves on a timeline. Each has a keyboard shortcut. */
 export type TimelineNavigationAction = 'forward' | 'back' | 'toStart' | 'toEnd' | 'previousMilestone' | 'nextMilestone'
@@ -28,5 +28,5 @@ export function registerPageNavigationHandlers(handlers: Partial<PageNavigationH
 
 /** Returns the handlers of the current page. Returns undefined if the page has no timeline or a run is shown. */
 export function getPageNavigationHandlers(): Partial<PageNavigationHandlers> | undefined {
-  return useView.getState().page === undefined ? undefined : current
+  return mainView.getState().page === undefined ? undefined : current
 }

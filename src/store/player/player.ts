@@ -4,7 +4,7 @@ import { nextArrivingMessage } from '../../scene/visibleMessages.ts'
 import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbedded } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
-import { useSession } from '../session/session.ts'
+import { mainSession } from '../session/session.ts'
 import { findMessageEndingAtStep } from './keyStepDisplay.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
@@ -105,7 +105,7 @@ export const usePlayer = create<Player>()((set, get) => {
   }
 
   function commit(next: number): void {
-    useSession.getState().goTo(next)
+    mainSession.getState().goTo(next)
   }
 
   /** Animates the move from the cursor to the next step. Background events, such as regular heartbeats, are skipped. */
@@ -227,8 +227,8 @@ export const usePlayer = create<Player>()((set, get) => {
   /** Moves forward as soon as the next step or key step has been recorded. */
   function forwardWhenRecorded(mode: SteppingMode): void {
     stopWaiting()
-    const requestedTree = useSession.getState().opened?.tree
-    stopWaiting = useSession.subscribe(({ opened }) => {
+    const requestedTree = mainSession.getState().opened?.tree
+    stopWaiting = mainSession.subscribe(({ opened }) => {
       if (opened?.tree === requestedTree && get().isWaitingForRecording()) return
       stopWaiting()
       if (opened?.tree === requestedTree) forwardBy(mode)
@@ -304,5 +304,5 @@ export function abortPlayback(): void {
 
 /** Stops playback and all animations at the current step, so that the run can be changed or replaced. */
 export function stopPlayback(): void {
-  usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
+  usePlayer.getState().seek(mainSession.getState().opened?.cursor ?? 0)
 }

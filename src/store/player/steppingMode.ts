@@ -1,6 +1,6 @@
 import { isEmbedded } from '../embedded.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
-import { useSession } from '../session/session.ts'
+import { mainSession } from '../session/session.ts'
 import { hasKeySteps, keyStepsOfRun, MAX_SHORT_RUN_STEPS } from './keySteps.ts'
 import { usePlayer } from './player.ts'
 import { playbackStopsInKeyStepMode, type SteppingMode } from './stops.ts'
@@ -44,13 +44,13 @@ export function whenRunMeetsCondition(
 ): Promise<void> {
   return new Promise((resolve) => {
     const check = () => {
-      const { opened } = useSession.getState()
+      const { opened } = mainSession.getState()
       if (opened !== undefined && !isMet(opened)) return
       unsubscribe()
       if (opened !== undefined) then?.(opened)
       resolve()
     }
-    const unsubscribe = useSession.subscribe(check)
+    const unsubscribe = mainSession.subscribe(check)
     check()
   })
 }
@@ -60,7 +60,7 @@ export function whenRunMeetsCondition(
  * is a key step. Some key steps are known only after recording ends, so the mode is then set again.
  */
 export function applySteppingModeFromLink(named: SteppingMode | undefined): void {
-  const linked = useSession.getState().opened
+  const linked = mainSession.getState().opened
   if (linked === undefined || isEmbedded) return
   const pace = named ?? steppingModeImpliedByLink(linked)
   usePlayer.getState().setSteppingMode(pace)
@@ -88,7 +88,7 @@ export function goToFirstKeyStepWhenReady(replaced?: LoadedRun): Promise<void> {
   }
   return whenRunMeetsCondition(
     (opened) => opened.tree !== replaced?.tree && (!isWanted(opened) || isKnown(opened)),
-    (opened) => isWanted(opened) && useSession.getState().goTo(keyStepsOfRun(opened)[0]?.step ?? 0),
+    (opened) => isWanted(opened) && mainSession.getState().goTo(keyStepsOfRun(opened)[0]?.step ?? 0),
   )
 }
 
@@ -101,7 +101,7 @@ export const whenRunIsFullyRecorded = (then: (opened: LoadedRun) => void): Promi
  * step.
  */
 export function showRunInDefaultSteppingMode(): Promise<void> {
-  const { opened } = useSession.getState()
+  const { opened } = mainSession.getState()
   if (opened !== undefined && !isEmbedded) usePlayer.getState().setSteppingMode(defaultSteppingMode(opened))
   return goToFirstKeyStepWhenReady()
 }

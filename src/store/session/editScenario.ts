@@ -6,7 +6,7 @@ import { stopPlayback, usePlayer } from '../player/player.ts'
 import { goToFirstKeyStepWhenReady } from '../player/steppingMode.ts'
 import { describeAllowedChallengeActions } from './allowedMoves.ts'
 import type { LoadedRun, SessionSnapshot } from './openRun.ts'
-import { showRemovedActionsNotice, useSession } from './session.ts'
+import { mainSession, showRemovedActionsNotice } from './session.ts'
 import { applyScenarioEdit } from './userEdits.ts'
 
 /**
@@ -30,7 +30,7 @@ export function redirectEditsToOtherRun(to: EditTarget): () => void {
 }
 
 /** Returns the run that parameter edits currently apply to. */
-export const getRunBeingEdited = (): LoadedRun | undefined => (editTarget ?? useSession.getState()).opened
+export const getRunBeingEdited = (): LoadedRun | undefined => (editTarget ?? mainSession.getState()).opened
 
 function editRedirected(
   { opened, onEdited }: EditTarget,
@@ -65,7 +65,7 @@ export function editScenario(parameterName: string, change: (scenario: Scenario)
     !editTarget && !cursor && usePlayer.getState().steppingMode === 'beats' && opened && hasKeySteps(opened)
   const errors = editTarget
     ? editRedirected(editTarget, edited)
-    : useSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)
+    : mainSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)
   if (restarts && errors.length === 0) void goToFirstKeyStepWhenReady(opened)
   if (errors.length === 0) return
   showErrorNotice(

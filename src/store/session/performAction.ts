@@ -2,7 +2,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatErrorSentences } from '../../engine/scenario/validationError.ts'
 import { SHOW_UNTIL_NEXT_STEP, showErrorNotice } from '../notices.ts'
 import { stopPlayback } from '../player/player.ts'
-import { useSession } from './session.ts'
+import { mainSession } from './session.ts'
 
 /**
  * Applies a user action after the current step. If the action is invalid, shows an error notice and changes nothing.
@@ -17,7 +17,7 @@ export function performAction(
   context: readonly string[] = [],
 ): boolean {
   stopPlayback()
-  const errors = useSession.getState().act(action, steps)
+  const errors = mainSession.getState().act(action, steps)
   if (errors.length === 0) return true
   const lines = [...context, ...formatErrorSentences(errors)]
   showErrorNotice('This action is not possible at this step', lines, SHOW_UNTIL_NEXT_STEP)

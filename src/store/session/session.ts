@@ -1,4 +1,4 @@
-import { createContext } from 'react'
+import { createContext, use } from 'react'
 import { createStore } from 'zustand'
 import type { Recording } from '../../engine/record/recording.ts'
 import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
@@ -13,7 +13,7 @@ import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../notic
 import { type ReadableRunStore, useRunStore } from '../runStore.ts'
 import { showSkippedActions } from '../skippedActionNotice.ts'
 import { precomputeUserFunctions } from '../user-code/precompute.ts'
-import { useView } from '../view.ts'
+import { mainView } from '../view.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from './branchTree.ts'
 import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
 import { recordRunIncrementally } from './recordInSlices.ts'
@@ -89,7 +89,7 @@ export interface SessionState {
 }
 
 const frameOf = (recording: Recording<unknown>, cursor: number) =>
-  recording.frame(cursor, useView.getState().revealsFuture)
+  recording.frame(cursor, mainView.getState().revealsFuture)
 
 /** Applying a change may already run a protocol that the user wrote. If that code fails, the change is refused. */
 function catchUserCodeError(applyChange: () => SessionChangeResult): SessionChangeResult {
@@ -345,8 +345,9 @@ export const mainSession = createSessionStore()
  */
 export const SessionStoreContext = createContext<ReadableRunStore<SessionState>>(mainSession)
 
-/** Selects from the session of the run that the component belongs to. `useSession.getState()` reads the main run. */
-export const useSession = Object.assign(
-  <Selected>(select: (session: SessionState) => Selected) => useRunStore(SessionStoreContext, select),
-  mainSession,
-)
+/** Returns the session store of the component's run, to read it in an effect or event handler without subscribing. */
+export const useSessionStore = () => use(SessionStoreContext)
+
+/** Selects from the session of the run that the component belongs to. */
+export const useSession = <Selected>(select: (session: SessionState) => Selected) =>
+  useRunStore(useSessionStore(), select)

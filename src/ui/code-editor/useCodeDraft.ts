@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { CodeDraft, CodeDraftStore, EarlierDraft } from '../../store/drafts/CodeDraftStore.ts'
 import { getRunBeingEdited } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { mainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
 
 /** Changes the draft. If the change removes something, `removed` is a sentence that says so, and Undo is offered. */
@@ -78,7 +78,7 @@ export function useCodeDraft<Draft extends CodeDraft>(
       const run = getRunBeingEdited()
       // The draft stays if the edit was refused, or if the user typed in another tab while the code was being checked.
       if (run === undefined || run.scenario === before?.scenario || latest.current !== draft) return
-      const isInUrl = run === useSession.getState().opened && fitsInLink(run)
+      const isInUrl = run === mainSession.getState().opened && fitsInLink(run)
       store.delete(id)
       if (!isInUrl && JSON.stringify(draft) !== JSON.stringify(unedited)) store.keepAsEarlier(draft)
     },

@@ -51,6 +51,7 @@ export function InvariantRow({
   children,
 }: Props) {
   const numberOf = useStepNumberFormatter()
+  const showPane = useView((view) => view.showPane)
   const target = nextPropertyStatusChange(turns, opened.cursor)
   const unchanging = verdict.isUndecided ? 'This invariant has nothing to check in this run.' : UNCHANGING[status]
   const hint = target === undefined ? unchanging : formatTurn(target, turns, numberOf(target.step))
@@ -65,7 +66,7 @@ export function InvariantRow({
           if (target === undefined) return
           usePlayer.getState().seek(target.step)
           if (pane === undefined || target.holds) return
-          useView.getState().showPane(pane)
+          showPane(pane)
           useSidebar.getState().showTab('step')
         }}
         data-property={property.name}

@@ -8,8 +8,8 @@ import {
 } from '../../../src/store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
-import { useSession } from '../../../src/store/session/session.ts'
-import { useView } from '../../../src/store/view.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
+import { mainView } from '../../../src/store/view.ts'
 import { opened, scenarioOf } from './testLab.ts'
 
 beforeEach(async () => {
@@ -17,9 +17,9 @@ beforeEach(async () => {
   vi.stubGlobal('matchMedia', () => ({ matches: true }))
   usePlayer.getState().pause()
   usePreferences.setState({ letterKeys: true })
-  useView.setState({ presenting: false, page: undefined })
+  mainView.setState({ presenting: false, page: undefined })
   useDialogs.getState().close()
-  await useSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' }, { cursor: 5 })
+  await mainSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' }, { cursor: 5 })
 })
 
 /** Presses a key on an element. Returns whether the page handled the key. */
@@ -57,9 +57,9 @@ describe('keyboard shortcuts', () => {
     page()
     const scenario = scenarioOf('chord-join-50')
     const long = Array.from({ length: 3000 }, (_, i) => ({ do: 'lookup', from: 4, key: i % 64 }))
-    await useSession.getState().open({ ...scenario, actions: long }, { builtIn: undefined })
+    await mainSession.getState().open({ ...scenario, actions: long }, { builtIn: undefined })
     const recorded = opened().length
-    useSession.getState().goTo(recorded)
+    mainSession.getState().goTo(recorded)
     expect(opened().isRecording).toBe(true)
     press('End')
     await vi.waitFor(() => expect(opened().isRecording).toBe(false), 300_000)
@@ -72,7 +72,7 @@ describe('keyboard shortcuts', () => {
     const steps = opened().recording.milestones.map(({ step }) => step)
     press(']')
     expect(opened().cursor).toBe(steps.find((step) => step > 5))
-    useSession.getState().goTo(5)
+    mainSession.getState().goTo(5)
     press('[')
     expect(opened().cursor).toBe(steps.findLast((step) => step < 5))
   })
@@ -88,9 +88,9 @@ describe('keyboard shortcuts', () => {
   test.each(['p', 'P', 'f'])('%s starts presenter mode, and Esc exits it', (key) => {
     page()
     press(key)
-    expect(useView.getState().presenting).toBe(true)
+    expect(mainView.getState().presenting).toBe(true)
     press('Escape')
-    expect(useView.getState().presenting).toBe(false)
+    expect(mainView.getState().presenting).toBe(false)
   })
 
   test('Esc is left to the browser outside presenter mode', () => {
@@ -114,7 +114,7 @@ describe('keyboard shortcuts', () => {
     press('ArrowRight', { repeat: true })
     expect(opened().cursor).toBe(6)
     press('p', { repeat: true })
-    expect(useView.getState().presenting).toBe(false)
+    expect(mainView.getState().presenting).toBe(false)
   })
 
   test('a key that a control has already handled is ignored', () => {
@@ -170,7 +170,7 @@ describe('on a slider', () => {
   })
 
   test('the right arrow does nothing at the last step', () => {
-    useSession.getState().goTo(16)
+    mainSession.getState().goTo(16)
     expect(press('ArrowRight', {}, slider())).toBe(true)
     expect(opened().cursor).toBe(16)
   })
@@ -225,13 +225,13 @@ describe('after a control was clicked', () => {
     const slider = clicked(<input type="range" data-own-keys="" />, 'input')
     expect(press('ArrowRight', {}, slider)).toBe(true)
     expect(opened().cursor).toBe(6)
-    useSession.getState().goTo(16)
+    mainSession.getState().goTo(16)
     expect(press('ArrowRight', {}, slider)).toBe(true)
   })
 
   test('the arrow keys move a slider on a page without a run', () => {
     const slider = clicked(<input type="range" data-own-keys="" />, 'input')
-    useView.setState({ page: { kind: 'lab', lab: 'quorum', id: 'explore', rest: '' } })
+    mainView.setState({ page: { kind: 'lab', lab: 'quorum', id: 'explore', rest: '' } })
     expect(press('ArrowRight', {}, slider)).toBe(false)
   })
 
@@ -296,7 +296,7 @@ describe('with single-key shortcuts disabled', () => {
     expect(press(key)).toBe(false)
     expect(opened().cursor).toBe(5)
     expect(useDialogs.getState().open).toBeUndefined()
-    expect(useView.getState().presenting).toBe(false)
+    expect(mainView.getState().presenting).toBe(false)
   })
 
   test.each(['ArrowRight', 'PageDown', 'End', ' '])('%j still works', (key) => {
@@ -324,7 +324,7 @@ describe('on a lab page with its own timeline', () => {
 
   beforeEach(() => {
     moves.length = 0
-    useView.setState({ page: { kind: 'lab', lab: 'chord', id: 'variants', rest: '' } })
+    mainView.setState({ page: { kind: 'lab', lab: 'chord', id: 'variants', rest: '' } })
   })
 
   test('the step keys move the page’s timeline, and the hidden run stays at its step', () => {
@@ -346,10 +346,10 @@ describe('on a lab page with its own timeline', () => {
   test('the page does not get the keys while the run is shown, or after it unregisters', () => {
     const unregister = registerKeys()
     page()
-    useView.setState({ page: undefined })
+    mainView.setState({ page: undefined })
     press('ArrowRight')
     expect([moves, opened().cursor]).toEqual([[], 6])
-    useView.setState({ page: { kind: 'lab', lab: 'chord', id: 'variants', rest: '' } })
+    mainView.setState({ page: { kind: 'lab', lab: 'chord', id: 'variants', rest: '' } })
     unregister()
     expect(press('ArrowRight')).toBe(false)
     expect([moves, opened().cursor]).toEqual([[], 6])

@@ -8,7 +8,7 @@ import { Dialog } from '../../../src/app/dialogs/Dialog.tsx'
 import { useDialogs } from '../../../src/app/dialogs/dialogStore.ts'
 import type { LabCommand } from '../../../src/labs/lab.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { shell } from '../locators/shell.ts'
 import { opened, scenarioOf, testLab } from './testLab.ts'
 
@@ -25,7 +25,7 @@ beforeEach(async () => {
   }))
   location.hash = ''
   useDialogs.getState().close()
-  await useSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' })
+  await mainSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' })
 })
 
 const titleOf = (id: string) => keyboardCommands.find((command) => command.id === id).title
@@ -143,7 +143,7 @@ describe('the command palette', () => {
   })
 
   test('switches branches', async () => {
-    useSession.getState().act({ do: 'crash', node: 58 })
+    mainSession.getState().act({ do: 'crash', node: 58 })
     expect(opened().branch).toBe(1)
     const input = await open()
     await userEvent.type(input, shell.command('branch-0').textContent)

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { FileDropZone } from '../../../src/app/routing/FileDropZone.tsx'
 import { downloadScenario, formatFileName, openFirstFile } from '../../../src/app/routing/scenarioFiles.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { dismissAllNotices, noticeTitles, opened, scenarioOf, scenarioText } from './testLab.ts'
 
 const lookup = new File([scenarioText('chord-lookup-37')], 'lookup.json')
@@ -14,7 +14,7 @@ const dropTarget = () => document.querySelector('p')
 
 beforeEach(async () => {
   dismissAllNotices()
-  await useSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' }, { cursor: 5 })
+  await mainSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' }, { cursor: 5 })
 })
 
 function drag(type: 'dragenter' | 'dragover' | 'dragleave' | 'drop', files: readonly File[], types = ['Files']) {
@@ -225,7 +225,7 @@ test('a user action whose event no longer occurs stays at its step, with a notic
 })
 
 test('an export contains the branch’s user actions, and importing it gives the same scenario', async () => {
-  useSession.getState().act({ do: 'crash', node: 58 })
+  mainSession.getState().act({ do: 'crash', node: 58 })
   const exported = opened().tree.branch(opened().branch).scenario
   expect(exported.actions.at(-1)).toMatchObject({ do: 'crash', node: 58, at_step: 5, at_event: 'join 32>35' })
   const steps = opened().length

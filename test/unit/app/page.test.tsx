@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { ErrorBoundary } from '../../../src/app/shell/ErrorBoundary.tsx'
 import { toggleTheme, useApplyTheme } from '../../../src/app/shell/useTheme.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
-import { useView } from '../../../src/store/view.ts'
+import { mainView } from '../../../src/store/view.ts'
 import { shell } from '../locators/shell.ts'
 
 function Theme() {
@@ -29,7 +29,7 @@ describe('the theme', () => {
       removeEventListener: vi.fn(),
     }))
     usePreferences.setState({ theme: 'system' })
-    useView.setState({ presenting: false })
+    mainView.setState({ presenting: false })
   })
 
   test('follows the system until the user chooses a theme', () => {
@@ -46,9 +46,9 @@ describe('the theme', () => {
 
   test('presenter mode is marked on the root element', () => {
     render(<Theme />)
-    act(() => useView.getState().present(true))
+    act(() => mainView.getState().present(true))
     expect(root.dataset.mode).toBe('presenter')
-    act(() => useView.getState().present(false))
+    act(() => mainView.getState().present(false))
     expect(root.dataset.mode).toBeUndefined()
   })
 })

@@ -5,7 +5,7 @@ import type { Lab, LabContents, LabViews } from '../../../src/labs/lab.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import type { LoadedRun } from '../../../src/store/session/openRun.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 
 const nothing = () => null
 
@@ -47,7 +47,7 @@ export function scenarioOf(name: string): Scenario {
 }
 
 export function opened(): LoadedRun {
-  const found = useSession.getState().opened
+  const found = mainSession.getState().opened
   if (found === undefined) throw new Error('nothing is open')
   return found
 }

@@ -9,7 +9,7 @@ import type { Lab } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { usePendingMenuRequest } from '../../../src/store/menuRequest.ts'
 import { isPanelOpen } from '../../../src/store/panel.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 import { opened } from './testLab.ts'
 
@@ -21,7 +21,7 @@ const labNamed = (name: string) => LABS.find(({ id }) => name.startsWith(`${id}-
 /** Returns the entries of the Try it tab at the end of a built-in run. */
 async function entriesAtEnd(name: string) {
   const lab = await loadLabWithContents(labNamed(name))
-  await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: Number.MAX_SAFE_INTEGER })
+  await mainSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: Number.MAX_SAFE_INTEGER })
   const context = { opened: opened(), views: await lab.load(), scenarios: lab.scenarios }
   return {
     context,

@@ -11,8 +11,8 @@ import {
 import { useInertWhileNavigating } from '../../../src/app/routing/pendingNavigation.ts'
 import type { LabContents } from '../../../src/labs/lab.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session/session.ts'
-import { useView } from '../../../src/store/view.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
+import { mainView } from '../../../src/store/view.ts'
 import { contents, dismissAllNotices, noticeTitles, opened, scenarioOf, scenarioText, testLab } from './testLab.ts'
 
 const labs = [testLab]
@@ -42,8 +42,8 @@ beforeEach(() => {
   vi.stubGlobal('fetch', fetchMock)
   vi.stubGlobal('matchMedia', () => ({ matches: true }))
   dismissAllNotices()
-  useSession.setState({ opened: undefined })
-  useView.setState({ page: undefined })
+  mainSession.setState({ opened: undefined })
+  mainView.setState({ page: undefined })
   history.replaceState(null, '', '#')
 })
 
@@ -61,7 +61,7 @@ async function follow(path: string): Promise<void> {
 async function load(path: string): Promise<void> {
   history.replaceState(null, '', `#${path}`)
   render(<Page />)
-  await waitFor(() => expect(useSession.getState().opened).toBeDefined())
+  await waitFor(() => expect(mainSession.getState().opened).toBeDefined())
   await act(async () => {})
 }
 
@@ -69,14 +69,14 @@ describe('the home page', () => {
   async function loadHome(path: string): Promise<void> {
     history.replaceState(null, '', `#${path}`)
     render(<Page />)
-    await waitFor(() => expect(useView.getState().page).toEqual({ kind: 'home' }))
+    await waitFor(() => expect(mainView.getState().page).toEqual({ kind: 'home' }))
     await act(async () => {})
   }
 
   test.each(['', '/'])('opens for the path %j', async (path) => {
     await loadHome(path)
     expect(currentPath()).toBe(path)
-    expect(useSession.getState().opened).toBeUndefined()
+    expect(mainSession.getState().opened).toBeUndefined()
     expect(noticeTitles()).toEqual([])
   })
 
@@ -92,7 +92,7 @@ describe('the home page', () => {
     await follow('/')
     await follow('/paxos/nothing/3')
     await waitFor(() => expect(noticeTitles()).toEqual([naming('paxos')]))
-    expect(useView.getState().page).toEqual({ kind: 'home' })
+    expect(mainView.getState().page).toEqual({ kind: 'home' })
     expect(currentPath()).toBe('/')
   })
 
@@ -100,7 +100,7 @@ describe('the home page', () => {
     await loadHome('/')
     const before = history.length
     await act(async () => {
-      await useSession.getState().open(scenarioOf('chord-lookup-37'), { builtIn: undefined })
+      await mainSession.getState().open(scenarioOf('chord-lookup-37'), { builtIn: undefined })
     })
     expect(history.length).toBe(before + 1)
   })
@@ -108,10 +108,10 @@ describe('the home page', () => {
   test('keeps the open run, and Back returns to that run', async () => {
     await load('/chord/chord-join-50/8')
     await follow('/')
-    expect(useView.getState().page).toEqual({ kind: 'home' })
+    expect(mainView.getState().page).toEqual({ kind: 'home' })
     expect(opened().cursor).toBe(8)
     await follow('/chord/chord-join-50/8')
-    await waitFor(() => expect(useView.getState().page).toBeUndefined())
+    await waitFor(() => expect(mainView.getState().page).toBeUndefined())
     expect(opened().cursor).toBe(8)
   })
 })
@@ -173,7 +173,7 @@ describe('the first load', () => {
     await load('/chord/chord-join-50/40')
     act(() => void useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
     expect(noticeTitles()).toEqual([naming('40'), 'A new version is ready'])
-    await act(async () => useSession.getState().goTo(15))
+    await act(async () => mainSession.getState().goTo(15))
     expect(noticeTitles()).toEqual(['A new version is ready'])
   })
 
@@ -183,7 +183,7 @@ describe('the first load', () => {
   ])('a notice about the link disappears when %s, but a general notice stays', async (_, path) => {
     await load('/chord/nothing/3')
     act(() => void useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
-    await act(async () => useSession.getState().goTo(3))
+    await act(async () => mainSession.getState().goTo(3))
     expect(noticeTitles()).toEqual([naming('nothing'), 'A new version is ready'])
     await follow(path)
     await waitFor(() => expect(noticeTitles()).toEqual(['A new version is ready']))
@@ -209,12 +209,12 @@ describe('the first load', () => {
 
 test('opening another run clears the selected node and the followed word', async () => {
   await load('/chord/chord-lookup-37/3')
-  act(() => useView.getState().select(8))
-  act(() => useView.getState().followWord('rose'))
+  act(() => mainView.getState().select(8))
+  act(() => mainView.getState().followWord('rose'))
   await follow('/chord/chord-join-50/16')
   await waitFor(() => expect(opened().source.builtIn).toBe('chord-join-50'))
-  expect(useView.getState().selected).toBeUndefined()
-  expect(useView.getState().followedWord).toBeUndefined()
+  expect(mainView.getState().selected).toBeUndefined()
+  expect(mainView.getState().followedWord).toBeUndefined()
 })
 
 describe('the URL', () => {
@@ -223,8 +223,8 @@ describe('the URL', () => {
     vi.useFakeTimers()
     const before = history.length
     const replace = vi.spyOn(history, 'replaceState')
-    act(() => useSession.getState().goTo(4))
-    for (let step = 5; step <= 9; step++) act(() => useSession.getState().goTo(step))
+    act(() => mainSession.getState().goTo(4))
+    for (let step = 5; step <= 9; step++) act(() => mainSession.getState().goTo(step))
     expect(pathWithoutEvent()).toBe('/chord/chord-join-50/3')
     act(() => void vi.advanceTimersByTime(300))
     expect(pathWithoutEvent()).toBe('/chord/chord-join-50/9')
@@ -237,8 +237,8 @@ describe('the URL', () => {
   test('is not overwritten by a pending step update after the user navigates', async () => {
     await load('/chord/chord-join-50/3')
     vi.useFakeTimers()
-    act(() => useSession.getState().goTo(4))
-    act(() => useSession.getState().goTo(5))
+    act(() => mainSession.getState().goTo(4))
+    act(() => mainSession.getState().goTo(5))
     // The browser changes the URL first, and fires the event later.
     history.replaceState(null, '', '#/chord/chord-lookup-37')
     act(() => void vi.advanceTimersByTime(3000))
@@ -253,7 +253,7 @@ describe('the URL', () => {
     const lab = { ...testLab, loadContents: async () => ({ ...contents, pages: [page] }) }
     history.replaceState(null, '', '#/chord/sizes/1')
     renderHook(() => useUrlSync([lab]))
-    await waitFor(() => expect(useView.getState().page).toMatchObject({ id: 'sizes', rest: '1' }))
+    await waitFor(() => expect(mainView.getState().page).toMatchObject({ id: 'sizes', rest: '1' }))
     act(() => savePageStateInUrl('chord', 'sizes', '2'))
     expect(currentPath()).toBe('/chord/sizes/2')
     history.replaceState(null, '', '#/chord/sizes')
@@ -265,12 +265,12 @@ describe('the URL', () => {
     await load('/chord/chord-join-50/3')
     const push = vi.spyOn(history, 'pushState')
     const replace = vi.spyOn(history, 'replaceState')
-    act(() => useSession.getState().goTo(5))
-    act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
+    act(() => mainSession.getState().goTo(5))
+    act(() => void mainSession.getState().act({ do: 'crash', node: 58 }))
     expect(replace).toHaveBeenLastCalledWith(null, '', expect.stringMatching(/^#\/chord\/chord-join-50\/5\/x/))
     expect(push).toHaveBeenCalledOnce()
     expect(currentPath()).toMatch(/^\/chord\/chord-join-50\/6\/[\w-]+$/)
-    act(() => void useSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))
+    act(() => void mainSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))
     expect(push).toHaveBeenCalledTimes(2)
     expect(pathWithoutEvent()).toMatch(/^\/chord\/~[\w-]+\/6$/)
     push.mockRestore()
@@ -280,7 +280,7 @@ describe('the URL', () => {
   test('does not reopen the run when the page itself wrote it', async () => {
     await load('/chord/chord-join-50/3')
     const { recording } = opened()
-    act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
+    act(() => void mainSession.getState().act({ do: 'crash', node: 58 }))
     const branch = opened()
     await follow(currentPath())
     expect(opened()).toBe(branch)
@@ -293,7 +293,7 @@ describe('the URL', () => {
       throw new DOMException('too many', 'SecurityError')
     })
     vi.useFakeTimers()
-    act(() => void useSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))
+    act(() => void mainSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))
     push.mockRestore()
     act(() => void vi.advanceTimersByTime(3000))
     expect(currentPath()).toMatch(/^\/chord\/~/)
@@ -306,7 +306,7 @@ describe('Back', () => {
     await load('/chord/chord-join-50/5')
     const trunk = currentPath()
     const { recording } = opened()
-    act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
+    act(() => void mainSession.getState().act({ do: 'crash', node: 58 }))
     const branch = currentPath()
     await follow(trunk)
     expect(opened()).toMatchObject({ branch: 0, cursor: 5 })
@@ -318,9 +318,9 @@ describe('Back', () => {
 
   test('from an edit returns to the scenario with its branches', async () => {
     await load('/chord/chord-join-50/5')
-    act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
+    act(() => void mainSession.getState().act({ do: 'crash', node: 58 }))
     const branch = currentPath()
-    act(() => void useSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))
+    act(() => void mainSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))
     const edit = currentPath()
     await follow(branch)
     expect(opened()).toMatchObject({ source: { builtIn: 'chord-join-50' }, branch: 1, cursor: 6 })
@@ -397,7 +397,7 @@ test('a slow link does not replace a run that was opened in the meantime', async
   history.replaceState(null, '', '#/chord/chord-key-mapping')
   render(<Other />)
   await act(async () => {
-    await useSession.getState().open(scenarioOf('chord-lookup-37'), { builtIn: undefined })
+    await mainSession.getState().open(scenarioOf('chord-lookup-37'), { builtIn: undefined })
   })
   await act(async () => answer(new Response(scenarioText('chord-key-mapping'))))
   expect(opened().scenario.title).toBe(scenarioOf('chord-lookup-37').title)
@@ -406,7 +406,7 @@ test('a slow link does not replace a run that was opened in the meantime', async
 describe('the link to copy', () => {
   test('is the full URL of the current step', async () => {
     await load('/chord/chord-join-50/7')
-    act(() => useSession.getState().goTo(8))
+    act(() => mainSession.getState().goTo(8))
     expect(getCurrentLink()).toMatch(/#\/chord\/chord-join-50\/8\/x\w+$/)
     const writeText = vi.fn(async () => {})
     vi.stubGlobal('navigator', { clipboard: { writeText } })
@@ -438,7 +438,7 @@ describe('the link to copy', () => {
 test('opening a built-in scenario first saves the current step in the history', async () => {
   await load('/chord/chord-join-50/7')
   const replace = vi.spyOn(history, 'replaceState')
-  act(() => useSession.getState().goTo(9))
+  act(() => mainSession.getState().goTo(9))
   act(() => openBuiltInScenario('chord', 'chord-lookup-37'))
   expect(replace).toHaveBeenCalledWith(null, '', expect.stringMatching(/^#\/chord\/chord-join-50\/9\/x/))
   replace.mockRestore()

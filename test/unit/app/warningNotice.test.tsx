@@ -5,7 +5,7 @@ import { useUrlSync } from '../../../src/app/routing/links.ts'
 import { openFirstFile } from '../../../src/app/routing/scenarioFiles.ts'
 import { NoticeList } from '../../../src/app/shell/NoticeList.tsx'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { formatLink } from '../../../src/store/url/link.ts'
 import { dismissAllNotices, noticeTitles, opened, scenarioText, testLab } from './testLab.ts'
 
@@ -32,7 +32,7 @@ test('a file opens with its warnings, which stay until another file is opened', 
 test('a link opens with the warnings of its scenario', async () => {
   await openSource()
   history.replaceState(null, '', `#${formatLink(opened())}`)
-  useSession.setState({ opened: undefined })
+  mainSession.setState({ opened: undefined })
   dismissAllNotices()
   vi.stubGlobal('matchMedia', () => ({ matches: true }))
   const labs = [testLab]

@@ -3,7 +3,7 @@ import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { formatSkippedActions } from '../../../src/engine/run/skippedActions.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { chordScenario, publicScenario, publicText, read, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
@@ -112,7 +112,7 @@ describe('skipped actions', () => {
     // Test files share their modules, so another file may have left notices behind.
     useNotices.setState({ notices: [] })
     const open = async (actions) => {
-      await useSession.getState().open(chordScenario(actions), { builtIn: undefined })
+      await mainSession.getState().open(chordScenario(actions), { builtIn: undefined })
       return useNotices.getState().notices
     }
     expect(await open([LOOKUP, { do: 'drop', message: 99, at_step: 1 }])).toMatchObject([

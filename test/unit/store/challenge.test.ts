@@ -2,10 +2,10 @@ import { beforeEach, expect, test } from 'vitest'
 import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { evaluateChallengeAttempt, listChallengeAttempts } from '../../../src/features/challenge/evaluateAttempts.ts'
 import { describeAllowedChallengeActions } from '../../../src/store/session/allowedMoves.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
-const session = () => useSession.getState()
+const session = () => mainSession.getState()
 const opened = () => {
   const found = session().opened
   if (found === undefined) throw new Error('nothing is open')

@@ -9,7 +9,7 @@ import { currentKeyStepHeadline, finalKeyStepHeadline, keyStepsOfRun } from '../
 import { setLectureKeySteps } from '../../../src/store/player/lectureKeySteps.ts'
 import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
 import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
 import { publicScenario, publicScenarioNames, publicText, read } from '../../support/scenarios.ts'
@@ -23,20 +23,20 @@ beforeAll(() => {
 afterEach(() => void setLectureKeySteps(undefined))
 afterAll(() => vi.unstubAllGlobals())
 
-const opened = () => useSession.getState().opened
+const opened = () => mainSession.getState().opened
 const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 120_000, interval: 5 })
 const atStep = (run, cursor: number) => ({ ...run, cursor, frame: run.recording.frame(cursor) })
 
 async function open(scenario, builtIn?: string) {
-  await useSession.getState().open(scenario, { builtIn })
+  await mainSession.getState().open(scenario, { builtIn })
   await recorded()
 }
 
 const openBuiltIn = async (name: string) => open((await loadBuiltInScenario(name)).scenario, name)
 
 async function act(step: number, action) {
-  useSession.getState().goTo(step)
-  expect(useSession.getState().act(action)).toEqual([])
+  mainSession.getState().goTo(step)
+  expect(mainSession.getState().act(action)).toEqual([])
   await recorded()
 }
 
@@ -100,7 +100,7 @@ describe('after a crash at step 9 of join(50)', () => {
 
   test('Undo brings the text back', async () => {
     await crash()
-    useSession.getState().undo()
+    mainSession.getState().undo()
     await recorded()
     expect(stepsWithWrittenText(opened()).at(-1)).toBeGreaterThan(9)
   })

@@ -5,14 +5,14 @@ import { buildRingSnapshot } from '../../../src/labs/chord/model/ringSnapshot.ts
 import { nextOrPreviousReadQuorum, readQuorumAfterDrag } from '../../../src/labs/quorum/components/moveReadQuorum.ts'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import type { LoadedRun } from '../../../src/store/session/openRun.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
 import { previewMessageDrag } from '../../../src/ui/stage/drag/messageDropTargets.ts'
 import { chordResult, publicScenario, recorded } from '../../support/scenarios.ts'
 
 async function openAt(name: string, cursor: number): Promise<LoadedRun> {
-  await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor })
-  return useSession.getState().opened as LoadedRun
+  await mainSession.getState().open(publicScenario(name), { builtIn: name }, { cursor })
+  return mainSession.getState().opened as LoadedRun
 }
 
 function branchOf(opened: LoadedRun, actions: readonly ScenarioAction[]) {

@@ -6,7 +6,7 @@ import { useNotices } from '../../../src/store/notices.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
 import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { performAction } from '../../../src/store/session/performAction.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { publicText } from '../../support/scenarios.ts'
 
 beforeAll(() => {
@@ -16,7 +16,7 @@ beforeAll(() => {
 })
 afterAll(() => vi.unstubAllGlobals())
 
-const opened = () => useSession.getState().opened
+const opened = () => mainSession.getState().opened
 const notice = () => useNotices.getState().notices.at(-1)?.title
 const titleAndSummary = () => [opened()?.scenario.title, opened()?.scenario.summary]
 const marks = () => opened()?.recording.milestones.map(({ id }) => id)
@@ -31,7 +31,7 @@ const recorded = () => vi.waitFor(() => expect(opened()?.isRecording).toBe(false
 async function openBuiltIn(name) {
   const loaded = await loadBuiltInScenario(name)
   if (!loaded.ok) throw new Error(loaded.lines.join(' '))
-  await useSession.getState().open(loaded.scenario, { builtIn: name })
+  await mainSession.getState().open(loaded.scenario, { builtIn: name })
   await recorded()
   return loaded.scenario
 }
@@ -74,7 +74,7 @@ test('the same N gives the same run, regardless of the slider’s earlier values
   setN(3)
   const [actions, sent] = [opened()?.scenario.actions, messages()]
   await openBuiltIn(name)
-  useSession.getState().goTo(29)
+  mainSession.getState().goTo(29)
   setN(4)
   const someLeftOut = notice()
   expect(someLeftOut).toBeDefined()
@@ -95,8 +95,8 @@ test('a user action in an edited run does not repeat the notice about removed ac
   const slide = createReplicaCountEditor()
   editScenario('N', (old) => slide(old, 4))
   useNotices.setState({ notices: [] })
-  useSession.getState().goTo(opened()?.length)
-  expect(useSession.getState().act({ do: 'crash', node: 'N1' })).toEqual([])
+  mainSession.getState().goTo(opened()?.length)
+  expect(mainSession.getState().act({ do: 'crash', node: 'N1' })).toEqual([])
   expect(opened()?.scenario.actions.at(-1)).toMatchObject({ do: 'crash', node: 'N1' })
   expect(notice()).toBeUndefined()
 })
@@ -105,7 +105,7 @@ test('an edited scenario that is reopened from a link remembers its original', a
   const original = await openBuiltIn('quorum-stale-read')
   setW(3)
   const edited = opened()?.scenario
-  await useSession.getState().open(JSON.parse(JSON.stringify(edited)), { builtIn: undefined })
+  await mainSession.getState().open(JSON.parse(JSON.stringify(edited)), { builtIn: undefined })
   setW(4)
   expect(titleAndSummary()[0]).toContain(parameterText('W'))
   expect(titleAndSummary()[0]).toContain(original.title)
@@ -116,8 +116,8 @@ test('an edited scenario that is reopened from a link remembers its original', a
 
 test('a scenario with user actions does not revert to the built-in scenario', async () => {
   const original = await openBuiltIn('quorum-stale-read')
-  useSession.getState().goTo(12)
-  expect(useSession.getState().act({ do: 'crash', node: 'N1' })).toEqual([])
+  mainSession.getState().goTo(12)
+  expect(mainSession.getState().act({ do: 'crash', node: 'N1' })).toEqual([])
   setW(2)
   setW(1)
   expect(opened()?.source).toEqual({ builtIn: undefined })
@@ -128,7 +128,7 @@ test('a scenario with user actions does not revert to the built-in scenario', as
 
 test('editing the user’s own scenario keeps its title, but clears its outdated summary', async () => {
   const original = await openBuiltIn('quorum-stale-read')
-  await useSession.getState().open({ ...original, title: 'Tuesday' }, { builtIn: undefined })
+  await mainSession.getState().open({ ...original, title: 'Tuesday' }, { builtIn: undefined })
   setW(3)
   expect(titleAndSummary()).toEqual(['Tuesday', ''])
 })

@@ -23,7 +23,7 @@ import {
 } from '../../../src/store/player/steppingMode.ts'
 import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { performAction } from '../../../src/store/session/performAction.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { formatLink, parseLink } from '../../../src/store/url/link.ts'
 import { getStepCounterText } from '../../../src/ui/timeline/controls/stepCounterText.ts'
 import { publicScenario, publicText } from '../../support/scenarios.ts'
@@ -36,13 +36,13 @@ beforeAll(() => {
 })
 afterAll(() => vi.unstubAllGlobals())
 
-const opened = () => useSession.getState().opened
+const opened = () => mainSession.getState().opened
 const player = () => usePlayer.getState()
 const keySteps = () => keyStepsOfRun(opened()).map(({ step }) => step)
 const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
 
 async function open(scenario, builtIn?: string) {
-  await useSession.getState().open(scenario, { builtIn })
+  await mainSession.getState().open(scenario, { builtIn })
   await showRunInDefaultSteppingMode()
   await recorded()
 }
@@ -197,15 +197,15 @@ describe('an edited built-in scenario', () => {
 
   test('a saved file waits for its original', async () => {
     const name = 'mesos-jobs-and-tasks'
-    await useSession.getState().open({ ...publicScenario(name), seed: 7, basedOn: name }, {})
+    await mainSession.getState().open({ ...publicScenario(name), seed: 7, basedOn: name }, {})
     expect(headlines()).toEqual([])
   })
 
   test('a saved file that waits for its original does not replace a scenario opened later', async () => {
     const name = 'raft-request'
-    const slow = useSession.getState().open({ ...publicScenario(name), basedOn: name }, {})
+    const slow = mainSession.getState().open({ ...publicScenario(name), basedOn: name }, {})
     const later = publicScenario('chord-join-50')
-    await Promise.all([slow, useSession.getState().open(later, {})])
+    await Promise.all([slow, mainSession.getState().open(later, {})])
     expect(opened().scenario).toBe(later)
   })
 

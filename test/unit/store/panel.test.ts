@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { closePanel, isPanelOpen, openPanel } from '../../../src/store/panel.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { chordScenario } from '../../support/scenarios.ts'
 
 const openRun = () =>
-  useSession.getState().open(chordScenario([{ do: 'lookup', from: 4, key: 37 }]), { builtIn: undefined })
-const goTo = (step: number) => useSession.getState().goTo(step)
+  mainSession.getState().open(chordScenario([{ do: 'lookup', from: 4, key: 37 }]), { builtIn: undefined })
+const goTo = (step: number) => mainSession.getState().goTo(step)
 
 beforeEach(async () => {
   await openRun()

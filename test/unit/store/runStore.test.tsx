@@ -1,7 +1,8 @@
-import { act, render, screen } from '@testing-library/react'
+import { act, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
 import { deriveRunStore } from '../../../src/store/runStore.ts'
-import { createViewStore, mainView, useView, ViewStoreContext } from '../../../src/store/view.ts'
+import { useSession } from '../../../src/store/session/session.ts'
+import { createViewStore, mainView, useView, useViewStore, ViewStoreContext } from '../../../src/store/view.ts'
 
 function Selection() {
   return <output>{useView((view) => view.selected)}</output>
@@ -11,7 +12,7 @@ const selections = () => screen.getAllByRole('status').map(({ textContent }) => 
 
 afterEach(() => act(() => mainView.getState().select(undefined)))
 
-test('a component reads the store of its own run, and `getState` reads the main run', () => {
+test('a component reads the store of its own run', () => {
   const side = createViewStore({ selected: 1 })
   render(
     <>
@@ -25,7 +26,27 @@ test('a component reads the store of its own run, and `getState` reads the main 
   expect(selections()).toEqual(['2', '1'])
   act(() => side.getState().select(3))
   expect(selections()).toEqual(['2', '3'])
-  expect(useView.getState().selected).toBe(2)
+  expect(mainView.getState().selected).toBe(2)
+})
+
+test('an event handler changes the store of its own run, and leaves the main run alone', () => {
+  function SelectButton() {
+    const view = useViewStore()
+    return <button type="button" onClick={() => view.getState().select(7)} />
+  }
+  const side = createViewStore()
+  render(
+    <ViewStoreContext value={side}>
+      <SelectButton />
+    </ViewStoreContext>,
+  )
+  fireEvent.click(screen.getByRole('button'))
+  expect([side.getState().selected, mainView.getState().selected]).toEqual([7, undefined])
+})
+
+test.each(['getState', 'setState', 'subscribe'])('the hooks have no `%s`, which would ignore the context', (method) => {
+  expect(useSession).not.toHaveProperty(method)
+  expect(useView).not.toHaveProperty(method)
 })
 
 test('a derived store follows its source, and keeps its state until the source changes', () => {

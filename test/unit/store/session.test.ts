@@ -6,12 +6,12 @@ import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { branchOriginForDeliveryOrder } from '../../../src/features/what-if/deliveryOrderBranch.ts'
 import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session/session.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
 import { applyScenarioEdit } from '../../../src/store/session/userEdits.ts'
 import { chordScenario, publicScenario } from '../../support/scenarios.ts'
 
 const own = { builtIn: undefined } as const
-const session = () => useSession.getState()
+const session = () => mainSession.getState()
 const opened = () => {
   const found = session().opened
   if (found === undefined) throw new Error('nothing is open')
@@ -179,7 +179,7 @@ describe('while a long run is still being recorded', () => {
   const long = () => chordScenario(Array.from({ length: 3000 }, (_, i) => ({ do: 'lookup', from: 4, key: i % 64 })))
   const recorded = () =>
     new Promise<void>((resolve) => {
-      const stop = useSession.subscribe(({ opened }) => {
+      const stop = mainSession.subscribe(({ opened }) => {
         if (opened?.isRecording) return
         stop()
         resolve()

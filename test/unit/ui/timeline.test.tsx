@@ -7,8 +7,8 @@ import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'
 import type { TimelineLaneProvider } from '../../../src/scene/timeline/spaceTimeLayout.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
-import { useSession } from '../../../src/store/session/session.ts'
-import { useView } from '../../../src/store/view.ts'
+import { mainSession } from '../../../src/store/session/session.ts'
+import { mainView } from '../../../src/store/view.ts'
 import { Timeline } from '../../../src/ui/timeline/Timeline.tsx'
 import { describeStepEvent, formatInFlightCount } from '../../../src/ui/timeline/timelineText.ts'
 import { timeline } from '../locators/shell.ts'
@@ -17,9 +17,9 @@ const lab: TimelineLaneProvider = {
   lanes: () => [15, 20, 32, 35, 44, 50, 58],
   laneState: () => 'member',
 }
-const cursor = () => useSession.getState().opened?.cursor
+const cursor = () => mainSession.getState().opened?.cursor
 const { scrubber, region } = timeline
-const opened = () => useSession.getState().opened
+const opened = () => mainSession.getState().opened
 const milestoneAt = (step: number) => opened().recording.step(step).milestone
 const markAt = (step: number) => region().querySelector(`[data-milestone="${step}"]`)
 const numbersIn = (text: string) => text.match(/\d+/g).map(Number)
@@ -34,8 +34,8 @@ beforeEach(async () => {
   const name = 'chord-join-50'
   const parsed = parseScenario(readFileSync(`public/scenarios/${name}.json`, 'utf8'), scenarioFormats)
   if (!parsed.ok) throw new Error(`${name} is refused`)
-  await useSession.getState().open(parsed.scenario, { builtIn: name }, { cursor: 8 })
-  useView.setState({ hoveredMessage: undefined })
+  await mainSession.getState().open(parsed.scenario, { builtIn: name }, { cursor: 8 })
+  mainView.setState({ hoveredMessage: undefined })
 })
 
 describe('the step counter', () => {
@@ -51,7 +51,7 @@ describe('the step counter', () => {
   })
 
   test('shows no number at the end of the run', () => {
-    act(() => useSession.getState().goTo(16))
+    act(() => mainSession.getState().goTo(16))
     render(<Timeline lab={lab} />)
     expect(region().querySelector('[data-counter]').textContent).not.toMatch(/\d/)
   })
@@ -165,9 +165,9 @@ describe('the markers on the track', () => {
 
   test('are hidden beyond the cursor while the user predicts', () => {
     render(<Timeline lab={lab} />)
-    act(() => useView.setState({ revealsFuture: false }))
+    act(() => mainView.setState({ revealsFuture: false }))
     expect([markAt(7) !== null, markAt(11), markAt(16)]).toEqual([true, null, null])
-    act(() => useView.setState({ revealsFuture: true }))
+    act(() => mainView.setState({ revealsFuture: true }))
   })
 })
 
@@ -181,14 +181,14 @@ describe('the diagram', () => {
   test('hovering over a message highlights it on the stage and shows a tooltip', () => {
     const { container } = render(<Timeline lab={lab} />)
     fireEvent.pointerMove(container.querySelector('[data-message="1"] path') as Element)
-    expect(useView.getState().hoveredMessage).toBe(1)
+    expect(mainView.getState().hoveredMessage).toBe(1)
     expect(screen.getByRole('tooltip')).toHaveTextContent('join(50)50 → 15')
     expect(container.querySelector('[data-message="1"]')).toHaveAttribute('data-highlighted')
   })
 
   test('a message that is hovered on the stage is highlighted in the diagram', () => {
     const { container } = render(<Timeline lab={lab} />)
-    act(() => useView.getState().hoverMessage(3))
+    act(() => mainView.getState().hoverMessage(3))
     expect(container.querySelector('[data-message="3"]')).toHaveAttribute('data-highlighted')
     expect(screen.queryByRole('tooltip')).not.toBeInTheDocument()
   })
@@ -227,8 +227,8 @@ describe('branches', () => {
   test('are listed with the action that created them, and are marked at their fork', async () => {
     const user = userEvent.setup()
     act(() => {
-      useSession.getState().goTo(10)
-      useSession.getState().act({ do: 'drop', message: 9 })
+      mainSession.getState().goTo(10)
+      mainSession.getState().act({ do: 'drop', message: 9 })
     })
     const { container } = render(<Timeline lab={lab} />)
     expect(region()).toHaveAttribute('data-branch', '1')
@@ -244,14 +244,14 @@ describe('branches', () => {
       ]
     `)
     await user.click(choices[0] as HTMLElement)
-    expect(useSession.getState().opened?.branch).toBe(0)
+    expect(mainSession.getState().opened?.branch).toBe(0)
   })
 })
 
 describe('the presenter bar', () => {
   test('does not name the next milestone, and its button steps forward', async () => {
     const user = userEvent.setup()
-    act(() => useSession.getState().goTo(10))
+    act(() => mainSession.getState().goTo(10))
     render(<PresenterBar />)
     expect(region().outerHTML).not.toContain(milestoneAt(11).label)
     await user.click(timeline.stepForward())
@@ -260,7 +260,7 @@ describe('the presenter bar', () => {
 })
 
 test('a page without a scenario has an empty timeline', () => {
-  useSession.setState({ opened: undefined })
+  mainSession.setState({ opened: undefined })
   render(<Timeline lab={lab} />)
   expect(region()).toBeEmptyDOMElement()
 })

@@ -10,8 +10,8 @@ import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../../..
 import { currentKeyStepHeadline, keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { stopPlayback, usePlayer } from '../../../store/player/player.ts'
 import { builtInScenarioNameOf, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
-import { LOGICAL_TIME_CLOSED, useView } from '../../../store/view.ts'
+import { mainSession } from '../../../store/session/session.ts'
+import { LOGICAL_TIME_CLOSED, mainView } from '../../../store/view.ts'
 import { TABLE_VIEW_LAYER } from '../../../ui/stage/ViewMenu.tsx'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
@@ -29,7 +29,7 @@ import { ensureOpenDraft } from './openDraft.ts'
 /** Adds the step or page on screen to the open draft. */
 export async function addCurrentStep(): Promise<void> {
   try {
-    const { page } = useView.getState()
+    const { page } = mainView.getState()
     const captured = await (page?.kind === 'lab' ? capturePage(page.lab, page.id, page.rest) : captureRun())
     const stop = createDraftStop(await validateStop(captured))
     await ensureOpenDraft()
@@ -56,7 +56,7 @@ async function validateStop(stop: LectureStop): Promise<LectureStop> {
 
 async function captureRun(): Promise<LectureStop> {
   stopPlayback()
-  const { opened } = useSession.getState()
+  const { opened } = mainSession.getState()
   if (opened === undefined) throw new Error('Open a run first.')
   const { source, branch, cursor } = opened
   const scenario = scenarioOfCurrentBranch(opened)
@@ -66,7 +66,7 @@ async function captureRun(): Promise<LectureStop> {
   const keyStep = written ?? createKeyStepOfRun({ ...opened, scenario }, cursor)
   if (keyStep === undefined) throw new Error('A lecture cannot refer to this step. Choose the previous or next step.')
   // Keep the choices from the View menu, so that the lecture shows the same picture.
-  const { layers, logicalTime } = useView.getState()
+  const { layers, logicalTime } = mainView.getState()
   const switched = [...(await listLayersOfScenario(scenario)), TABLE_VIEW_LAYER]
     .filter(({ name, on }) => (layers[name] ?? on) !== on)
     .map(({ name, on }) => [name, !on])

@@ -1,5 +1,5 @@
 import { type Notice, showInfoNotice, useNotices } from '../../../store/notices.ts'
-import { useView } from '../../../store/view.ts'
+import { mainView } from '../../../store/view.ts'
 import { useLectureEditor } from './editorStore.ts'
 
 /** Shows a notice until the draft changes or the user leaves the editor. After that, its action would be wrong. */
@@ -7,7 +7,7 @@ export function showDraftNotice(title: string, lines: readonly string[], action:
   const id = showInfoNotice(title, lines, { action })
   const subscriptions = [
     useLectureEditor.subscribe(({ draft }, before) => draft !== before.draft && dismiss()),
-    useView.subscribe(({ page }, before) => before.page?.kind === 'editor' && page?.kind !== 'editor' && dismiss()),
+    mainView.subscribe(({ page }, before) => before.page?.kind === 'editor' && page?.kind !== 'editor' && dismiss()),
   ]
   function dismiss(): void {
     useNotices.getState().dismiss(id)

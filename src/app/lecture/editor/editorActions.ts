@@ -1,7 +1,7 @@
 import { listLectureScreens, serializeLecture } from '../../../engine/lecture/lecture.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../store/notices.ts'
-import { useView } from '../../../store/view.ts'
+import { mainView } from '../../../store/view.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { openLectureExport } from '../../export/openLectureExport.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
@@ -94,8 +94,8 @@ function confirmTextsFit(draft: LectureDraft): boolean {
 export function presentDraft(draft: LectureDraft): void {
   if (!confirmTextsFit(draft)) return
   presentLecture(draftToLecture(draft))
-  if (!useView.getState().presenting) return
-  const unsubscribe = useView.subscribe(({ presenting, page }, before) => {
+  if (!mainView.getState().presenting) return
+  const unsubscribe = mainView.subscribe(({ presenting, page }, before) => {
     if (presenting) return
     unsubscribe()
     // Opening the home page also ends presenter mode.

@@ -1,5 +1,5 @@
 import { usePlayer } from '../../../store/player/player.ts'
-import { useView } from '../../../store/view.ts'
+import { mainView } from '../../../store/view.ts'
 import { connectLecture } from '../connectLecture.ts'
 import { leaveLecture, useLecture } from '../lectureStore.ts'
 import { showScreen } from '../showScreen.ts'
@@ -26,7 +26,7 @@ export function mirrorPresentation(windowId: string, isAhead: boolean): () => vo
     if (position === undefined) leaveLecture()
     else if (hasMoved) useLecture.setState({ id: position.id, screen: position.screen, isActive: true })
     usePlayer.getState().setSteppingMode(shown.pace)
-    useView.setState(look)
+    mainView.setState(look)
     if (!hasMoved) return
     // Do not add a history entry, because this iframe shares its browser history with the speaker view.
     if (link !== undefined) location.replace(new URL(link).hash)

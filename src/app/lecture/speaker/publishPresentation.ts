@@ -5,9 +5,9 @@ import { currentKeyStepHeadline, firstStepWithoutWrittenText, keyStepsOfRun } fr
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { mainSession } from '../../../store/session/session.ts'
 import { formatLink } from '../../../store/url/link.ts'
-import { useView } from '../../../store/view.ts'
+import { mainView } from '../../../store/view.ts'
 import { combineCleanups } from '../../../ui/dom/listenToWindow.ts'
 import { keyboardCommands } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
@@ -50,11 +50,11 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
     if (request.kind === 'run') return runForwardedCommand(request.command)
     hasSubscriber = true
     sentLecture = undefined
-    const { page } = useView.getState()
+    const { page } = mainView.getState()
     if (request.kind === 'present' && (page === undefined || page.kind === 'lab' || isInLecture())) presentInWindow()
     publish()
   }
-  const stores = [useSession, usePlayer, useView, useLecture, useDialogs, useImageCaptureStatus, useBlankScreen]
+  const stores = [mainSession, usePlayer, mainView, useLecture, useDialogs, useImageCaptureStatus, useBlankScreen]
   return { onRequest, stop: combineCleanups(...stores.map((store) => store.subscribe(publish))) }
 }
 
@@ -81,7 +81,7 @@ function runForwardedCommand(id: string): void {
 }
 
 function getPresentationState(): PresentationState {
-  const run = useView.getState().page === undefined ? getVisibleRun() : undefined
+  const run = mainView.getState().page === undefined ? getVisibleRun() : undefined
   const ahead = run && findPathOfNextKeyStep(run)
   const state: PresentationState = {
     title: run?.scenario.title,
@@ -105,7 +105,7 @@ function getPresentationState(): PresentationState {
   }
   const beats = stopOfScreen(lecture, screen)?.beats ?? []
   const cursor = screen.keyStep ?? 0
-  const { page } = useView.getState()
+  const { page } = mainView.getState()
   const pageKeyStep = page?.kind === 'lab' && beats[cursor]?.at === page.rest ? beats[cursor] : undefined
   return {
     ...state,
@@ -125,7 +125,7 @@ function findPathOfNextKeyStep(run: LoadedRun): string | undefined {
 }
 
 function getMirroredViewState(): MirroredViewState {
-  const view = useView.getState()
+  const view = mainView.getState()
   const { selected, presenting, revealsFuture, posedQuestion, narrationOverride, followedWord, logicalTime } = view
   const switches = { pane: view.pane, layers: view.layers, switchesChangedAtStep: view.switchesChangedAtStep }
   return {

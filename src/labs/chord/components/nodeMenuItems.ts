@@ -9,7 +9,7 @@ import type {
 import { chordSettingsOf, phasesOfMaintenanceRound } from '../../../protocols/chord/settings.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { useView } from '../../../store/view.ts'
+import { mainView } from '../../../store/view.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 
@@ -62,7 +62,7 @@ function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: Scen
       run() {
         // Clear the selection. Otherwise the side panel would show the selected node's finger table instead of the two
         // lookups.
-        useView.getState().select(undefined)
+        mainView.getState().select(undefined)
         performAction({ do: 'lookup', key, from: node, routing: other })
       },
     },

@@ -3,11 +3,11 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { stopPlayback } from '../../../store/player/player.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { mainSession } from '../../../store/session/session.ts'
 import { recordTrialRun } from '../../../store/session/trialRun.ts'
 import { CODE_EDIT_NAME } from '../../../store/session/undoHistory.ts'
 import { formatLink } from '../../../store/url/link.ts'
-import { useView } from '../../../store/view.ts'
+import { mainView } from '../../../store/view.ts'
 import { withProtocolSource } from './editedScenario.ts'
 import { type ProtocolEditorState, useProtocolEditor } from './editorState.ts'
 import { exampleNameOf, exampleSourceOf, protocolSourceOf, setProtocolEditorOpen } from './editorVisibility.ts'
@@ -29,8 +29,8 @@ const { getState, setState } = useProtocolEditor
 let pendingRerun: AbortController | undefined
 
 function getOpenProtocolRun(): LoadedRun | undefined {
-  const { opened } = useSession.getState()
-  return opened?.scenario.lab === 'custom' && useView.getState().page === undefined ? opened : undefined
+  const { opened } = mainSession.getState()
+  return opened?.scenario.lab === 'custom' && mainView.getState().page === undefined ? opened : undefined
 }
 
 const belongsTo = (run: LoadedRun, { example, runSource }: Pick<ProtocolEditorState, 'example' | 'runSource'>) =>
@@ -162,10 +162,10 @@ async function rerun(signal: AbortSignal, undoName: string): Promise<void> {
     if (getOpenProtocolRun()?.tree !== run.tree) return syncEditorWithRun()
     stopPlayback()
     setState({ runSource: text, error: undefined })
-    const [problem] = useSession.getState().edit(() => edited, undefined, undoName)
+    const [problem] = mainSession.getState().edit(() => edited, undefined, undoName)
     if (problem !== undefined) throw new Error(problem.text)
     setState(({ draft }) => ({ draft: draft && { ...draft, refusedScenario: undefined } }))
-    const of = useSession.getState().opened?.scenario
+    const of = mainSession.getState().opened?.scenario
     setState({ leftOut: of && edited.actions.length < before.actions.length ? { of, all: before.actions } : undefined })
     if (getState().isFromOtherTab) rememberDraftOfTab()
     else saveTextAsDraft()

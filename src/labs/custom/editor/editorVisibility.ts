@@ -4,7 +4,7 @@ import type { CustomConfig } from '../../../protocols/custom/state.ts'
 import { storageUnlessEmbedded } from '../../../store/embedded.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type SessionSnapshot } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { mainSession, useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { customContents } from '../contents.ts'
 import { useProtocolEditor } from './editorState.ts'
@@ -31,7 +31,7 @@ const useEditorChoices = create<{ readonly isOpen: Readonly<Record<string, boole
 /** @param isOpen undefined restores the default. */
 export function setProtocolEditorOpen(
   isOpen: boolean | undefined,
-  example = exampleNameOf(useSession.getState().opened),
+  example = exampleNameOf(mainSession.getState().opened),
 ): void {
   if (useEditorChoices.getState().isOpen[example] === isOpen) return
   useEditorChoices.setState((choices) => ({ isOpen: { ...choices.isOpen, [example]: isOpen } }))

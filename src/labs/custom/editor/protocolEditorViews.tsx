@@ -1,7 +1,7 @@
 import { Code } from 'lucide-react'
 import { lazy, Suspense, useEffect } from 'react'
-import { useSession } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
+import { mainSession, useSession } from '../../../store/session/session.ts'
+import { mainView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import type { LabCommand, LabViews } from '../../lab.ts'
 import { exampleNameOf, setProtocolEditorOpen, useIsProtocolEditorOpen } from './editorVisibility.ts'
@@ -16,7 +16,7 @@ function Panel() {
   // After the user leaves a lesson, it opens without the editor again. Presenter mode only hides the editor.
   useEffect(
     () => () => {
-      const hasLeft = useView.getState().page !== undefined || exampleNameOf(useSession.getState().opened) !== example
+      const hasLeft = mainView.getState().page !== undefined || exampleNameOf(mainSession.getState().opened) !== example
       if (hasLeft) setProtocolEditorOpen(undefined, example)
     },
     [example],
@@ -57,8 +57,8 @@ export const EDIT_PROTOCOL_COMMAND: LabCommand = {
   id: 'edit-protocol',
   title: 'Edit the code',
   run() {
-    useView.getState().present(false)
+    mainView.getState().present(false)
     openAndFocusEditor()
   },
-  enabled: () => useView.getState().page === undefined,
+  enabled: () => mainView.getState().page === undefined,
 }

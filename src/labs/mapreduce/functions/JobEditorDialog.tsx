@@ -3,7 +3,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { useSession, useSessionStore } from '../../../store/session/session.ts'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
@@ -90,9 +90,10 @@ function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void 
     if (found === undefined) onSuccess()
     else if (found.kind === 'function') selectJob(found.job)
   }
+  const session = useSessionStore()
   // A file or link may hold a job whose code fails. The editor then marks that error at once.
   const showErrorOfRun = useEffectEvent(() => {
-    const { opened } = useSession.getState()
+    const { opened } = session.getState()
     const failure = opened?.protocol.progress?.userCodeFailure?.(opened.recording.frame(opened.length))
     if (failure !== undefined && !isEdited) void ifDraftWorks(() => {})
   })

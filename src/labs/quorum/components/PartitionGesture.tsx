@@ -2,7 +2,7 @@ import { type PointerEvent, useState } from 'react'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { useSessionStore } from '../../../store/session/session.ts'
 import { usePartitionDrawingMode } from '../actions/usePartitionDrawingMode.ts'
 import { splitNodesByLine } from '../layout/splitByLine.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
@@ -14,6 +14,7 @@ import styles from './PartitionGesture.module.css'
 export function PartitionDrawingOverlay({ layout }: { layout: QuorumStageLayout }) {
   const armed = usePartitionDrawingMode((gesture) => gesture.armed)
   const arm = usePartitionDrawingMode((gesture) => gesture.arm)
+  const session = useSessionStore()
   const [line, setLine] = useState<{ from: Point; to: Point }>()
   if (!armed && line === undefined) return null
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {
@@ -21,7 +22,7 @@ export function PartitionDrawingOverlay({ layout }: { layout: QuorumStageLayout 
     return { x: clientX - left, y: clientY - top }
   }
   const finish = (to: Point) => {
-    const { frame } = useSession.getState().opened ?? {}
+    const { frame } = session.getState().opened ?? {}
     setLine(undefined)
     if (line === undefined || frame === undefined) return
     const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !layout.positions.has(name))

@@ -5,7 +5,7 @@ import { isEmbedded } from '../../../store/embedded.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { recordTrialRun } from '../../../store/session/trialRun.ts'
-import { useView } from '../../../store/view.ts'
+import { useViewStore } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { programDrafts } from './programDrafts.ts'
 
@@ -43,8 +43,9 @@ export function RequestedProgramEditor() {
       ? opened.scenario
       : undefined,
   )
+  const view = useViewStore()
   useEffect(() => {
-    const { presenting, page } = useView.getState()
+    const { presenting, page } = view.getState()
     if (stoppedScenario?.lab !== 'spark' || isEmbedded || presenting || page !== undefined) return
     const { program } = stoppedScenario.config as SparkConfig
     const trial = new AbortController()
@@ -54,7 +55,7 @@ export function RequestedProgramEditor() {
       if (programDrafts.read(program) === undefined) useProgramEditorRequest.setState(program)
     })
     return () => trial.abort()
-  }, [stoppedScenario])
+  }, [stoppedScenario, view])
   if (requested === undefined || scenario === undefined) return null
   if ((scenario.config as SparkConfig).program !== requested) return null
   return (

@@ -72,6 +72,7 @@ function divideSpace(
 }
 
 function Stage({ picture }: { picture: ThreadsViewModel }) {
+  const setLayer = useView((view) => view.setLayer)
   const { survey } = picture
   const presenting = useView((view) => view.presenting)
   // In a challenge, the list of all interleavings would reveal the solution.
@@ -139,7 +140,7 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
             </Button>
           )}
           {drawn?.side && !isChallenge && (
-            <Button onClick={() => useView.getState().setLayer('orders', !showsInterleavings)}>
+            <Button onClick={() => setLayer('orders', !showsInterleavings)}>
               {showsInterleavings ? 'Show this interleaving' : 'Show all interleavings'}
             </Button>
           )}

@@ -30,6 +30,7 @@ export function InterleavingList() {
 
 function InterleavingCounts({ opened }: { opened: LoadedRun }) {
   const { all, states } = useInterleavings(opened.scenario)
+  const setLayer = useView((view) => view.setLayer)
   const isTooLarge = states > MAX_THREAD_STATES_TO_EXPLORE
   return (
     <section className={styles.orders} aria-label="All interleavings" aria-busy={all === undefined && !isTooLarge}>
@@ -43,7 +44,7 @@ function InterleavingCounts({ opened }: { opened: LoadedRun }) {
       ) : (
         <p className={styles.head}>
           Counting interleavings: {states.toLocaleString('en')} states
-          <Button onClick={() => useView.getState().setLayer('orders', false)}>Stop</Button>
+          <Button onClick={() => setLayer('orders', false)}>Stop</Button>
         </p>
       )}
     </section>

@@ -35,8 +35,9 @@ export function ThreadsInvariantsPane() {
 
 export function InterleavingsPane() {
   const isStopped = useView((view) => view.layers.orders === false)
+  const setLayer = useView((view) => view.setLayer)
   return isStopped ? (
-    <Button onClick={() => useView.getState().setLayer('orders', true)}>Count all interleavings</Button>
+    <Button onClick={() => setLayer('orders', true)}>Count all interleavings</Button>
   ) : (
     <InterleavingList />
   )

@@ -1,6 +1,6 @@
 import { SHOW_UNTIL_NAVIGATION, showInfoNotice } from '../../../store/notices.ts'
 import { stopPlayback } from '../../../store/player/player.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { mainSession } from '../../../store/session/session.ts'
 import type { UndoEntry } from '../../../store/session/undoHistory.ts'
 import { describeUserAction } from '../actionText.ts'
 
@@ -13,12 +13,12 @@ export function describeUndoEntry({ change, before }: UndoEntry): string {
 
 /** Undoes the user's last action and shows a notice that names it. */
 export function undoLastAction(): void {
-  applyAndNotify('Undone', useSession.getState().undo)
+  applyAndNotify('Undone', mainSession.getState().undo)
 }
 
 /** Redoes the action that was undone last and shows a notice that names it. */
 export function redoLastAction(): void {
-  applyAndNotify('Redone', useSession.getState().redo)
+  applyAndNotify('Redone', mainSession.getState().redo)
 }
 
 function applyAndNotify(verb: string, move: () => UndoEntry | undefined): void {

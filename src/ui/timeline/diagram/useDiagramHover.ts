@@ -22,15 +22,16 @@ export function useDiagramHover(
   recording: Recording<unknown>,
 ) {
   const [target, setTarget] = useState<DiagramHoverTarget>()
+  const hoverMessage = useView((view) => view.hoverMessage)
   const point = useCallback(
     (next: DiagramHoverTarget | undefined) => {
       setTarget((old) => (isSameData(old, next) ? old : next))
-      useView.getState().hoverMessage(messageOf(next, recording))
+      hoverMessage(messageOf(next, recording))
     },
-    [recording],
+    [recording, hoverMessage],
   )
   // Clear the highlight on the stage when the diagram unmounts.
-  useEffect(() => () => useView.getState().hoverMessage(undefined), [])
+  useEffect(() => () => hoverMessage(undefined), [hoverMessage])
 
   const targetOf = (event: MouseEvent): DiagramHoverTarget | undefined => {
     const element = (event.target as Element).closest<SVGElement>('[data-event],[data-message]')

@@ -1,11 +1,11 @@
 import { fireEvent, render, screen, within } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { createIdentifierField, parseIdentifierOrName } from '../../../../src/labs/dht/hashedNames.ts'
-import { useSession } from '../../../../src/store/session/session.ts'
+import { mainSession } from '../../../../src/store/session/session.ts'
 import { ActionForm } from '../../../../src/ui/controls/ActionForm.tsx'
 import { scenarioOf } from '../../app/testLab.ts'
 
-beforeEach(() => useSession.setState({ opened: undefined }))
+beforeEach(() => mainSession.setState({ opened: undefined }))
 
 /** Types a key into a form like Put and submits it. Returns the submitted keys and values. */
 function submitKey(text: string) {
@@ -58,6 +58,6 @@ test('editing the field withdraws the question', () => {
 
 test('a name that the scenario already uses needs no question', async () => {
   const actions = [{ do: 'lookup', from: 4, key: 19, names: { keys: ['K37'] } }]
-  await useSession.getState().open({ ...scenarioOf('chord-join-50'), actions }, { builtIn: undefined })
+  await mainSession.getState().open({ ...scenarioOf('chord-join-50'), actions }, { builtIn: undefined })
   expect(submitKey('K37')).toEqual([['K37', 'VK37']])
 })

@@ -13,22 +13,22 @@ import { nodesWithWrongPointers } from '../../../../src/protocols/chord/checks/p
 import { analyzeChordRing } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
 import { usePlayer } from '../../../../src/store/player/player.ts'
-import { useSession } from '../../../../src/store/session/session.ts'
+import { mainSession } from '../../../../src/store/session/session.ts'
 import { publicScenario, publicScenarioNames, read, recordedChord } from '../../../support/scenarios.ts'
 
-const opened = () => useSession.getState().opened
+const opened = () => mainSession.getState().opened
 const recorded = () => vi.waitUntil(() => opened().recording.complete && !opened().isRecording, { timeout: 20_000 })
 
 async function openAtEnd(name: string) {
-  await useSession.getState().open(publicScenario(name), { builtIn: name })
+  await mainSession.getState().open(publicScenario(name), { builtIn: name })
   await recorded()
-  useSession.getState().goTo(opened().length)
+  mainSession.getState().goTo(opened().length)
 }
 
 beforeEach(() => {
   useNotices.setState({ notices: [] })
   // Node.js has no animation frames.
-  usePlayer.setState({ play: () => {}, seek: useSession.getState().goTo })
+  usePlayer.setState({ play: () => {}, seek: mainSession.getState().goTo })
 })
 
 describe('the node list', () => {
@@ -89,7 +89,7 @@ describe('a crash at the end of the tour', () => {
     async (node) => {
       await openAtEnd('chord-join-50')
       expect(suggestSuccessorListFix(opened())).toBeUndefined()
-      useSession.getState().act({ do: 'crash', node })
+      mainSession.getState().act({ do: 'crash', node })
       suggestSuccessorListFix(opened()).run()
       await recorded()
       const end = opened().recording.frame(opened().length)

@@ -5,9 +5,9 @@ import { beforeEach, expect, test } from 'vitest'
 import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
 import { RingSettings } from '../../../../src/labs/chord/settings/RingSettings.tsx'
 import { scenarioFormats } from '../../../../src/narration/registry.ts'
-import { useSession } from '../../../../src/store/session/session.ts'
+import { mainSession } from '../../../../src/store/session/session.ts'
 
-const nodes = () => useSession.getState().opened.scenario.config.nodes
+const nodes = () => mainSession.getState().opened.scenario.config.nodes
 const increaseBits = () => userEvent.click(screen.getAllByRole('button').at(-1))
 
 async function typeNodes(text: string) {
@@ -17,7 +17,7 @@ async function typeNodes(text: string) {
 
 beforeEach(async () => {
   const { scenario } = parseScenario(readFileSync('public/scenarios/chord-join-50.json', 'utf8'), scenarioFormats)
-  await useSession.getState().open(scenario, { builtIn: 'chord-join-50' })
+  await mainSession.getState().open(scenario, { builtIn: 'chord-join-50' })
   render(<RingSettings />)
 })
 

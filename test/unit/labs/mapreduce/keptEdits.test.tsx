@@ -5,7 +5,7 @@ import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { openFirstFile } from '../../../../src/app/routing/scenarioFiles.ts'
 import { InputTextMenu } from '../../../../src/labs/mapreduce/controls/InputTextMenu.tsx'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
-import { useSession } from '../../../../src/store/session/session.ts'
+import { mainSession } from '../../../../src/store/session/session.ts'
 import { opened, scenarioOf } from '../../app/testLab.ts'
 
 const functions = { map: '(file, line) => [[line, line.length]]', reduce: '(key, [length]) => length' }
@@ -18,14 +18,14 @@ beforeAll(() => {
   vi.stubGlobal('fetch', async () => new Response(wasm))
   return loadSandbox()
 })
-beforeEach(() => useSession.getState().open(own, { builtIn: undefined }))
+beforeEach(() => mainSession.getState().open(own, { builtIn: undefined }))
 
 function expectUndoableChangeTo(text: string) {
   expect(opened().scenario).toMatchObject({
     config: { input: { text }, job: functions },
     without: own.without,
   })
-  act(() => void useSession.getState().undo())
+  act(() => void mainSession.getState().undo())
   expect(opened().scenario).toEqual(own)
 }
 

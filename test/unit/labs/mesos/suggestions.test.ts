@@ -2,18 +2,18 @@ import { expect, test, vi } from 'vitest'
 import { useOfferAnswerDraft } from '../../../../src/labs/mesos/answer/draft.ts'
 import { mesosLessons } from '../../../../src/labs/mesos/lessons.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
-import { useSession } from '../../../../src/store/session/session.ts'
+import { mainSession } from '../../../../src/store/session/session.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 // Moving to a step cancels the animation frame, and Node.js has no such function.
 vi.stubGlobal('cancelAnimationFrame', () => {})
 
-const opened = () => useSession.getState().opened
+const opened = () => mainSession.getState().opened
 const recordingEnds = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 20_000 })
 
 /** Presses the summary's button at the end of a scenario, and returns the result of the run that follows. */
 async function trySuggestion(name: string) {
-  await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: 100_000 })
+  await mainSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: 100_000 })
   await recordingEnds()
   mesosLessons.byScenario[name].suggestion.run()
   await recordingEnds()

@@ -6,7 +6,7 @@ import { quorumLessons } from '../../../../src/labs/quorum/lessons.ts'
 import { isWorstCaseQuorumRun } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
 import { loadBuiltInScenario } from '../../../../src/store/loading/builtInScenarios.ts'
 import { editScenario } from '../../../../src/store/session/editScenario.ts'
-import { useSession } from '../../../../src/store/session/session.ts'
+import { mainSession } from '../../../../src/store/session/session.ts'
 import { publicText } from '../../../support/scenarios.ts'
 
 beforeAll(() => {
@@ -16,14 +16,14 @@ beforeAll(() => {
 })
 afterAll(() => vi.unstubAllGlobals())
 
-const opened = () => useSession.getState().opened
+const opened = () => mainSession.getState().opened
 const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
 const fact = (path: string) =>
   valueAtResultPath(resultSnapshotOfFrame(opened().protocol, opened().frame), path.split('.'))
 
 async function openAtEnd(name: string) {
   const { scenario } = await loadBuiltInScenario(name)
-  await useSession.getState().open(scenario, { builtIn: name }, { cursor: 1000 })
+  await mainSession.getState().open(scenario, { builtIn: name }, { cursor: 1000 })
   await recorded()
 }
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { type MapReduceConfig, mapReduceConfigSchema } from '../../../../protocols/mapreduce/config.ts'
-import { useSession } from '../../../../store/session/session.ts'
+import { mainSession } from '../../../../store/session/session.ts'
 import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
 import { BUILT_IN_TEXTS } from '../../textScenario.ts'
 
@@ -85,7 +85,7 @@ function tryPack(content: object): string {
 
 /** Returns the URL segment for the open word count scenario, or an empty string if none is open. */
 export function urlSegmentForCurrentJob(): string {
-  const scenario = useSession.getState().opened?.scenario
+  const scenario = mainSession.getState().opened?.scenario
   const isCounted = scenario?.lab === 'mapreduce' && isWordCountJob(scenario.config as MapReduceConfig)
   return isCounted ? urlSegmentForJob(scenario) : ''
 }
