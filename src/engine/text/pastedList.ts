@@ -46,7 +46,7 @@ export function splitPastedList(text: string): string[] {
 
 /** A run of digits and commas that could be one number. */
 const COMMA_GROUPS = /(?<![\d.]|\d,)[1-9]\d{0,2}(?:,\d{3})+(?!,?\d)/g
-const hasZeroGroup = (digits: string) => digits.includes(',0')
+const hasZeroGroup = (digits: string) => digits.includes(',000')
 
 const askAboutGroups = (digits: string) =>
   invalidInput(
@@ -114,7 +114,7 @@ function classifyEntries(text: string, names: RegExp | undefined): ListEntry[] {
   let followsNoun = false
   for (const entry of splitPastedList(text.replace(/\bh(?:ash)?\(/gi, '').replace(NAME_SEPARATOR, ': '))) {
     const word = entry.replace(/:$/, '')
-    const isName = names?.test(word) === true
+    const isName = names?.test(entry) === true
     if (isName || (word !== '' && !NOUN.test(word))) {
       const isNumber = /^\P{L}|^[\dA-F]+h$/u.test(word)
       const kind = isNumber ? (followsNoun ? 'label' : 'number') : LABEL.test(word) ? 'label' : 'name'
@@ -133,7 +133,7 @@ function classifyEntries(text: string, names: RegExp | undefined): ListEntry[] {
  * Parses whole numbers that may have names, such as "A: 10, 55; B: 25" or "key1 12000, key2 40000". A word, or anything
  * before a colon or an equals sign, is a name. A number may look like `8`, `N8`, `0x2c` or `2Ch`.
  *
- * @param names matches further words that are always names.
+ * @param names matches further entries that are always names. An entry may end with a colon.
  */
 export function parseNamedIntegers(
   text: string,

@@ -13,7 +13,8 @@ type PastedRows = (string | undefined)[][]
 
 const NUMBER = /(?<![\p{L}\d])\d+/gu
 const DECIMAL_COMMA = /^\d+,\d+/
-const HEADER_UNIT = /\b(?:[kmgt]i?b|bytes|milli\w*)\b|%/i
+/** Any word in brackets counts as a unit, so that an unknown unit is questioned instead of ignored. */
+const HEADER_UNIT = /(?<![a-z])(?:[kmgt]i?b|[kmgt]i|[a-z]*bytes|milli[a-z]*)(?![a-z])|%|(?<=[([])[a-z]+(?=[)\]])/i
 /** Brackets around numbers, or a space between two cells, as in "A (1,4)" and "A 1,5 4". */
 const NOT_CSV = /[<⟨〈{:]|[([] *\d|\d +\d|^(?!(?:user|framework|job) )[^,]* \d/iu
 const ANY_UNIT = [[/^\p{L}+$/u, 1]] as const
@@ -123,7 +124,7 @@ export function parsePastedTable(
       const position = targets.value.indexOf(column)
       const cell = position < 0 ? undefined : (cells[used[position] as number] ?? '')
       const [unit] = HEADER_UNIT.exec(titles[position] ?? '') ?? []
-      return unit && cell && /\d$/.test(cell) ? `${cell} ${unit}` : cell
+      return unit && cell && isNumeric(cell) && /\d$/.test(cell) ? `${cell} ${unit}` : cell
     })
   return { ok: true, value: body.map(toRow) }
 }

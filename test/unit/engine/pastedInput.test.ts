@@ -63,6 +63,7 @@ test.each([
   '21,500',
   '21,500; 33,250',
   '12 000',
+  '5,064',
   '12,000,40,000',
   '12.000',
   'N1 8, N2 14',
@@ -147,6 +148,10 @@ test.each([
   '1. User A: <1 CPU, 4 GB RAM>\n2. User B: <3 CPUs, 1 GB RAM>',
   'User 1,1,4\nUser 2,3,1',
   'F1 1 4\nF2 3 1',
+  'name,cpus,mem_mb\nA,1,4096\nB,3,1024',
+  'Name\tCPU (cores)\tRAM (Mi)\nA\t1\t4096\nB\t3\t1024',
+  'Name\tCPU\tRAM (M)\nA\t1\t4096\nB\t3\t1024',
+  'Name\tCPU\tMemory in megabytes\nA\t1\t4096\nB\t3\t1024',
 ])('reads the table %j', (text) => {
   expect(pasteFrameworks(text)).toEqual([1, 4, 3, 1])
 })
@@ -163,6 +168,7 @@ test.each([
   'A,1,5,4\nB,3,1',
   'Name,CPU,RAM\nA,1,5,4\nB,3,5,1',
   'A;1,500;4\nB;3;1',
+  'Name\tCPU (m)\tRAM\nA\t500\t4',
   'Name\tCPU\tDisk\nA\t1\t4',
   'Name\tCPU\tRAM\tGPU\nA\t1\t4\t2',
   'Name\tCPU (millicores)\tRAM\nA\t500\t4',

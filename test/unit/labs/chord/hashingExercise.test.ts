@@ -24,6 +24,10 @@ test.each(['A: 10, 55; B: 25', 'Server A at 10 and 55\nServer B at 25', 'A=10, B
   },
 )
 
+test.each(['Value', 'Hash', 'Key', 'ID'])('a server may be named %s', (name) => {
+  expect(parseHashRingServers(`A: 10; ${name}: 50`, 100).value.map((server) => server.name)).toEqual(['A', name])
+})
+
 test.each(['', 'A: 10; B: 10', 'A: 100', 'A: 10; B', 'A: 4x'])('rejects the servers %j', (text) => {
   expect(parseHashRingServers(text, 100).ok).toBe(false)
 })

@@ -34,7 +34,7 @@ export const HASHING_EXERCISE_LIMITS = { size: 2 ** 32, positions: 32, addedPosi
 
 const SERVER_NAME = /^[\p{L}\d][\p{L}\d._-]{0,11}$/u
 /** These words would be nouns or numbers in a list of nodes. */
-const ALWAYS_SERVER_NAME = /^(?:[nk]|node_?\d+)$/i
+const ALWAYS_SERVER_NAME = /^(?:[nk]|node_?\d+):?$|^(?:node|key|id|server|position|hash|value|vote|at):$/i
 
 const invalidName = (name: string) => invalidInput(`${quoteEntry(name)} is not a name of up to 12 letters and digits.`)
 
