@@ -40,7 +40,7 @@ const WORD = HEADLINE_WORD_CHARACTER.source
 
 /** A highlight starts before a word and ends after one, so the asterisks in `2*f+1` and `2 * f` are text. */
 export const HEADLINE_HIGHLIGHT = new RegExp(
-  String.raw`((?<!${WORD}|[)\]*])\*(?!\s)[^*]+(?<!\s)\*(?!${WORD}|[(*]))`,
+  String.raw`((?<!${WORD}|[)\]*])\*(?!\s)[^*]+(?<!\s)\*(?!${WORD}|\*))`,
   'gu',
 )
 

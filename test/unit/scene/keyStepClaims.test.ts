@@ -102,6 +102,10 @@ test.each([
   expect(stripHeadlineMarkup(claim)).toBe(claim)
 })
 
+test('a function’s name can be highlighted without its parentheses', () => {
+  expect(parseKeyStepHeadline('*stabilize*() runs')).toEqual([{ change: 'stabilize' }, '() runs'])
+})
+
 test('markup works beside a formula, and in a script without spaces', () => {
   expect(parseKeyStepHeadline('[50] needs 2*f+1, *not fewer*.', [50])).toEqual([
     { node: 50 },
