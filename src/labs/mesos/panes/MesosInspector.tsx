@@ -29,7 +29,9 @@ export function MesosInspector() {
       actions={getMesosNodeButtons(String(name), world)}
       smallScreenActions={<MesosActionBar />}
     >
-      {state.role === 'agent' && <MesosAgentFields name={name} state={state} focus={focus} />}
+      {state.role === 'agent' && (
+        <MesosAgentFields name={name} state={state} focus={focus} isUp={world.status(name) === 'up'} />
+      )}
       {state.role === 'framework' && <MesosFrameworkFields name={name} state={state} focus={focus} />}
       {state.role === 'master' && <MesosMasterFields state={state} identities={getActiveFrameworkStyles(world)} />}
     </NodeInspector>

@@ -24,7 +24,7 @@ interface NodeFieldsProps<State> {
 }
 
 /** The inspector fields for an agent's executors and running tasks. */
-export function MesosAgentFields({ name, state, focus }: NodeFieldsProps<AgentState>) {
+export function MesosAgentFields({ name, state, focus, isUp }: NodeFieldsProps<AgentState> & { isUp: boolean }) {
   return (
     <>
       <InspectorField title="executors" name="executors">
@@ -32,7 +32,7 @@ export function MesosAgentFields({ name, state, focus }: NodeFieldsProps<AgentSt
           {describeAgentExecutors(state)}
         </span>
       </InspectorField>
-      <InspectorField title="running" name="tasks">
+      <InspectorField title={isUp ? 'running' : 'lost in the crash'} name="tasks">
         <TaskSummary name={name} tasks={state.tasks} focus={focus} format={describeRunningTasks} />
       </InspectorField>
     </>
