@@ -21,7 +21,7 @@ const VIOLATIONS = {
   'raft-figure-8-kept': ['HasLeader', 'HasLeader'],
   'raft-figure-8-lost': ['HasLeader', 'HasLeader'],
   'threads-barber': ['NoRace'],
-  'threads-buffer': ['NoDeadlock', 'AllFinish', 'AllFinish'],
+  'threads-buffer': ['AllFinish', 'AllFinish'],
   'threads-counter': ['NoRace'],
   'threads-new': ['NoRace'],
   'threads-queue': ['NoRace'],
