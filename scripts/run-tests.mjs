@@ -8,9 +8,9 @@
 //
 // This file loads before anything is installed, so it uses built-in modules only.
 
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { install } from './install.mjs'
+import { install, root } from './install.mjs'
 import { installOtherBrowsers } from './other-browsers.mjs'
 import { installPython } from './system-packages.mjs'
 import { asOneCheck, build, checkTypes, lint, playwright, print, reportFolder, vitest } from './test-stages.mjs'
@@ -31,12 +31,24 @@ function testOtherBrowsers() {
 /** @type {Stage} */
 const BUILD = ['build and size', build]
 
+/** Vitest would skip the tests of these files too, but only after the slow work of loading them. */
+function excludeSlowFiles() {
+  return readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.test\.tsx?$/.test(file))
+    .filter((file) => readFileSync(join(root, 'test', file), 'utf8').includes('@module-tag slow'))
+    .map((file) => `--exclude=test/${file.replaceAll('\\', '/')}`)
+}
+
 /** @type {Stage[]} */
-const QUICK = [
+const QUICK_WITHOUT_BUILD = [
+  ['unit, property and golden tests', () => vitest('quick', ['--tagsFilter=!slow', ...excludeSlowFiles()])],
+]
+
+/** @type {Stage[]} */
+const QUICK_WITH_BUILD = [
   ['format and lint', lint],
   ['types', checkTypes],
   BUILD,
-  ['unit, property and golden tests', () => vitest('quick', ['--tagsFilter=!slow'])],
   ['Chromium', () => playwright('quick', ['--project=e2e', '--grep=@quick'])],
 ]
 
@@ -51,12 +63,25 @@ const [tier = 'quick', option] = process.argv.slice(2)
 const isAfterQuick = option === '--after-quick'
 const resultsFile = join(reportFolder, 'stages.json')
 
-/** @type {Record<string, Stage[]>} */
+/** Most tools leave one core idle for a part of their time, so these two sequences run side by side. */
+const runQuickTier = async () => (await Promise.all([QUICK_WITH_BUILD, QUICK_WITHOUT_BUILD].map(runInOrder))).flat()
+
+/** @type {Record<string, () => Promise<StageResult[]>>} */
 const TIERS = {
-  quick: QUICK,
-  slow: isAfterQuick ? SLOW : [BUILD, ...SLOW],
-  all: [...QUICK, ...SLOW],
-  reword: [['unit tests with reworded text', () => vitest('reword', [], { REWORD: '1' })]],
+  quick: runQuickTier,
+  slow: () => runInOrder(isAfterQuick ? SLOW : [BUILD, ...SLOW]),
+  all: async () => [...(await runQuickTier()), ...(await runInOrder(SLOW))],
+  reword: () => runInOrder([['unit tests with reworded text', () => vitest('reword', [], { REWORD: '1' })]]),
+}
+
+/**
+ * A stage runs even if an earlier one failed, so that one run shows every failure.
+ * @param {Stage[]} stages
+ */
+async function runInOrder(stages) {
+  const done = []
+  for (const stage of stages) done.push(await runStage(stage))
+  return done
 }
 
 /**
@@ -79,8 +104,8 @@ function formatResult({ name, passed, failed, skipped, seconds }) {
   return `${failed ? '✗' : '✓'} ${name.padEnd(34)} ${counts}${skipped ? ` ${skipped} skipped` : ''}  (${seconds} s)`
 }
 
-const stages = TIERS[tier]
-if (stages === undefined) throw new Error(`Unknown tier "${tier}". Use one of: ${Object.keys(TIERS).join(', ')}.`)
+const runTier = TIERS[tier]
+if (runTier === undefined) throw new Error(`Unknown tier "${tier}". Use one of: ${Object.keys(TIERS).join(', ')}.`)
 
 /** @type {StageResult[]} */
 const results = isAfterQuick ? JSON.parse(readFileSync(resultsFile, 'utf8')) : []
@@ -89,8 +114,7 @@ mkdirSync(reportFolder, { recursive: true })
 
 if (process.env.REQUIRE_PYTHON === '1' && !installPython()) print('Python could not be installed.')
 
-// A stage runs even if an earlier one failed, so that one run shows every failure.
-if (install()) for (const stage of stages) results.push(await runStage(stage))
+if (install()) results.push(...(await runTier()))
 else results.push({ ...asOneCheck(false), name: 'install dependencies', seconds: 0 })
 writeFileSync(resultsFile, JSON.stringify(results))
 

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
 import { loadSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'

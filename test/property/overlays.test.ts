@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { describeFailure } from './laws.ts'
 import { overlayLaws } from './overlays.ts'

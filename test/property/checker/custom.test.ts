@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest'
 import { RandomStream } from '../../../src/engine/kernel/random.ts'
 import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'

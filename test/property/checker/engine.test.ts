@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest'
 import { randomAutomata } from './automata.ts'
 import { compareSearches } from './compareSearches.ts'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { narratedQuorumProtocol } from '../../../src/narration/quorum/protocol.ts'

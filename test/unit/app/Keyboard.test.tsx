@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { fireEvent, render } from '@testing-library/react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { KeyboardShortcuts } from '../../../src/app/commands/KeyboardShortcuts.tsx'

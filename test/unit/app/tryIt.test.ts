@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { beforeEach, expect, test, vi } from 'vitest'
 import { loadLabWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { buildTryItEntry } from '../../../src/app/try-it/planTryItEntry.ts'

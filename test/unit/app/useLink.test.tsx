@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { act, render, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { isRunActive } from '../../../src/app/commands/appCommand.ts'

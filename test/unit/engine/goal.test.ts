@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { evaluateChallengeGoal } from '../../../src/engine/run/goal.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { CHORD_SERIES_NAMES } from '../../../src/experiments/chord/seriesNames.ts'
 import {

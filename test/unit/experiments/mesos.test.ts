@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createIdenticalAgents, runOneAllocationRound } from '../../../src/experiments/mesos/allocatorScale.ts'
 import { experimentErrors, pointsNamed, runExperiment } from '../../support/experiments.ts'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { ExperimentCanceledError, type ParameterValues } from '../../../src/experiments/experiment.ts'
 import { pointsNamed, runExperiment } from '../../support/experiments.ts'

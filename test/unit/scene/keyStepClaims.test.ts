@@ -30,7 +30,7 @@ describe('the key steps of a scenario', () => {
     expect(wrong.map(({ beat }) => beat.claim)).toEqual([])
     expect(beats.at(-1)?.question).toBeDefined()
   }
-  const isLong = (name: string) => /^stack-|200-agents/.test(name)
+  const isLong = (name: string) => !['chord-join-50', 'quorum-overlap', 'mesos-drf'].includes(name)
   const title = 'of %s number 5 to 10, are in order, and each has a true claim'
 
   test.each(withKeySteps.filter((name) => !isLong(name)))(title, expectTrueKeySteps)

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest'
 import { loadScenarioFromText } from '../../../../src/cli/portable/loadScenario.ts'
 import { runBaselineSearch } from '../../../bench/baselineSearch.ts'

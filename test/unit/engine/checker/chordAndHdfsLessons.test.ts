@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest'
 import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
 import { ModelChecker } from '../../../../src/engine/checker/modelChecker.ts'

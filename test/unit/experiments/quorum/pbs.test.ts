@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test, vi } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
 import { createUnroundedDelaySampler } from '../../../../src/engine/network/latency.ts'

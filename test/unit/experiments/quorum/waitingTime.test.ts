@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test, vi } from 'vitest'
 import { meanSlowestShardLatency } from '../../../../src/experiments/quorum/fanOut.ts'
 import { meanTimeOfKthReply } from '../../../../src/experiments/quorum/orderStatistics.ts'

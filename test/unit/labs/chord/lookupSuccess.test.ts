@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest'
 import { computeLookupSuccessFacts } from '../../../../src/experiments/chord/pages/lookup-success/facts.ts'
 import { measureLookupSuccessCurves } from '../../../../src/experiments/chord/pages/lookup-success/successCurves.ts'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import {

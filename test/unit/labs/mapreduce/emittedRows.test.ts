@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
 import { layOutFollowedWordPath } from '../../../../src/labs/mapreduce/follow-word/wordPath.ts'

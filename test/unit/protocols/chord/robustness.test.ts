@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { scenarioFormats } from '../../../../src/narration/registry.ts'
 import { MUTATION_CASES } from './cases.ts'

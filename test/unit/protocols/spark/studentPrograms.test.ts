@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { UserCodeError } from '../../../../src/engine/scenario/userCodeError.ts'
