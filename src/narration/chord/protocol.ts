@@ -1,4 +1,44 @@
+import { say } from '../../engine/kernel/role.ts'
+import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { ChordFact } from '../../protocols/chord/facts.ts'
+import { clearChordRequests } from '../../protocols/chord/node/requests.ts'
 import { chordProtocol } from '../../protocols/chord/protocol.ts'
-import { withNarration } from '../narrateFacts.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
+import { dhtSentences, dhtNodeWithNoun as node } from '../dht/sentences.ts'
+import type { FactSentences } from '../narrateFacts.ts'
+import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { correctedChordSentences } from './correctedSentences.ts'
+import { chordFingerSentences } from './fingerSentences.ts'
+import { chordLookupSentences } from './lookupSentences.ts'
+import { chordMaintenanceSentences } from './maintenanceSentences.ts'
+import { chordMarks } from './marks.ts'
+import { chordMembershipSentences } from './membershipSentences.ts'
+import { CHORD_PROPERTY_MILESTONES } from './repairMilestones.ts'
+import { chordStorageSentences } from './storageSentences.ts'
+import { findChordProblems } from './stuckWork.ts'
 
-export const narratedChordProtocol = withNarration(chordProtocol, {})
+const sentences: FactSentences<ChordFact, DhtId> = {
+  ...dhtSentences,
+  ...chordLookupSentences,
+  ...chordFingerSentences,
+  ...chordMaintenanceSentences,
+  ...correctedChordSentences,
+  ...chordMembershipSentences,
+  ...chordStorageSentences,
+}
+
+export const narratedChordProtocol = withNarration(chordProtocol, {
+  facts: narrateFacts(sentences, chordMarks),
+  milestonesOfProperty: (name) => CHORD_PROPERTY_MILESTONES[name],
+  // The lecture's basic Chord has no timeouts (slide 13), so a query without a request number is never retried.
+  explainLoss: (message, from) =>
+    message.kind === 'query' && message.query.operation !== 0 && message.request === undefined
+      ? say`Without successor lists, this protocol has no timeouts, so ${node(from)} will not retry`
+      : undefined,
+  stuck(world, scenario) {
+    const config = scenario.config as ChordConfig
+    const manual = { ...scenario, config: { ...config, maintenance: 'manual' } }
+    return findChordProblems(world, config, createDhtWhatIfSimulator(chordProtocol, world, manual, clearChordRequests))
+  },
+})

@@ -31,7 +31,9 @@ export const layerFactNarration: FactNarration = {
     return narration?.describe(fact, node).map((note) => toGlobalNote(part, note)) ?? []
   },
   mark(wrapped, self) {
-    const { narration, fact, node } = unwrap(wrapped, self)
-    return narration?.mark(fact, node)
+    const { part, narration, fact, node } = unwrap(wrapped, self)
+    const mark = narration?.mark(fact, node)
+    // Chord's milestones would crowd the timeline of the whole stack.
+    return part.name === 'chord' && mark?.milestone ? undefined : mark
   },
 }

@@ -127,6 +127,7 @@ interface Numbered {
 }
 
 export type ChordMessage = MessageBody & MessageWithSequenceNumber & Awaitable
+export type ChordAnswerMessage = Extract<ChordMessage, { kind: 'answer' }>
 
 type MessageBody =
   | { readonly kind: 'join'; readonly node: DhtId }
@@ -281,7 +282,7 @@ export function shortChordMessageLabel(message: ChordMessage): string {
   }
 }
 
-const procedureName = (query: ChordQuery): string => (query.do === 'finger' ? 'find_successor' : query.do)
+const procedureName = (query: Pick<ChordQuery, 'do'>): string => (query.do === 'finger' ? 'find_successor' : query.do)
 
 /** Formats the successor list in a reply to stabilize (slide 30): ", list 20, 32". */
 function listLabel(successors: readonly DhtId[] | undefined): string {
@@ -289,7 +290,7 @@ function listLabel(successors: readonly DhtId[] | undefined): string {
   return `, list ${successors.slice(0, 2).join(', ')}${successors.length > 2 ? ' …' : ''}`
 }
 
-export function chordQueryLabel(query: ChordQuery): string {
+export function chordQueryLabel(query: Pick<ChordQuery, 'do' | 'key'>): string {
   return `${procedureName(query)}(${query.key})`
 }
 
@@ -298,9 +299,6 @@ function answerLabel(query: ChordQuery, owner: DhtId, value: string | null): str
   if (query.do === 'finger') return `succ = ${owner}`
   return query.do === 'put' ? 'stored' : `owner = ${owner}`
 }
-
-/** A successor list in a sentence: "[15, 20, 32]". */
-export const formatSuccessorList = (ids: readonly DhtId[]): string => `[${formatNodeIds(ids)}]`
 
 /** Formats at most three identifiers: "15, 20, 32". */
 export function formatNodeIds(ids: readonly DhtId[]): string {
@@ -312,10 +310,4 @@ export function formatKeysForLabel(keys: ChordKeyValueStore): string {
   const all = Object.keys(keys)
   const shown = all.slice(0, 3).join(', ')
   return `${all.length === 1 ? 'key' : 'keys'} ${shown}${all.length > 3 ? ` and ${all.length - 3} more` : ''}`
-}
-
-/** Like `formatKeysForLabel`, but for a sentence: "keys 46 and 48". */
-export const formatKeysForSentence = (keys: ChordKeyValueStore): string => {
-  const list = formatKeysForLabel(keys)
-  return Object.keys(keys).length > 3 ? list : list.replace(/, (\d+)$/, ' and $1')
 }

@@ -1,5 +1,4 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
@@ -11,10 +10,8 @@ import { actionTargetNodes, bulkCrashOrRecoverInstructions, liveDhtNodes } from 
 import { type DhtLookupResult, toCheckedDhtLookup } from '../dht/lookupResults.ts'
 import { dhtPreconditionErrors } from '../dht/preconditions.ts'
 import { shouldSkipMaintenanceAction } from '../dht/skipsMaintenance.ts'
-import { createDhtWhatIfSimulator } from '../dht/trialRun.ts'
 import { chordProperties } from './checks/properties.ts'
 import { ChordRingTopology } from './checks/ringTopology.ts'
-import { findChordProblems } from './checks/stuckWork.ts'
 import type { ChordAction, ChordConfig } from './config.ts'
 import { chordFieldLabels } from './fieldLabels.ts'
 import { chordScenarioFormat } from './format.ts'
@@ -30,7 +27,7 @@ import {
 } from './messages.ts'
 import { chordModelCheckSpec } from './modelCheckSpec.ts'
 import { withAwaitedMaintenance } from './node/awaitedMaintenance.ts'
-import { clearChordRequests, isPeriodicMaintenanceMessage, isRelayedChordMessage } from './node/requests.ts'
+import { isPeriodicMaintenanceMessage, isRelayedChordMessage } from './node/requests.ts'
 import { chordNodeRole } from './node/role.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { emptyChordState, successorListOf } from './state.ts'
@@ -137,22 +134,10 @@ export const chordProtocol: ChordProtocol = {
     checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.successor !== null, 'ring'),
     skipsAction: (action, world) => shouldSkipMaintenanceAction(action, world, (n) => n.successor !== null),
   },
-  progress: {
-    stuck(world, scenario) {
-      const config = scenario.config as ChordConfig
-      const onCommand = { ...scenario, config: { ...config, maintenance: 'manual' } }
-      return findChordProblems(
-        world,
-        config,
-        createDhtWhatIfSimulator(chordProtocol, world, onCommand, clearChordRequests),
-      )
-    },
-  },
   checking: {
     evaluateResult: (operation, world) => ({ ok: isAnsweredByCorrectOwner(operation, world) }),
     modelCheckSpec: chordModelCheckSpec,
   },
-  narration: { explainLoss: explainChordMessageLoss },
   display: {
     bookkeeping: ['waiting', 'unanswered', 'requests', 'deferred', 'periodic', 'nextFinger', ...SEQUENCE_NUMBER_FIELDS],
     fieldLabels: chordFieldLabels,
@@ -225,14 +210,4 @@ function result(world: World<ChordState>): Record<string, unknown> {
     }),
     operations: world.operations.map(toCheckedDhtLookup),
   }
-}
-
-/**
- * Returns a sentence that explains why a lost query is not retried: the lecture's basic Chord has no timeouts (slide
- * 13). Returns undefined if the message is not a user's query, or if its sender has a timeout and will retry.
- */
-function explainChordMessageLoss(message: ChordMessage, from: Address): Sentence | undefined {
-  const isForUser = message.kind === 'query' && message.query.operation !== 0
-  if (!isForUser || message.request !== undefined) return undefined
-  return say`Without successor lists, this protocol has no timeouts, so node ${nodeInSentence(from)} will not retry`
 }

@@ -1,4 +1,5 @@
-import { type HandlerContext, nodeInSentence, type Role, type StepNote, say } from '../../engine/kernel/role.ts'
+import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
+import type { DhtFact } from './facts.ts'
 import { createDelegatingContext } from './forwardingContext.ts'
 import type { DhtId } from './identifiers.ts'
 
@@ -30,15 +31,13 @@ const NOTHING_RECEIVED: ReceivedSequences = { highest: 0, missing: [] }
  * length of the path.
  *
  * @param isRelayed whether a message may be forwarded over many hops. Only these messages are numbered.
- *
- * @param discardNote added to a step that discards a duplicate, for example to highlight a line of pseudocode.
  */
-export function withDuplicateSuppression<S extends SequenceNumberState, M extends MessageWithSequenceNumber, T, C>(
-  role: Role<S, M, T, C>,
+export function withDuplicateSuppression<S extends SequenceNumberState, M extends MessageWithSequenceNumber, T, C, F>(
+  role: Role<S, M, T, C, F | DhtFact>,
   isRelayed: (message: M) => boolean,
-  discardNote?: StepNote,
-): Role<S, M, T, C> {
-  const withSequenceNumbers = (n: S, ctx: HandlerContext<M, T>): HandlerContext<M, T> => ({
+): Role<S, M, T, C, F | DhtFact> {
+  type Context = HandlerContext<M, T, F | DhtFact>
+  const withSequenceNumbers = (n: S, ctx: Context): Context => ({
     ...createDelegatingContext(ctx),
     send: (to, message) =>
       ctx.send(to, isRelayed(message) ? { ...message, sequence: nextSequence(n, to as DhtId) } : message),
@@ -48,10 +47,7 @@ export function withDuplicateSuppression<S extends SequenceNumberState, M extend
       if (message.sequence === undefined || acceptSequence(n, from as DhtId, message.sequence)) {
         return role.onMessage(n, message, from, withSequenceNumbers(n, ctx))
       }
-      if (discardNote !== undefined) ctx.announce?.(discardNote)
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} discards the duplicate, because it has already received this message from node ${nodeInSentence(from)}`,
-      })
+      ctx.note?.({ kind: 'duplicateDiscarded', from: from as DhtId })
     },
     onTimer: (n, timer, ctx) => role.onTimer(n, timer, withSequenceNumbers(n, ctx)),
     onCommand: (n, command, ctx) => role.onCommand(n, command, withSequenceNumbers(n, ctx)),

@@ -1,7 +1,7 @@
 import type { HandlerContext } from '../../engine/kernel/role.ts'
 
 /** A context that forwards every call to `ctx`. Spread it to override single methods. */
-export function createDelegatingContext<M, T>(ctx: HandlerContext<M, T>): HandlerContext<M, T> {
+export function createDelegatingContext<M, T, F>(ctx: HandlerContext<M, T, F>): HandlerContext<M, T, F> {
   return {
     self: ctx.self,
     send: (to, message) => ctx.send(to, message),
@@ -12,6 +12,8 @@ export function createDelegatingContext<M, T>(ctx: HandlerContext<M, T>): Handle
     begin: (description) => ctx.begin(description),
     reply: (operation, result) => ctx.reply(operation, result),
     stop: () => ctx.stop(),
+    note: ctx.note,
+    noteDetail: ctx.noteDetail,
     ...(ctx.explain && { explain: (words) => ctx.explain?.(words) }),
     ...(ctx.announce && { announce: (note) => ctx.announce?.(note) }),
   }

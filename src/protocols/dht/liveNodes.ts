@@ -1,10 +1,9 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { type StepNote, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { pickDistinctRandomIntegers } from './distinctIntegers.ts'
+import type { DhtFact } from './facts.ts'
 import type { DhtId } from './identifiers.ts'
-import { dhtMilestones } from './milestones.ts'
 import type { CrashOrRecoverAllAction } from './schema.ts'
 
 /** Randomly chooses `percent` of the live nodes, and at least one. The same seed chooses the same nodes. */
@@ -15,21 +14,12 @@ export function pickRandomNodesToCrash(world: World<unknown>, percent: number, s
   return live.filter((_, i) => drawn.has(i))
 }
 
-/**
- * Crashes several nodes, one per step. Only the last step gets a sentence, which describes all of the crashes together.
- */
+/** Crashes several nodes, one per step. */
 function* crashInstructions(nodes: readonly DhtId[], world: World<unknown>): Generator<KernelInstruction<never>> {
-  const live = liveDhtNodes(world).length
-  const [count, of] = [nodes.length, live].map((number) => number.toLocaleString('en'))
-  for (const [i, id] of nodes.entries()) {
-    const note: StepNote =
-      i + 1 < nodes.length
-        ? { routine: true }
-        : {
-            says: say`${count ?? ''} of the ${of ?? ''} nodes crash at the same time`,
-            milestone: dhtMilestones.failNodes(nodes.length),
-          }
-    yield { do: 'crash', node: id, note }
+  const liveBefore = liveDhtNodes(world).length
+  for (const node of nodes) {
+    const fact: DhtFact = { kind: 'crashedWithOthers', count: nodes.length, liveBefore, isLast: node === nodes.at(-1) }
+    yield { do: 'crash', node, fact }
   }
 }
 

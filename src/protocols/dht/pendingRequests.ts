@@ -26,7 +26,7 @@ export interface DhtRequestTimeout {
   readonly request: number
 }
 
-type Timers = HandlerContext<never, DhtRequestTimeout>
+type Timers = HandlerContext<never, DhtRequestTimeout, never>
 
 export const dhtIdOfCurrentNode = (ctx: Timers): DhtId => ctx.self as DhtId
 

@@ -49,8 +49,7 @@ const hasNetworkDuplication = ({ network }: Scenario): boolean => network.duplic
 function addOverlayDuplicateSuppression(behavior: OverlayBehavior): OverlayBehavior {
   return {
     ...behavior,
-    role: (address) =>
-      withDuplicateSuppression(behavior.role(address), () => true, { line: 'receive.duplicate', routine: true }),
+    role: (address) => withDuplicateSuppression(behavior.role(address), () => true),
   }
 }
 

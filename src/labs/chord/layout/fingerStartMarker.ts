@@ -1,10 +1,10 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { FingerTableExplanation } from '../../../protocols/chord/narration/fingerNote.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { distance, isRectFree, type PixelRect, rectAround } from '../../../scene/graphics/geometry.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { findActiveFingerIndex } from '../model/fingerSearch.ts'
 import { rectsCoveredByMessages } from './avoidMessages.ts'
 import { FINGER_LABEL_SIZE, fingerLabelRects } from './fingerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
@@ -25,7 +25,7 @@ export function layOutFingerStartMarker(
   shapes?: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
 ) {
   const { last } = frame
-  const i = last === undefined ? undefined : findActiveFinger(last.notes)
+  const i = last === undefined ? undefined : findActiveFingerIndex(last)
   if (last === undefined || i === undefined) return undefined
   const node = last.node as DhtId
   const start = fingerStart(node, i, layout.size)
@@ -68,12 +68,4 @@ export function collectRingLabelObstacles(
     ...fingerLabelRects(fingers, zoom),
     ...rectsCoveredByMessages(messages, zoom),
   ]
-}
-
-/**
- * Returns the index of the finger that fix_fingers looks up, or else of the finger that closest_preceding_node selects.
- */
-function findActiveFinger(notes: readonly FingerTableExplanation[]): number | undefined {
-  const indexAt = (line: string) => notes.findLast((note) => note.line === line)?.fingerIndex
-  return indexAt('fix.ask') ?? indexAt('closest.for')
 }

@@ -1,20 +1,20 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { FingerTableExplanation } from '../../../protocols/chord/narration/fingerNote.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import type { ChordFact } from '../../../protocols/chord/facts.ts'
+import { formatFingerHopInterval } from '../../../protocols/chord/node/routing.ts'
+import type { TestedFinger, TracedChordHop } from '../../../protocols/chord/node/traceHop.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FingerRow } from './fingerRows.ts'
 
 /** The result of checking one finger in `closest_preceding_node`. */
-export type FingerCheckResult = 'yes' | 'no' | 'dead' | 'untried'
+export type FingerCheckResult = TestedFinger['result'] | 'untried'
 
-/**
- * The fingers that a node checked in the last step to choose a lookup's next hop. They are read from the step's notes,
- * which record the pseudocode lines that ran.
- */
+/** The fingers that a node checked in the last step to choose a lookup's next hop. */
 export interface FingersTriedForNextHop {
   /** The interval in which a finger must lie, such as "(80, 42)". */
   readonly interval: string
   /** The result for each distinct node that was checked, starting with the furthest finger. */
-  readonly tries: ReadonlyMap<DhtId, Exclude<FingerCheckResult, 'untried'>>
+  readonly tries: ReadonlyMap<DhtId, TestedFinger['result']>
 }
 
 /**
@@ -24,15 +24,26 @@ export interface FingersTriedForNextHop {
 export function getFingersTriedForNextHop(frame: Frame<unknown>, id: DhtId): FingersTriedForNextHop | undefined {
   const { last } = frame
   if (last?.node !== id) return undefined
-  const tries = new Map<DhtId, Exclude<FingerCheckResult, 'untried'>>()
-  let interval: string | undefined
-  for (const { candidate, outcome, interval: tested } of last.notes as readonly FingerTableExplanation[]) {
-    if (candidate === undefined) continue
-    if (!candidate.isDead) interval ??= tested
-    tries.set(candidate.node, candidate.isDead ? 'dead' : outcome ? 'yes' : 'no')
-  }
-  return interval === undefined ? undefined : { interval, tries }
+  const hops = listChosenHops(last)
+  const hop = hops.find(({ tested }) => tested?.some(({ result }) => result !== 'dead'))
+  if (hop === undefined) return undefined
+  const tries = new Map(hops.flatMap(({ tested = [] }) => tested).map(({ node, result }) => [node, result]))
+  return { interval: formatFingerHopInterval(id, hop.key, hop.fingerRule), tries }
 }
+
+/** Returns the hops that a step chose for a query of its own node, or suggested to another node. */
+const listChosenHops = ({ facts }: Step<unknown>): TracedChordHop[] =>
+  (facts as readonly ChordFact[]).flatMap((fact) =>
+    fact.kind === 'hopChosen' || fact.kind === 'hopSuggested' ? [fact.hop] : [],
+  )
+
+/** Returns the index of the last finger that fix_fingers starts to look up in a step. */
+export const findLookedUpFingerIndex = ({ facts }: Step<unknown>): number | undefined =>
+  (facts as readonly ChordFact[]).findLast((fact) => fact.kind === 'fingerLookupStarted')?.index
+
+/** Returns the index of the finger that fix_fingers looks up, or else of the finger that a lookup selects. */
+export const findActiveFingerIndex = (step: Step<unknown>): number | undefined =>
+  findLookedUpFingerIndex(step) ?? listChosenHops(step).findLast((hop) => hop.passedIndex !== undefined)?.passedIndex
 
 /** Returns the result for each finger. The search starts at the last finger and stops at the first match. */
 export function getFingerCheckResults(

@@ -1,11 +1,15 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { FingerTableExplanation } from '../../../protocols/chord/narration/fingerNote.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { listJoinedChordNodes } from './contacts.ts'
 import { buildFingerRows, type FingerRow, isFingerChanged } from './fingerRows.ts'
-import { type FingerCheckResult, getFingerCheckResults, getFingersTriedForNextHop } from './fingerSearch.ts'
+import {
+  type FingerCheckResult,
+  findLookedUpFingerIndex,
+  getFingerCheckResults,
+  getFingersTriedForNextHop,
+} from './fingerSearch.ts'
 
 /** Consecutive fingers, by index. Both ends are included. */
 export interface FingerRange {
@@ -50,9 +54,8 @@ export function buildFingerTableModel(
   const isStale = ({ start, after }: FingerRow) =>
     after !== undefined && frame.status(after) === 'up' && after !== findKeyOwner(start, joined)
   const stale = new Set(rows.filter(isStale).map(({ i }) => i))
-  const notes: readonly FingerTableExplanation[] = frame.last?.node === owner ? frame.last.notes : []
   const used =
-    notes.findLast(({ line }) => line === 'fix.ask')?.fingerIndex ??
+    (frame.last?.node === owner ? findLookedUpFingerIndex(frame.last) : undefined) ??
     rows.find(({ i }) => search?.results.get(i) === 'yes')?.i
   const [first, last] = [rows.findIndex(isFingerChanged), rows.findLastIndex(isFingerChanged)]
   if (first >= 0) return { owner, rows, stale, search, highlight: { first, last, tone: 'changed' } }

@@ -10,12 +10,6 @@ import {
 import { type DhtId, findKeyOwner } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordMessage, ChordState } from '../messages.ts'
-import {
-  milestoneWhenFingersCorrect,
-  milestoneWhenFingersStale,
-  milestoneWhenRingIdeal,
-  milestoneWhenRingNotIdeal,
-} from '../narration/repairMilestones.ts'
 import { isKeyValueStoreEmpty, successorListOf } from '../state.ts'
 import { nodesWithWrongFingers } from './fingerSweep.ts'
 import { RingPropertyTracker } from './ringPropertyTracker.ts'
@@ -301,8 +295,6 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'Every successor list and every predecessor is correct. This is called the ideal state (Liben-Nowell et al. 2002; Zave 2017).',
     kind: 'eventually',
-    restored: milestoneWhenRingIdeal,
-    lost: milestoneWhenRingNotIdeal,
     check: requireLiveNodes((survey) => verdictFromOffenders(nodesWithWrongPointers(survey))),
     checkIncrementally: incrementalCheck(({ hasWrongPointers }) => !hasWrongPointers),
   },
@@ -312,8 +304,6 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'For every live node n, finger i points to the first live node at or after identifier n + 2^i (Stoica et al. 2003).',
     kind: 'eventually',
-    restored: milestoneWhenFingersCorrect,
-    lost: milestoneWhenFingersStale,
     check: requireLiveNodes(fingersCorrect),
     checkIncrementally: (tracker) => (tracker.fingers === undefined ? VERDICT_UNDECIDED : followFingers(tracker)),
   },

@@ -1,15 +1,6 @@
-import type { Role } from '../../../engine/kernel/role.ts'
 import { createDelegatingContext } from '../../dht/forwardingContext.ts'
-import {
-  CHORD_MAINTENANCE_PROCEDURES,
-  type ChordCommand,
-  type ChordMessage,
-  type ChordState,
-  type ChordTimer,
-} from '../messages.ts'
-import type { ChordContext } from './requests.ts'
-
-type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand>
+import type { ChordContext, ChordRole } from '../facts.ts'
+import { CHORD_MAINTENANCE_PROCEDURES } from '../messages.ts'
 
 /**
  * A context that marks its messages and timers as `isAwaited`. The scenario's next action waits until they have been

@@ -1,18 +1,11 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
-import {
-  type ChordState,
-  type DeferredChordRequest,
-  formatNodeIds,
-  formatSuccessorList,
-  type PendingChordRequest,
-} from '../messages.ts'
-import { chordMilestones, successorChangedMilestone } from '../narration/milestones.ts'
+import type { ChordContext } from '../facts.ts'
+import type { ChordMaintenanceProcedure, ChordState, DeferredChordRequest, PendingChordRequest } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import { setSuccessorList, successorListOf } from '../state.ts'
 import { isManualMaintenanceContext, markContextAsAwaitedIf } from './awaitedMaintenance.ts'
-import { beginChordRequest, type ChordContext, hasPendingChordRequest } from './requests.ts'
+import { beginChordRequest, hasPendingChordRequest } from './requests.ts'
 import type { ChordMaintenanceRules } from './stabilization.ts'
 import { replicateOwnedKeys } from './storage.ts'
 
@@ -49,22 +42,20 @@ export function createCorrectedMaintenanceRules(
   const { successors: length, size } = settings
   const notifies = settings.code.has('stabilize.notify')
   const checksPredecessor = settings.code.has('rectify.query')
-  const routine = settings.periods === undefined ? {} : ({ routine: true } as const)
+  const isPeriodic = settings.periods !== undefined
 
   const isBusy = (n: ChordState) => hasPendingChordRequest(n, STABILIZE_REQUESTS)
 
   /** Stabilize from the successor: requests the successor's list and predecessor. */
   function stabilize(n: ChordState, ctx: ChordContext): void {
     if (isManualMaintenanceContext(ctx)) cancelStabilize(n, ctx)
-    if (n.successor === null || isBusy(n)) {
-      const why = n.successor === null ? 'it has no successor' : 'it is still waiting for a reply to an earlier request'
-      ctx.explain?.({
-        line: 'sfs.query',
-        says: say`Node ${nodeInSentence(ctx.self)} cannot run stabilize(), because ${why}`,
+    if (n.successor === null || isBusy(n))
+      return ctx.note?.({
+        kind: 'stabilizeRefused',
+        reason: n.successor === null ? 'noSuccessor' : 'busy',
+        isCorrected: true,
       })
-      return
-    }
-    ctx.announce?.({ says: say`Node ${nodeInSentence(ctx.self)} runs stabilize()`, ...routine })
+    ctx.note?.({ kind: 'procedureStarted', procedure: 'stabilize', isPeriodic })
     query(n, n.successor, 0, ctx)
   }
 
@@ -80,26 +71,18 @@ export function createCorrectedMaintenanceRules(
   function query(n: ChordState, successor: DhtId, tries: number, ctx: ChordContext): void {
     const request = beginChordRequest(n, successor, { for: 'stabilize', tries }, settings, ctx)
     ctx.send(successor, { kind: 'askPredecessor', request })
-    ctx.explain?.({
-      line: 'sfs.query',
-      sends: say`asks its successor, node ${nodeInSentence(successor)}, to send its predecessor and its successor list`,
-    })
+    ctx.note?.({ kind: 'predecessorRequested', successor, isCorrected: true })
   }
 
   const onPredecessorReply: ChordMaintenanceRules['onPredecessorReply'] = (n, message, from, ctx) => {
     if (endDhtRequest(n, message.request, ctx) === undefined) return
     const x = message.predecessor
-    adoptList(n, [from, ...(message.successors ?? [])], 'sfs.copy', ctx)
-    const closer = x !== null && inOpenInterval(x, dhtIdOfCurrentNode(ctx), from)
-    ctx.explain?.({ line: 'sfs.if', value: `${x ?? 'nil'} ∈ (${ctx.self}, ${from})`, outcome: closer })
-    if (!closer) return finish(n, ctx)
+    adoptList(n, [from, ...(message.successors ?? [])], 'successor', ctx)
+    const isCloser = x !== null && inOpenInterval(x, dhtIdOfCurrentNode(ctx), from)
+    ctx.note?.({ kind: 'closerSuccessorTested', x, successor: from, isCloser })
+    if (!isCloser) return finish(n, ctx)
     const request = beginChordRequest(n, x, { for: 'better' }, settings, ctx)
     ctx.send(x, { kind: 'askSuccessors', request })
-    ctx.explain?.({
-      line: 'sfp.query',
-      says: say`It learns of a closer successor, node ${nodeInSentence(x)}`,
-      sends: say`first asks node ${nodeInSentence(x)} for a successor list`,
-    })
   }
 
   /**
@@ -108,27 +91,24 @@ export function createCorrectedMaintenanceRules(
    */
   const onSuccessorListReply: ChordMaintenanceRules['onSuccessorListReply'] = (n, message, from, ctx) => {
     if (endDhtRequest(n, message.request, ctx) === undefined) return
-    adoptList(n, [from, ...message.successors], 'sfp.adopt', ctx)
+    adoptList(n, [from, ...message.successors], 'closerSuccessor', ctx)
     finish(n, ctx)
   }
 
   /** Replaces the successor list with `list`, truncated to the configured length. */
-  function adoptList(n: ChordState, list: readonly DhtId[], line: string, ctx: ChordContext): void {
+  function adoptList(
+    n: ChordState,
+    list: readonly DhtId[],
+    source: 'successor' | 'closerSuccessor',
+    ctx: ChordContext,
+  ): void {
     const before = successorListOf(n)
     setSuccessorList(n, list, length)
     const after = successorListOf(n)
-    const changed = after.some((id, i) => id !== before[i])
-    const adopted = after[0] !== before[0]
-    ctx.announce?.({
-      line,
-      value: formatNodeIds(after),
-      says: changed
-        ? say`Node ${nodeInSentence(ctx.self)} changes its successor list ${changedValueInSentence(`to ${formatSuccessorList(after)}`)}`
-        : say`Node ${nodeInSentence(ctx.self)} keeps its successor list ${formatSuccessorList(after)}`,
-      ...(adopted ? { milestone: successorChangedMilestone(dhtIdOfCurrentNode(ctx), after[0] as DhtId) } : {}),
-      ...(changed ? {} : routine),
-    })
-    if (changed) replicateOwnedKeys(n, settings, ctx)
+    const isChanged = after.some((id, i) => id !== before[i])
+    const isSuccessorChanged = after[0] !== before[0]
+    ctx.note?.({ kind: 'successorListAdopted', source, list: after, isChanged, isSuccessorChanged, isPeriodic })
+    if (isChanged) replicateOwnedKeys(n, settings, ctx)
   }
 
   /** Ends stabilize: notifies the successor, and answers the deferred requests. */
@@ -136,11 +116,7 @@ export function createCorrectedMaintenanceRules(
     const successor = n.successor as DhtId
     if (notifies) {
       ctx.send(successor, { kind: 'notify', node: dhtIdOfCurrentNode(ctx) })
-      ctx.explain?.({
-        line: 'stabilize.notify',
-        value: `${successor}.rectify(${ctx.self})`,
-        sends: say`sends ${messageInSentence(`notify(${ctx.self})`)} to announce itself to node ${nodeInSentence(successor)}`,
-      })
+      ctx.note?.({ kind: 'rectifyRequested', successor })
     }
     answerDeferred(n, ctx)
   }
@@ -160,21 +136,15 @@ export function createCorrectedMaintenanceRules(
   }
 
   function defer(n: ChordState, question: DeferredChordRequest, ctx: ChordContext): void {
+    const { from, request } = question
     const deferred = isManualMaintenanceContext(ctx) ? { ...question, isAwaited: true } : question
     n.deferred = [...(n.deferred ?? []).map((item) => ({ ...item })), deferred]
-    ctx.explain?.({
-      line: 'defer.wait',
-      says: say`Node ${nodeInSentence(ctx.self)} is still waiting for a reply to its own request, so it will answer node ${nodeInSentence(question.from)} later`,
-    })
-    if (question.request === undefined) return
-    ctx.send(question.from, { kind: 'wait', request: question.request })
-    ctx.explain?.({ sends: say`asks node ${nodeInSentence(question.from)} to wait` })
+    ctx.note?.({ kind: 'replyDeferred', to: from, isAskedToWait: request !== undefined })
+    if (request !== undefined) ctx.send(from, { kind: 'wait', request })
   }
 
   function abandon(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
-    ctx.explain?.({
-      says: say`Node ${nodeInSentence(ctx.self)} stops waiting for node ${nodeInSentence(waiting.to)} and will try again later`,
-    })
+    ctx.note?.({ kind: 'requestAbandoned', to: waiting.to })
     answerDeferred(n, ctx)
   }
 
@@ -190,56 +160,38 @@ export function createCorrectedMaintenanceRules(
 
   /** Rectify: adopts the candidate as predecessor if it is closer, or if the current predecessor is dead. */
   function rectify(n: ChordState, candidate: DhtId, ctx: ChordContext): void {
-    const old = n.predecessor
-    const closer = old === null || inOpenInterval(candidate, old, dhtIdOfCurrentNode(ctx))
-    ctx.explain?.({ line: 'rectify.if', value: `${candidate} ∈ (${old ?? 'nil'}, ${ctx.self})`, outcome: closer })
-    if (closer) return rules.adoptPredecessor(n, candidate, ctx)
-    if (old === candidate || old === ctx.self || !checksPredecessor) {
-      ctx.announce?.({
-        says: say`Node ${nodeInSentence(ctx.self)} keeps node ${nodeInSentence(old)} as its predecessor, because the notify message did not come from a closer node`,
-        ...routine,
-      })
-      return
-    }
-    rules.ping(n, old, { for: 'rectify', candidate }, ctx)
-    ctx.explain?.({
-      line: 'rectify.query',
-      says: say`Node ${nodeInSentence(ctx.self)} will accept node ${nodeInSentence(candidate)} as its predecessor only if the current one, node ${nodeInSentence(old)}, is dead`,
-      sends: say`pings node ${nodeInSentence(old)} to find out`,
-    })
+    const { predecessor } = n
+    const isCloser = predecessor === null || inOpenInterval(candidate, predecessor, dhtIdOfCurrentNode(ctx))
+    ctx.note?.({ kind: 'candidateTested', candidate, predecessor, isCloser })
+    if (isCloser) return rules.adoptPredecessor(n, candidate, ctx)
+    if (predecessor === candidate || predecessor === ctx.self || !checksPredecessor)
+      return ctx.note?.({ kind: 'candidateRejected', predecessor, isPeriodic })
+    rules.ping(n, predecessor, { for: 'rectify', candidate }, ctx)
+    ctx.note?.({ kind: 'predecessorChallenged', candidate, predecessor })
   }
 
   function onTimeout(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
     const { to } = waiting
-    const says = say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(to)}`
     switch (waiting.for) {
       case 'stabilize':
         return dropSuccessor(n, waiting.tries + 1, ctx)
       case 'better':
-        ctx.explain?.({ line: 'sfp.query', says: say`${says}, so it keeps its current successor` })
+        ctx.note?.({ kind: 'closerSuccessorTimedOut', to })
         return finish(n, ctx)
       case 'rectify':
-        if (n.predecessor !== to) {
-          ctx.explain?.({ says: say`${says}, but that node is no longer its predecessor, so nothing changes` })
-          return
-        }
-        ctx.explain?.({ line: 'rectify.dead', says })
+        if (n.predecessor !== to) return ctx.note?.({ kind: 'requestTimedOut', to, outcome: 'noLongerPredecessor' })
+        ctx.note?.({ kind: 'predecessorTimedOut', to })
         return rules.adoptPredecessor(n, waiting.candidate, ctx, true)
       default:
-        ctx.explain?.({ says })
+        ctx.note?.({ kind: 'requestTimedOut', to })
     }
   }
 
   /** Removes the dead successor, and appends an artificial entry to keep the list full. */
   function dropSuccessor(n: ChordState, tries: number, ctx: ChordContext): void {
-    const list = successorListOf(n)
+    const dead = n.successor as DhtId
     const next = dropHead(n)
-    ctx.announce?.({
-      line: 'sfs.dead',
-      value: formatNodeIds(next),
-      says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(list[0] as DhtId)}, so its successor list ${changedValueInSentence(`becomes ${formatSuccessorList(next)}`)}`,
-      milestone: chordMilestones.drop(dhtIdOfCurrentNode(ctx), list[0] as DhtId),
-    })
+    ctx.note?.({ kind: 'deadSuccessorRemoved', dead, list: next })
     // If the list contains a live node, it is found within `length` tries. Further tries could not succeed.
     if (tries < length) query(n, next[0] as DhtId, tries, ctx)
     else answerDeferred(n, ctx)
@@ -258,25 +210,19 @@ export function createCorrectedMaintenanceRules(
     const dead = before.indexOf(successor)
     if (dead <= 0) return
     for (let i = 0; i < dead; i++) dropHead(n)
-    ctx.explain?.({
-      line: 'sfs.dead',
-      says: say`Node ${nodeInSentence(ctx.self)} removes dead nodes from its successor list, which ${changedValueInSentence(`becomes ${formatSuccessorList(successorListOf(n))}`)}`,
-    })
+    ctx.note?.({ kind: 'deadEntriesRemoved', list: successorListOf(n) })
   }
 
-  const skipProcedure = (procedure: string) => (_: ChordState, ctx: ChordContext) => {
-    ctx.announce?.({
-      says: say`Node ${nodeInSentence(ctx.self)} skips ${procedure}, because in the corrected protocol stabilize() does this work`,
-      ...routine,
-    })
+  const skipProcedure = (procedure: ChordMaintenanceProcedure) => (_: ChordState, ctx: ChordContext) => {
+    ctx.note?.({ kind: 'procedureSkipped', procedure, reason: 'partOfStabilize', isPeriodic })
   }
 
   return {
     ...rules,
     stabilize,
-    reconcile: skipProcedure('reconcile()'),
-    update: skipProcedure('update()'),
-    checkPredecessor: skipProcedure('check_predecessor()'),
+    reconcile: skipProcedure('reconcile'),
+    update: skipProcedure('update'),
+    checkPredecessor: skipProcedure('checkPredecessor'),
     sendPredecessor,
     sendSuccessorList,
     onPredecessorReply,

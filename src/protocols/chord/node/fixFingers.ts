@@ -1,10 +1,8 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
+import type { ChordContext } from '../facts.ts'
 import type { ChordQuery, ChordState } from '../messages.ts'
-import { asFingerTableExplanation } from '../narration/fingerNote.ts'
 import type { ChordSettings } from '../settings.ts'
-import type { ChordContext } from './requests.ts'
 
 /** Returns the start of finger `i` of node `id`: n + 2^i (slide 29; Stoica et al. 2003, table I). */
 export function fingerStart(id: DhtId, i: number, size: number): DhtId {
@@ -19,7 +17,7 @@ export function fingerStart(id: DhtId, i: number, size: number): DhtId {
  */
 export function createFixFingersHandlers(
   { bits, size, routing, firstFinger }: ChordSettings,
-  find: (n: ChordState, query: ChordQuery, ctx: ChordContext) => void,
+  findSuccessor: (n: ChordState, query: ChordQuery, ctx: ChordContext) => void,
 ) {
   /** Rebuilds the whole table, in response to an action. */
   function fixAll(n: ChordState, ctx: ChordContext): void {
@@ -33,26 +31,12 @@ export function createFixFingersHandlers(
 
   function fix(n: ChordState, first: number, pass: boolean, ctx: ChordContext): void {
     const { successor } = n
-    if (successor === null) {
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} cannot build its finger table, because it has no successor yet`,
-      })
-      return
-    }
+    if (successor === null) return ctx.note?.({ kind: 'fixFingersRefused' })
     const i = first === 0 ? setFingerRun(n, 0, successor, ctx) : Math.min(first, n.fingers.length)
     n.nextFinger = (i + 1) % bits
     if (i >= bits) return
     const start = fingerStart(dhtIdOfCurrentNode(ctx), i, size)
-    ctx.explain?.(
-      asFingerTableExplanation({
-        line: 'fix.ask',
-        fingerIndex: i,
-        value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
-        // Use "It" if the previous sentence of this step has already named the node. That sentence describes the
-        // fingers that were just set.
-        says: say`${pass || first === 0 ? 'It' : say`Node ${nodeInSentence(ctx.self)}`} looks up identifier ${start} to find finger ${i + firstFinger}`,
-      }),
-    )
+    ctx.noteDetail?.({ kind: 'fingerLookupStarted', index: i, start, firstFinger, isContinued: pass || first === 0 })
     const query: ChordQuery = {
       do: 'finger',
       key: start,
@@ -64,7 +48,7 @@ export function createFixFingersHandlers(
     }
     // Always route by fingers here. Routing by successors on a large ring would take millions of messages for all
     // tables.
-    find(n, routing === 'finger' ? query : { ...query, routing: 'finger' }, ctx)
+    findSuccessor(n, routing === 'finger' ? query : { ...query, routing: 'finger' }, ctx)
   }
 
   /**
@@ -73,36 +57,22 @@ export function createFixFingersHandlers(
    */
   function setFingerRun(n: ChordState, i: number, finger: DhtId, ctx: ChordContext): number {
     const self = dhtIdOfCurrentNode(ctx)
-    const table = [...n.fingers]
+    const before = n.fingers
+    const table = [...before]
     let next = i
     do table[next++] = finger
     while (next < bits && inHalfOpenInterval(fingerStart(self, next, size), self, finger))
-    const changed = table.length !== n.fingers.length || table.some((one, j) => one !== n.fingers[j])
-    const old = [...new Set(n.fingers.slice(i, next))].filter((item) => item !== finger)
+    const changed = table.some((one, j) => one !== before[j])
     n.fingers = Object.freeze(table)
-    const which =
-      next === i + 1 ? `finger ${i + firstFinger}` : `fingers ${i + firstFinger} to ${next - 1 + firstFinger}`
-    const from = old.length === 0 ? '' : ` instead of ${old.length === 1 ? 'node' : 'nodes'} ${old.join(' and ')}`
-    ctx.announce?.({
-      line: 'fix.set',
-      value: `${finger}`,
-      says: changed
-        ? say`Node ${nodeInSentence(self)} points ${changedValueInSentence(`${which} to node ${finger}`)}${from}`
-        : say`Node ${nodeInSentence(self)} keeps node ${nodeInSentence(finger)} as ${which}`,
-      ...(changed ? {} : { routine: true }),
-    })
+    if (changed) ctx.noteDetail?.({ kind: 'fingersChanged', first: i, last: next - 1, firstFinger, finger, before })
+    else ctx.note?.({ kind: 'fingersKept', first: i, last: next - 1, firstFinger, finger })
     return next
   }
 
   /** Handles the result of find_successor for a finger. */
   function onFingerFound(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void {
     const i = query.finger as number
-    if (i > n.fingers.length) {
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} ignores the late reply for finger ${i + firstFinger}, because it has started to rebuild its finger table`,
-      })
-      return
-    }
+    if (i > n.fingers.length) return ctx.note?.({ kind: 'lateFingerIgnored', index: i, firstFinger })
     const next = setFingerRun(n, i, finger, ctx)
     n.nextFinger = next % bits
     if (query.pass && next < bits) fix(n, next, true, ctx)

@@ -1,42 +1,26 @@
-import type { Milestone } from '../../../engine/kernel/milestone.ts'
-import {
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type OperationId,
-  type Sentence,
-  say,
-} from '../../../engine/kernel/role.ts'
+import type { OperationId } from '../../../engine/kernel/role.ts'
 import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../dht/identifiers.ts'
-import { countLookupHops, type DhtLookupResult } from '../../dht/lookupResults.ts'
+import type { DhtLookupResult } from '../../dht/lookupResults.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
-import {
-  type ChordCommand,
-  type ChordMessage,
-  type ChordOperation,
-  type ChordQuery,
-  type ChordState,
-  chordMessageLabel,
-  chordQueryLabel,
-  type PendingChordRequest,
+import type { ChordContext } from '../facts.ts'
+import type {
+  ChordAnswerMessage,
+  ChordCommand,
+  ChordMessage,
+  ChordOperation,
+  ChordQuery,
+  ChordState,
+  PendingChordRequest,
 } from '../messages.ts'
-import { describeFingerChoice, explainChordHop, explainClosestPrecedingNode } from '../narration/explainHop.ts'
-import {
-  describeChordAck,
-  describeFingerLookupResult,
-  describeHowOwnerServesQuery,
-  describeKeyOwnership,
-  describeQueryResult,
-} from '../narration/lookupSentences.ts'
-import { chordMilestones } from '../narration/milestones.ts'
 import type { ChordSettings } from '../settings.ts'
 import { storeChordKeys } from '../state.ts'
 import { cancelChordOperationTimeout, startChordOperationTimeout } from './operationTimeout.ts'
 import { addNodeToQueryPath } from './queryPath.ts'
-import { beginChordRequest, type ChordContext } from './requests.ts'
+import { beginChordRequest } from './requests.ts'
 import { type ChordRoutingSettings, chordNextHop, routingSettingsForJoin } from './routing.ts'
 import { forwardKeyToOwner, replicateChordKeys } from './storage.ts'
+import { traceChordHop } from './traceHop.ts'
 
 /**
  * Handlers for the protocol's internal queries (joins and finger lookups), called once the key's successor has been
@@ -59,7 +43,7 @@ type UserCommand = Extract<ChordCommand, { key: DhtId }>
  * `settings.waits` is set, a node tries the next best node after a timeout.
  */
 export function createLookupHandlers(settings: ChordSettings, internalQueries: InternalQueryHandlers) {
-  const { bits, fingerRule, firstFinger } = settings
+  const { bits, fingerRule, timeout_us } = settings
   const routingOptions = {
     successor: { routing: 'successor', bits, fingerRule },
     finger: { routing: 'finger', bits, fingerRule },
@@ -91,14 +75,12 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     lookup(n, query, owner, ctx)
   }
 
-  /** `n.lookup(key)`: answers the query, or forwards it toward the key's owner. */
+  /** `n.lookup(key)` (slide 13): the key's owner answers the query, and any other node runs find_successor. */
   function lookup(n: ChordState, query: ChordQuery, told: boolean, ctx: ChordContext): void {
     const here = addNodeToQueryPath(query, dhtIdOfCurrentNode(ctx), told)
-    const k = query.key
-    const isOwner = told || (query.do !== 'join' && owns(n, k, ctx))
-    if (told) ctx.explain?.({ line: 'answer.return', value: `${ctx.self}` })
-    else if (isOwner) ctx.explain?.({ line: 'lookup.answer', value: `${ctx.self}` })
-    if (!isOwner) forwardQuery(n, here, NONE, ctx)
+    const isOwner = told || (query.do !== 'join' && owns(n, query.key, ctx))
+    if (isOwner) ctx.noteDetail?.({ kind: 'ownerReached', isTold: told })
+    if (!isOwner) findSuccessor(n, here, NONE, ctx)
     else if (query.do === 'finger') replyWithFinger(n, here, dhtIdOfCurrentNode(ctx), ctx)
     else serve(n, here, ctx)
   }
@@ -108,12 +90,12 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     // With the rule `atMostKey`, a query can arrive at the node that equals its key. That node must answer even if it
     // knows no predecessor, or the query would return to it forever.
     if (fingerRule === 'atMostKey' && (k === ctx.self || !settings.looksAtItself)) {
-      ctx.explain?.({ line: 'lookup.own', value: `${k} = ${ctx.self}`, outcome: k === ctx.self })
+      ctx.noteDetail?.({ kind: 'ownIdTested', key: k })
       return k === ctx.self
     }
     if (!settings.looksAtItself) return false
     const isOwner = n.predecessor !== null && inHalfOpenInterval(k, n.predecessor, dhtIdOfCurrentNode(ctx))
-    ctx.explain?.({ line: 'lookup.own', value: `${k} ∈ (${n.predecessor ?? 'nil'}, ${ctx.self}]`, outcome: isOwner })
+    ctx.noteDetail?.({ kind: 'ownRangeTested', key: k, predecessor: n.predecessor, isOwner })
     return isOwner
   }
 
@@ -123,26 +105,22 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     return routing === undefined ? settings : routingOptions[routing]
   }
 
-  /** Sends the query to the best next hop that is not known to be dead. */
-  function forwardQuery(n: ChordState, query: ChordQuery, dead: readonly DhtId[], ctx: ChordContext): void {
-    const rules = routingOf(query)
-    const hop = chordNextHop(n, dhtIdOfCurrentNode(ctx), query.key, rules, dead)
-    if (hop === null) return dead.length === 0 ? discardQuery(query, ctx) : reportNoRoute(n, query, ctx)
-    const iterative = settings.mode === 'iterative' && query.origin === ctx.self && query.do !== 'join'
-    const asks = iterative && !hop.owner
-    if (ctx.explain !== undefined) {
-      explainChordHop(
-        n,
-        query,
-        hop,
-        { routing: rules.routing, fingerRule: rules.fingerRule, asks, dead, firstFinger },
-        ctx,
-      )
-    }
-    if (hop.owner && query.do === 'finger') return replyWithFinger(n, query, hop.next, ctx)
-    if (hop.owner && query.do === 'join') return internalQueries.answerJoin(n, query, hop.next, ctx)
-    if (asks) askNext(n, query, hop, dhtIdOfCurrentNode(ctx), dead, ctx)
-    else send(n, query, hop, dhtIdOfCurrentNode(ctx), dead, ctx)
+  /** `n.find_successor(id)`: sends the query to the best next hop that is not known to be dead. */
+  function findSuccessor(n: ChordState, query: ChordQuery, dead: readonly DhtId[], ctx: ChordContext): void {
+    const self = dhtIdOfCurrentNode(ctx)
+    const hop = chordNextHop(n, self, query.key, routingOf(query), dead)
+    if (hop === null)
+      return dead.length === 0 ? ctx.note?.({ kind: 'queryDiscarded', query }) : reportNoRoute(n, query, ctx)
+    const isAsking = settings.mode === 'iterative' && query.origin === self && query.do !== 'join' && !hop.owner
+    ctx.noteDetail?.({ kind: 'hopChosen', query, hop: trace(n, query, hop, dead, ctx), isAsking })
+    if (hop.owner && query.do === 'finger') replyWithFinger(n, query, hop.next, ctx)
+    else if (hop.owner && query.do === 'join') internalQueries.answerJoin(n, query, hop.next, ctx)
+    else if (isAsking) askNext(n, query, hop, self, dead, ctx)
+    else send(n, query, hop, self, dead, ctx)
+  }
+
+  function trace(n: ChordState, query: ChordQuery, hop: DhtNextHop, dead: readonly DhtId[], ctx: ChordContext) {
+    return traceChordHop(n, dhtIdOfCurrentNode(ctx), query.key, hop, { ...settings, ...routingOf(query) }, dead)
   }
 
   function send(
@@ -191,31 +169,16 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   ): void {
     const k = query.key
     const isOwner = owns(n, k, ctx)
-    const ways = routingOf(query)
     const hop = isOwner
       ? { next: dhtIdOfCurrentNode(ctx), owner: true }
-      : chordNextHop(n, dhtIdOfCurrentNode(ctx), k, ways, dead)
+      : chordNextHop(n, dhtIdOfCurrentNode(ctx), k, routingOf(query), dead)
     if (hop === null) {
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} knows no live node on the route to ${keyInSentence(k)}, so it reports a failure to node ${nodeInSentence(from)}`,
-      })
+      ctx.note?.({ kind: 'noHopToSuggest', key: k, to: from })
       ctx.send(from, { kind: 'failed', query, request })
       return
     }
     ctx.send(from, { kind: 'next', query, next: hop.next, owner: hop.owner, request })
-    if (!isOwner)
-      ctx.explain?.({ line: 'lookup.if', value: `${k} ∈ (${ctx.self}, ${n.successor}]`, outcome: hop.owner })
-    if (!hop.owner) explainClosestPrecedingNode(n, query, hop.next, { ...ways, dead, firstFinger }, ctx)
-    ctx.explain?.({
-      line: 'lookup.forward',
-      value: `${hop.next}`,
-      says: hop.owner
-        ? say`Node ${nodeInSentence(ctx.self)} finds that node ${nodeInSentence(hop.next)} is responsible for ${keyInSentence(k)}`
-        : ways.routing === 'successor'
-          ? say`Node ${nodeInSentence(ctx.self)} finds that ${keyInSentence(k)} lies beyond its successor, node ${nodeInSentence(hop.next)}`
-          : say`Node ${nodeInSentence(ctx.self)} finds that ${describeFingerChoice(n, keyInSentence(k), hop.next, { ...ways, firstFinger })}`,
-      sends: say`replies to node ${nodeInSentence(from)} with ${messageInSentence(`next = ${hop.next}`)}`,
-    })
+    ctx.noteDetail?.({ kind: 'hopSuggested', query, hop: trace(n, query, hop, dead, ctx), to: from, isOwner })
   }
 
   /** Iterative lookup: handles the reply that names the next hop. */
@@ -236,14 +199,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     }
     if (owner) send(n, query, { next, owner }, from, dead, ctx)
     else askNext(n, query, { next, owner }, from, dead, ctx)
-    ctx.explain?.({
-      line: owner ? 'lookup.last' : 'lookup.forward',
-      value: `${next}`,
-      says: say`Node ${nodeInSentence(ctx.self)} learns from node ${nodeInSentence(from)} that node ${nodeInSentence(next)} ${owner ? 'is responsible for' : 'is the next hop for'} ${keyInSentence(query.key)}`,
-      sends: owner
-        ? say`sends ${messageInSentence(chordQueryLabel(query))} to node ${nodeInSentence(next)}`
-        : say`asks node ${nodeInSentence(next)} for the next hop`,
-    })
+    ctx.noteDetail?.({ kind: 'hopLearned', query, from, next, owner })
   }
 
   /** Handles the acknowledgment of a request, and returns the request that it ends. */
@@ -255,9 +211,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   ): PendingChordRequest | undefined {
     const waiting = endDhtRequest(n, request, ctx)
     if (waiting === undefined) ignoreLateReply(from, ctx)
-    else {
-      ctx.announce?.({ says: describeChordAck(waiting, from, ctx), routine: true })
-    }
+    else ctx.note?.({ kind: 'requestAcknowledged', request: waiting, from })
     return waiting
   }
 
@@ -266,26 +220,19 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     const { to, via, query } = waiting
     const dead = [...waiting.dead, to]
     const counted = { ...query, lastTimeouts: (query.lastTimeouts ?? 0) + 1 }
-    ctx.explain?.({
-      line: 'timeout.retry',
-      value: `no reply from ${to}`,
-      says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(to)} within ${String(settings.timeout_us / 1000)} ms`,
-    })
     // If this node chose the hop itself, or if `via` has timed out too, there is no other node to ask. Choose another
     // hop from this node's own pointers.
-    if (via === ctx.self || via === to) return forwardQuery(n, counted, dead, ctx)
-    askNext(n, counted, { next: via, owner: false }, via, dead, ctx)
-    ctx.explain?.({ sends: say`asks node ${nodeInSentence(via)} for a different next hop` })
+    const adviser = via === ctx.self || via === to ? undefined : via
+    ctx.note?.({ kind: 'hopTimedOut', to, timeout_us, adviser })
+    if (adviser === undefined) findSuccessor(n, counted, dead, ctx)
+    else askNext(n, counted, { next: via, owner: false }, via, dead, ctx)
   }
 
   /** Fails a query for which no next hop is left. */
   function reportNoRoute(n: ChordState, query: ChordQuery, ctx: ChordContext): void {
-    ctx.explain?.({ line: 'timeout.fail', says: say`It has no other node to try` })
-    if (query.origin === ctx.self) return fail(n, query, say`The request for ${keyInSentence(query.key)} fails`, ctx)
-    ctx.send(query.origin, { kind: 'failed', query })
-    ctx.explain?.({
-      sends: say`tells node ${nodeInSentence(query.origin)} that the request for ${keyInSentence(query.key)} has failed`,
-    })
+    ctx.note?.({ kind: 'noHopLeft', query })
+    if (query.origin === ctx.self) fail(n, query, false, ctx)
+    else ctx.send(query.origin, { kind: 'failed', query })
   }
 
   /** Fails a user's operation that got no result in time. A node may have crashed while it held the query. */
@@ -293,52 +240,32 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     if (n.unanswered?.[operation] === undefined) return
     cancelChordOperationTimeout(n, operation, ctx)
     ctx.reply(operation, { owner: null, path: [dhtIdOfCurrentNode(ctx)], value: null } satisfies DhtLookupResult)
-    ctx.announce?.({
-      says: say`Node ${nodeInSentence(ctx.self)} gets no result before the timeout. Another node may have crashed before it could forward the request`,
-      milestone: chordMilestones.lookupTimeout(),
-    })
+    ctx.note?.({ kind: 'operationTimedOut' })
   }
 
   function onFailed(n: ChordState, { query, request }: Message<'failed'>, from: DhtId, ctx: ChordContext): void {
     const isLate = request !== undefined && endDhtRequest(n, request, ctx) === undefined
-    if (isLate) return ignoreLateReply(from, ctx)
-    const k = query.do === 'join' ? `identifier ${query.key}` : keyInSentence(query.key)
-    fail(
-      n,
-      query,
-      say`Node ${nodeInSentence(ctx.self)} learns that there is no route to ${k}, so its request fails`,
-      ctx,
-    )
+    if (isLate) ignoreLateReply(from, ctx)
+    else fail(n, query, true, ctx)
   }
 
-  function fail(n: ChordState, query: ChordQuery, says: Sentence, ctx: ChordContext): void {
-    if (query.do === 'join') ctx.announce?.({ says, milestone: chordMilestones.joinFailed() })
+  function fail(n: ChordState, query: ChordQuery, isReported: boolean, ctx: ChordContext): void {
+    if (query.do !== 'finger') ctx.note?.({ kind: 'queryFailed', query, isReported })
     if (query.operation === 0) return
     cancelChordOperationTimeout(n, query.operation, ctx)
     ctx.reply(query.operation, answerOf(query, null, null))
-    ctx.announce?.({ says, milestone: chordMilestones.lookupFailed(query.key) })
   }
 
   /** Executes a query at the key's owner, and replies to the origin. */
   function serve(n: ChordState, query: ChordQuery, ctx: ChordContext): void {
     const k = query.key
-    const old = n.keys[k]
+    const oldValue = n.keys[k]
     if (query.do === 'put') storeChordKeys(n, { [k]: query.value as string })
     const value = n.keys[k] ?? null
-    const answer: ChordMessage = { kind: 'answer', query, owner: dhtIdOfCurrentNode(ctx), value }
-    ctx.explain?.({
-      says: say`Node ${nodeInSentence(ctx.self)} ${describeKeyOwnership(n, query, ctx)} ${keyInSentence(k)}${describeHowOwnerServesQuery(query, old)}`,
-    })
-    if (query.origin === ctx.self) finish(n, query, answer, ctx)
-    else {
-      ctx.send(query.origin, answer)
-      ctx.explain?.({
-        sends:
-          query.do === 'put'
-            ? say`confirms the write to node ${nodeInSentence(query.origin)}`
-            : say`replies with ${messageInSentence(chordMessageLabel(answer))} to node ${nodeInSentence(query.origin)}, where the request started`,
-      })
-    }
+    const answer: ChordAnswerMessage = { kind: 'answer', query, owner: dhtIdOfCurrentNode(ctx), value }
+    ctx.note?.({ kind: 'queryServed', answer, oldValue, predecessor: n.predecessor })
+    if (query.origin === ctx.self) finish(n, answer, ctx)
+    else ctx.send(query.origin, answer)
     if (query.do !== 'put') return
     replicateChordKeys(n, { [k]: query.value as string }, settings, ctx)
     forwardKeyToOwner(n, k, settings, ctx)
@@ -347,30 +274,16 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   function replyWithFinger(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void {
     if (query.origin === ctx.self) return internalQueries.onFingerFound(n, query, finger, ctx)
     ctx.send(query.origin, { kind: 'answer', query, owner: finger, value: null })
-    ctx.explain?.({
-      line: 'lookup.last',
-      value: `${finger}`,
-      says: say`Node ${nodeInSentence(ctx.self)} finds that ${describeFingerLookupResult(finger, query)}`,
-      sends: say`replies to node ${nodeInSentence(query.origin)} with ${messageInSentence(`succ = ${finger}`)}`,
-    })
+    ctx.noteDetail?.({ kind: 'fingerSent', query, finger })
   }
 
-  function onAnswer(n: ChordState, answer: Message<'answer'>, ctx: ChordContext): void {
-    const { query, owner, value } = answer
-    if (query.do === 'finger') return internalQueries.onFingerFound(n, query, owner, ctx)
-    ctx.explain?.({
-      line: 'lookup.forward',
-      value: `${owner}`,
-      says: say`Node ${nodeInSentence(ctx.self)} ${describeQueryResult(query, owner, value)}`,
-    })
-    finish(n, query, answer, ctx)
+  function onAnswer(n: ChordState, answer: ChordAnswerMessage, ctx: ChordContext): void {
+    if (answer.query.do === 'finger') internalQueries.onFingerFound(n, answer.query, answer.owner, ctx)
+    else finish(n, answer, ctx)
   }
 
   function ignoreLateReply(from: DhtId, ctx: ChordContext): void {
-    ctx.announce?.({
-      says: say`Node ${nodeInSentence(ctx.self)} ignores the reply from node ${nodeInSentence(from)}, because the reply arrived too late`,
-      routine: true,
-    })
+    ctx.note?.({ kind: 'lateReplyIgnored', from })
   }
 
   return {
@@ -388,29 +301,14 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 }
 
-function finish(n: ChordState, query: ChordQuery, answer: Message<'answer'>, ctx: ChordContext): void {
+function finish(n: ChordState, answer: ChordAnswerMessage, ctx: ChordContext): void {
+  const { query, owner, value } = answer
   cancelChordOperationTimeout(n, query.operation, ctx)
-  ctx.reply(query.operation, answerOf(query, answer.owner, answer.value))
-  ctx.announce?.({ milestone: answerMilestone(query, answer) })
-}
-
-/**
- * Returns the milestone for a completed query. The label of a get does not name an owner, because the answer may come
- * from a replica.
- */
-function answerMilestone(query: ChordQuery, { owner, value }: Message<'answer'>): Milestone {
-  if (query.do === 'lookup') return chordMilestones.findOwner(owner, countLookupHops(owner, query))
-  if (query.do === 'put') return chordMilestones.store(owner, query.key)
-  return value === null ? chordMilestones.readMissing(owner, query.key) : chordMilestones.read(owner, query.key)
+  ctx.reply(query.operation, answerOf(query, owner, value))
+  ctx.note?.({ kind: 'queryAnswered', answer })
 }
 
 function answerOf(query: ChordQuery, owner: DhtId | null, value: string | null): DhtLookupResult {
   const { path, skipped, timeouts, lastTimeouts } = query
   return { owner, path, value, skipped, timeouts, lastTimeouts }
-}
-
-function discardQuery(query: ChordQuery, ctx: ChordContext): void {
-  ctx.explain?.({
-    says: say`Node ${nodeInSentence(ctx.self)} discards ${messageInSentence(chordQueryLabel(query))}, because it has no successor yet`,
-  })
 }

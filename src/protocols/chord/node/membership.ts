@@ -1,23 +1,7 @@
-import {
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
-import {
-  type ChordKeyValueStore,
-  type ChordMessage,
-  type ChordQuery,
-  type ChordState,
-  formatKeysForSentence,
-  formatNodeIds,
-  formatSuccessorList,
-} from '../messages.ts'
-import { describeNextHop } from '../narration/explainHop.ts'
-import { chordMilestones } from '../narration/milestones.ts'
+import type { ChordContext, ChordFact } from '../facts.ts'
+import type { ChordKeyValueStore, ChordMessage, ChordQuery, ChordState } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import {
   clearChordPointers,
@@ -27,9 +11,10 @@ import {
   successorListOf,
 } from '../state.ts'
 import type { CorrectedMaintenanceRules } from './correctedMaintenance.ts'
-import { beginChordRequest, type ChordContext, hasPendingChordRequest } from './requests.ts'
+import { beginChordRequest, hasPendingChordRequest } from './requests.ts'
 import { chordNextHop, routingSettingsForJoin } from './routing.ts'
 import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
+import { traceChordHop } from './traceHop.ts'
 
 type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }>
 
@@ -56,11 +41,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
       length,
     )
     if (corrected !== undefined) n.predecessor = dhtIdOfCurrentNode(ctx)
-    ctx.announce?.({
-      line: 'create.succ',
-      says: say`Node ${nodeInSentence(ctx.self)} runs create() and starts a new ring in which it is its own successor`,
-      milestone: chordMilestones.createRing(dhtIdOfCurrentNode(ctx)),
-    })
+    ctx.note?.({ kind: 'ringCreated' })
   }
 
   /** `n.join(n′)` (slides 15 and 16): the joining node asks a known node to find its successor. */
@@ -72,47 +53,24 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
       const request = beginChordRequest(n, via, { for: 'join' }, settings, ctx)
       ctx.send(via, { kind: 'query', query, owner: false, request })
     } else ctx.send(via, { kind: 'join', node: id })
-    ctx.announce?.({
-      line: 'join.ask',
-      value: `n′ = ${via}`,
-      says: say`Node ${nodeInSentence(ctx.self)} runs join() to find its successor`,
-      sends: say`sends ${messageInSentence(`join(${ctx.self})`)} to node ${nodeInSentence(via)}, the only ring member that it knows`,
-      milestone: chordMilestones.sendJoin(),
-    })
+    ctx.note?.({ kind: 'joinRequested', via })
   }
 
   /** `n.find_successor(id)`: routes a join request to the node that precedes the new node. */
-  function find(n: ChordState, joining: DhtId, ctx: ChordContext): void {
-    const hop = chordNextHop(n, dhtIdOfCurrentNode(ctx), joining, routingSettingsForJoin(settings))
-    if (hop === null) {
-      const label = messageInSentence(`join(${joining})`)
-      ctx.explain?.({ says: say`Node ${nodeInSentence(ctx.self)} discards ${label}, because it has no successor yet` })
-      return
-    }
-    const successor = hop.owner ? successorForJoiner(n, joining, dhtIdOfCurrentNode(ctx)) : (n.successor as DhtId)
-    ctx.explain?.({ line: 'find.if', value: `${joining} ∈ (${ctx.self}, ${successor}]`, outcome: hop.owner })
+  function routeJoin(n: ChordState, joining: DhtId, ctx: ChordContext): void {
+    const self = dhtIdOfCurrentNode(ctx)
+    const rules = routingSettingsForJoin(settings)
+    const hop = chordNextHop(n, self, joining, rules)
+    if (hop === null) return ctx.note?.({ kind: 'queryDiscarded', query: { do: 'join', key: joining } })
+    const successor = hop.owner ? successorForJoiner(n, joining, self) : (n.successor as DhtId)
+    ctx.note?.({ kind: 'joinRangeTested', joining, successor, isInside: hop.owner })
     if (hop.owner) {
       ctx.send(joining, { kind: 'joined', successor })
-      ctx.explain?.({
-        line: 'find.return',
-        value: `${successor}`,
-        says: say`Node ${nodeInSentence(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeInSentence(successor)}`,
-        sends: say`replies to node ${nodeInSentence(joining)} with ${messageInSentence(`succ = ${successor}`)}`,
-      })
+      ctx.note?.({ kind: 'joinAnswered', joining, successor, includesList: false })
       return
     }
-    const { next } = hop
-    ctx.send(next, { kind: 'join', node: joining })
-    const label = messageInSentence(`join(${joining})`)
-    ctx.explain?.({
-      line: 'find.forward',
-      value: `${next}.find_successor(${joining})`,
-      says:
-        next === successor
-          ? say`Node ${nodeInSentence(ctx.self)} runs find_successor(${joining}), but identifier ${joining} lies beyond its successor, node ${nodeInSentence(next)}`
-          : say`Node ${nodeInSentence(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${describeNextHop(n, next, settings.firstFinger)}`,
-      sends: say`forwards ${label} to node ${nodeInSentence(next)}`,
-    })
+    ctx.send(hop.next, { kind: 'join', node: joining })
+    ctx.noteDetail?.({ kind: 'joinForwarded', hop: traceChordHop(n, self, joining, hop, { ...settings, ...rules }) })
   }
 
   /**
@@ -131,43 +89,25 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
       const [first, ...backups] = full as [DhtId, ...DhtId[]]
       ctx.send(joining, { kind: 'joined', successor: first, backups, predecessor: dhtIdOfCurrentNode(ctx) })
     }
-    ctx.explain?.({
-      line: 'find.return',
-      value: `${successor}`,
-      says: say`Node ${nodeInSentence(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeInSentence(successor)}`,
-      sends: say`replies to node ${nodeInSentence(joining)} with ${messageInSentence(`succ = ${successor}`)}${corrected ? ' and its successor list' : ''}`,
-    })
+    ctx.note?.({ kind: 'joinAnswered', joining, successor, includesList: corrected !== undefined })
   }
 
   /** Handles the reply to a join request. Returns whether the join is now complete. */
   function onJoinReply(n: ChordState, message: Message<'joined'>, ctx: ChordContext): boolean {
     const { successor, backups = [], predecessor } = message
     if (n.successor !== null || hasPendingChordRequest(n, ['takeOver'])) {
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} ignores this reply, because its join request has already been answered`,
-      })
+      ctx.note?.({ kind: 'repeatedJoinReplyIgnored' })
       return false
     }
     if (settings.variant === 'paper') {
       const request = beginChordRequest(n, successor, { for: 'takeOver' }, settings, ctx)
       ctx.send(successor, { kind: 'askSuccessors', request })
-      ctx.explain?.({ line: 'join.ask', value: `${successor}` })
-      ctx.announce?.({
-        line: 'join.list',
-        says: say`Node ${nodeInSentence(ctx.self)} learns that its successor is node ${nodeInSentence(successor)}`,
-        sends: say`asks node ${nodeInSentence(successor)} to send its successor list`,
-        milestone: chordMilestones.findSuccessor(dhtIdOfCurrentNode(ctx), successor),
-      })
+      ctx.note?.({ kind: 'successorFound', successor, needsList: true })
       return false
     }
     setSuccessorList(n, [successor, ...backups], length)
     if (predecessor !== undefined) n.predecessor = predecessor
-    ctx.announce?.({
-      line: 'join.ask',
-      value: `${successor}`,
-      says: say`Node ${nodeInSentence(ctx.self)} receives the reply to its join request and ${changedValueInSentence(`changes its successor from nil to node ${successor}`)}`,
-      milestone: chordMilestones.findSuccessor(dhtIdOfCurrentNode(ctx), successor),
-    })
+    ctx.note?.({ kind: 'successorFound', successor, needsList: false })
     return true
   }
 
@@ -180,26 +120,12 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
   ): void {
     const others = successorsList.filter((id) => id !== successor && id !== ctx.self)
     setSuccessorList(n, [successor, ...others], length)
-    const list = successorListOf(n)
-    ctx.announce?.({
-      line: 'join.list',
-      value: formatNodeIds(list),
-      says:
-        list.length === 1
-          ? say`Node ${nodeInSentence(ctx.self)} ${changedValueInSentence(`sets its successor to node ${successor}`)}`
-          : say`Node ${nodeInSentence(ctx.self)} ${changedValueInSentence(`sets its successor list to ${formatSuccessorList(list)}`)}`,
-      milestone: chordMilestones.join(dhtIdOfCurrentNode(ctx)),
-    })
+    ctx.note?.({ kind: 'joinedWithList', list: successorListOf(n) })
   }
 
   /** Fails a join because the successor is dead. The node stays outside the ring and may try again. */
   function failJoin(successor: DhtId, ctx: ChordContext): void {
-    ctx.announce?.({
-      line: 'join.list',
-      says: say`Node ${nodeInSentence(ctx.self)} gets no reply from its successor, node ${nodeInSentence(successor)}, so the join fails`,
-      milestone: chordMilestones.joinFailed(),
-    })
-    ctx.explain?.({ says: say`It can try again after the ring has stabilized` })
+    ctx.note?.({ kind: 'joinTimedOut', successor })
   }
 
   /**
@@ -207,10 +133,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
    * stops only after a successor has acknowledged the keys.
    */
   function leave(n: ChordState, ctx: ChordContext): void {
-    ctx.announce?.({
-      says: say`Node ${nodeInSentence(ctx.self)} leaves the ring`,
-      milestone: chordMilestones.leave(dhtIdOfCurrentNode(ctx)),
-    })
+    ctx.note?.({ kind: 'leaveStarted' })
     if (n.successor === null || n.successor === ctx.self) return depart(n, ctx)
     transferAllKeys(n, n.successor, ctx)
     if (!settings.waits) departAfter(n, { ...n.keys }, ctx)
@@ -224,12 +147,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
     // transferred.
     if (corrected === undefined) ctx.send(successor, { ...leaveMessage(n, ctx), keys, request })
     else ctx.send(successor, { kind: 'transfer', keys, request })
-    const label = messageInSentence(`leave(${ctx.self})`)
-    ctx.explain?.({
-      line: 'leave.successor',
-      value: `${successor}`,
-      sends: say`sends ${corrected === undefined ? label : 'its keys'} to its successor (node ${nodeInSentence(successor)})`,
-    })
+    ctx.note?.({ kind: 'leaveSentToSuccessor', successor, hasOnlyKeys: corrected !== undefined })
   }
 
   function leaveMessage({ predecessor, successor, backups }: ChordState, ctx: ChordContext) {
@@ -239,7 +157,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
 
   /** Retries the transfer with the next successor, because the first one is dead or is also leaving. */
   function retryLeave(n: ChordState, dead: DhtId, ctx: ChordContext): void {
-    ctx.explain?.({ says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}` })
+    ctx.note?.({ kind: 'requestTimedOut', to: dead })
     const next = successorListOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
     if (next === undefined) return depart(n, ctx)
     const list = successorListOf(n)
@@ -262,48 +180,31 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
     const notifiesPredecessor = predecessor !== null && predecessor !== ctx.self && predecessor !== successor
     if (notifiesPredecessor && corrected === undefined) {
       ctx.send(predecessor, { ...leaveMessage(n, ctx), keys: {} })
-      ctx.explain?.({
-        line: 'leave.predecessor',
-        value: `${predecessor}`,
-        sends: say`sends ${messageInSentence(`leave(${ctx.self})`)} to its predecessor (node ${nodeInSentence(predecessor)})`,
-      })
+      ctx.note?.({ kind: 'leaveSentToPredecessor', predecessor })
     }
     if (n.periodic) n.periodic = false
     ctx.stop()
   }
 
   function onNeighborLeave(n: ChordState, message: Message<'leaving'>, ctx: ChordContext): void {
-    const changes: Sentence[] = []
+    const changes: Extract<ChordFact, { kind: 'neighborLeft' }>['changes'] = {}
     const { node: gone, backups = [] } = message
     if (gone === n.predecessor) {
       n.predecessor = message.predecessor
-      changes.push(say`predecessor ${changedValueInSentence(`from ${gone} to ${n.predecessor ?? 'nil'}`)}`)
-      ctx.explain?.({ line: 'left.predecessor' })
+      changes.predecessor = n.predecessor
     }
     if (gone === n.successor && settings.code.has('left.successor')) {
       if (message.successor === null) n.successor = null
       else setSuccessorList(n, [message.successor, ...backups], length)
-      changes.push(say`successor ${changedValueInSentence(`from ${gone} to ${n.successor ?? 'nil'}`)}`)
-      ctx.explain?.({ line: 'left.successor' })
+      changes.successor = n.successor
     } else if (n.backups.includes(gone)) {
       n.backups = Object.freeze(n.backups.filter((id) => id !== gone))
-      changes.push(say`successor list ${changedValueInSentence(`to ${formatSuccessorList(successorListOf(n))}`)}`)
+      changes.list = successorListOf(n)
     }
-    const [first, second] = changes
-    if (first === undefined)
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} learns that node ${nodeInSentence(gone)} is leaving, but changes no pointer`,
-      })
-    else
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} learns that node ${nodeInSentence(gone)} is leaving, so it changes its ${first}${second ? say` and its ${second}` : ''}`,
-      })
+    ctx.note?.({ kind: 'neighborLeft', gone, changes })
     if (!isKeyValueStoreEmpty(message.keys)) {
       storeChordKeys(n, message.keys)
-      ctx.explain?.({
-        line: 'left.keys',
-        says: say`It ${changedValueInSentence(`takes over ${formatKeysForSentence(message.keys)}`)}`,
-      })
+      ctx.note?.({ kind: 'keysInherited', keys: message.keys })
       // The leaving node may not know that a new node has joined between it and this node. Pass on any keys that belong
       // to that new predecessor.
       if (settings.replicas === 1 && n.predecessor !== null) transferKeysToPredecessor(n, n.predecessor, settings, ctx)
@@ -314,7 +215,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
   return {
     create,
     join,
-    find,
+    routeJoin,
     answerJoin,
     onJoinReply,
     adoptSuccessorList,

@@ -1,7 +1,7 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
+import type { ChordContext } from '../facts.ts'
 import type { ChordRoutingMethod, ChordState } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
-import type { ChordContext } from './requests.ts'
 
 /**
  * How many timeouts a lookup may spend on each hop, on average. The limit is generous: a lookup meets this many dead

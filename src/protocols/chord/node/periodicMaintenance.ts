@@ -1,8 +1,7 @@
-import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../../engine/kernel/time.ts'
+import type { ChordContext } from '../facts.ts'
 import type { ChordState } from '../messages.ts'
 import type { ChordSettings, MaintenanceInterval } from '../settings.ts'
-import type { ChordContext } from './requests.ts'
 
 type Kind = 'stabilize' | 'fixFingers' | 'checkPredecessor'
 
@@ -26,10 +25,7 @@ export function createMaintenanceTimers({ periods }: ChordSettings) {
         const period_ms = longest(periods?.[kind] as MaintenanceInterval)
         ctx.setTimer(TIMERS[kind], fromMilliseconds(1 + ctx.choose(Math.ceil(period_ms))), 'background')
       }
-      ctx.announce?.({
-        says: say`Node ${nodeInSentence(ctx.self)} starts the timers that make it check its pointers at regular intervals`,
-        routine: true,
-      })
+      ctx.note?.({ kind: 'timersStarted' })
     },
 
     reschedule(kind: Kind, ctx: ChordContext): void {

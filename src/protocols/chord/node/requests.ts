@@ -1,10 +1,9 @@
-import type { HandlerContext, TimerId } from '../../../engine/kernel/role.ts'
+import type { TimerId } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { beginDhtRequest } from '../../dht/pendingRequests.ts'
-import type { ChordMessage, ChordRequestPurpose, ChordState, ChordTimer, PendingChordRequest } from '../messages.ts'
+import type { ChordContext } from '../facts.ts'
+import type { ChordMessage, ChordRequestPurpose, ChordState, PendingChordRequest } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
-
-export type ChordContext = HandlerContext<ChordMessage, ChordTimer>
 
 /** Records a request to `to` and starts its timeout. Returns the number that the request and its reply carry. */
 export function beginChordRequest(

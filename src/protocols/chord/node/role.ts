@@ -1,31 +1,19 @@
-import { messageInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest, findPendingRequest } from '../../dht/pendingRequests.ts'
-import {
-  type ChordCommand,
-  type ChordMessage,
-  type ChordState,
-  type ChordTimer,
-  chordMessageLabel,
-  type PendingChordRequest,
-} from '../messages.ts'
+import { endDhtRequest, findPendingRequest } from '../../dht/pendingRequests.ts'
+import type { ChordContext, ChordRole } from '../facts.ts'
+import type { ChordMessage, ChordState, PendingChordRequest } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import { createCorrectedMaintenanceRules } from './correctedMaintenance.ts'
 import { createFixFingersHandlers } from './fixFingers.ts'
 import { createLookupHandlers } from './lookup.ts'
 import { createJoinAndLeaveHandlers } from './membership.ts'
 import { createMaintenanceTimers } from './periodicMaintenance.ts'
-import {
-  type ChordContext,
-  clearChordRequests,
-  hasPendingChordRequest,
-  replaceRequestTimer,
-  timerKindForRequest,
-} from './requests.ts'
+import { clearChordRequests, hasPendingChordRequest, replaceRequestTimer, timerKindForRequest } from './requests.ts'
 import { createChordMaintenanceRules } from './stabilization.ts'
 import { deleteReplicasOfKeys, deleteTransferredKeys, receiveTransferredKeys, storeReplicasOfKeys } from './storage.ts'
 
-export type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand>
+/** With timeouts, a node that has not joined a ring ignores these requests, so other nodes treat it as dead. */
+const MEMBER_ONLY_MESSAGES = new Set<ChordMessage['kind']>(['query', 'ask', 'askPredecessor', 'askSuccessors', 'ping'])
 
 /** After a `wait` reply, a node waits at least this many times the normal request timeout for the real reply. */
 const DEFERRED_REPLY_TIMEOUTS = 10
@@ -52,9 +40,6 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
     lookup.start(n, { do: 'join', key: joining, origin: joining, operation: 0, path: [] }, ctx)
   }
 
-  /** A node that has not joined a ring ignores requests, so other nodes treat it as dead. */
-  const isOutside = (n: ChordState) => settings.waits && n.successor === null
-
   /** Acknowledges a key transfer, unless this node is leaving too. Returns whether the node accepts the keys. */
   function acceptKeys(
     n: ChordState,
@@ -64,10 +49,7 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
   ): boolean {
     if (request === undefined) return true
     const leaves = hasPendingChordRequest(n, ['leave'])
-    if (leaves)
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(dhtIdOfCurrentNode(ctx))} does not accept the keys, because it is leaving the ring too`,
-      })
+    if (leaves) ctx.note?.({ kind: 'keysRefused' })
     else ctx.send(from, { kind: 'ack', request })
     return !leaves
   }
@@ -96,10 +78,7 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
     const kind = timerKindForRequest(waiting, settings)
     const timer = ctx.setTimer({ kind: 'patience', request: request as number }, delay_us, kind)
     replaceRequestTimer(n, waiting, timer)
-    ctx.announce?.({
-      says: say`Node ${nodeInSentence(ctx.self)} extends its timeout, because node ${nodeInSentence(from)} has asked it to wait`,
-      routine: true,
-    })
+    ctx.note?.({ kind: 'timeoutExtended', by: from })
   }
 
   /**
@@ -162,34 +141,36 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
 
     onMessage(n, message, sender, ctx) {
       const from = sender as DhtId
+      if (n.successor === null && settings.waits && MEMBER_ONLY_MESSAGES.has(message.kind))
+        return ctx.note?.({ kind: 'ignoredBeforeJoin', message })
       switch (message.kind) {
         case 'query':
-          return isOutside(n) ? ignoreMessage(message, ctx) : lookup.onQuery(n, message, from, ctx)
+          return lookup.onQuery(n, message, from, ctx)
         case 'answer':
           return lookup.onAnswer(n, message, ctx)
         case 'join':
-          return members.find(n, message.node, ctx)
+          return members.routeJoin(n, message.node, ctx)
         case 'joined':
           if (members.onJoinReply(n, message, ctx)) periodic.start(n, ctx)
           return
         case 'askPredecessor':
-          return isOutside(n) ? ignoreMessage(message, ctx) : rules.sendPredecessor(n, from, message.request, ctx)
+          return rules.sendPredecessor(n, from, message.request, ctx)
         case 'predecessor':
           return rules.onPredecessorReply(n, message, from, ctx)
         case 'notify':
           return rules.notify(n, message.node, ctx)
         case 'askSuccessors':
-          return isOutside(n) ? ignoreMessage(message, ctx) : rules.sendSuccessorList(n, from, message.request, ctx)
+          return rules.sendSuccessorList(n, from, message.request, ctx)
         case 'successors':
           return onSuccessorList(n, message, from, ctx)
         case 'ping':
-          return isOutside(n) ? ignoreMessage(message, ctx) : rules.pong(from, message.request, ctx)
+          return rules.pong(from, message.request, ctx)
         case 'ack':
           return onTransferAcknowledged(n, lookup.onAck(n, message, from, ctx), ctx)
         case 'wait':
           return onReplyDeferred(n, message.request, from, ctx)
         case 'ask':
-          return isOutside(n) ? ignoreMessage(message, ctx) : lookup.onNextHopRequest(n, message, from, ctx)
+          return lookup.onNextHopRequest(n, message, from, ctx)
         case 'next':
           return lookup.onNextHopReply(n, message, from, ctx)
         case 'failed':
@@ -226,12 +207,5 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
       if (n.periodic) n.periodic = false
       periodic.start(n, ctx)
     },
-  }
-
-  function ignoreMessage(message: ChordMessage, ctx: ChordContext): void {
-    const subject = messageInSentence(chordMessageLabel(message))
-    ctx.explain?.({
-      says: say`Node ${nodeInSentence(dhtIdOfCurrentNode(ctx))} ignores ${subject}, because it has not joined a ring`,
-    })
   }
 }

@@ -27,21 +27,21 @@ export function formatFingerHopInterval(from: DhtId | string, key: DhtId | strin
 }
 
 /**
- * One step of `n.find_successor(key)`: either the successor owns the key, or the query goes to the closest preceding
- * node. Skips the nodes in `dead`, and returns null if no node is left.
+ * One step of `n.find_successor(id)` (Stoica et al. 2003, figure 5): either the successor owns `id`, or the query goes
+ * to the closest preceding node. Skips the nodes in `dead`, and returns null if no node is left.
  */
 export function chordNextHop(
   n: Readonly<ChordState>,
   self: DhtId,
-  key: DhtId,
+  id: DhtId,
   settings: ChordRoutingSettings,
   dead: readonly DhtId[] = NOBODY,
 ): DhtNextHop | null {
   const successor = firstLiveSuccessor(n, dead)
   if (successor === null) return null
-  if (inHalfOpenInterval(key, self, successor)) return { next: successor, owner: true }
+  if (inHalfOpenInterval(id, self, successor)) return { next: successor, owner: true }
   if (settings.routing === 'successor') return { next: successor, owner: false }
-  return { next: closestPreceding(n, self, key, successor, settings, dead), owner: false }
+  return { next: closestPrecedingNode(n, self, id, successor, settings, dead), owner: false }
 }
 
 /**
@@ -57,30 +57,30 @@ function firstLiveSuccessor(n: Readonly<ChordState>, dead: readonly DhtId[]): Dh
 }
 
 /**
- * `n.closest_preceding_node(key)`: the last node before the key among the fingers and the successor list
- * (Stoica et al. 2003, figure 5 and section IV-E.3). With the rule `atMostKey`, a node that equals the key also counts.
+ * `n.closest_preceding_node(id)`: the last node before `id` among the fingers and the successor list
+ * (Stoica et al. 2003, figure 5 and section IV-E.3). With the rule `atMostKey`, a node that equals `id` also counts.
  */
-function closestPreceding(
+function closestPrecedingNode(
   { fingers, backups }: Readonly<ChordState>,
   self: DhtId,
-  key: DhtId,
+  id: DhtId,
   successor: DhtId,
   { bits, fingerRule }: ChordRoutingSettings,
   dead: readonly DhtId[],
 ): DhtId {
   let best = successor
-  const limit = fingerRule === 'atMostKey' ? key + 1 : key
+  const limit = fingerRule === 'atMostKey' ? id + 1 : id
   for (let i = Math.min(fingers.length - 1, furthestFinger(self, limit, bits)); i >= 0; i--) {
     const finger = fingers[i] as DhtId
-    if (isAllowedFingerHop(finger, self, key, fingerRule) && (dead.length === 0 || !dead.includes(finger))) {
+    if (isAllowedFingerHop(finger, self, id, fingerRule) && (dead.length === 0 || !dead.includes(finger))) {
       best = finger
       break
     }
   }
-  if (fingerRule === 'atMostKey' && best === key) return best
+  if (fingerRule === 'atMostKey' && best === id) return best
   for (let i = backups.length - 1; i >= 0; i--) {
     const backup = backups[i] as DhtId
-    if (!isAllowedFingerHop(backup, best, key, fingerRule)) continue
+    if (!isAllowedFingerHop(backup, best, id, fingerRule)) continue
     if (dead.length === 0 || !dead.includes(backup)) return backup
   }
   return best

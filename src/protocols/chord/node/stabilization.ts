@@ -1,23 +1,10 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
-import {
-  type ChordRequestPurpose,
-  type ChordState,
-  formatNodeIds,
-  formatSuccessorList,
-  type PendingChordRequest,
-} from '../messages.ts'
-import {
-  describeNewPredecessor,
-  describePredecessorReply,
-  explainUnchangedSuccessor,
-  formatIdBetweenReason,
-} from '../narration/maintenanceSentences.ts'
-import { chordMilestones, predecessorChangedMilestone, successorChangedMilestone } from '../narration/milestones.ts'
+import type { ChordContext } from '../facts.ts'
+import type { ChordMaintenanceProcedure, ChordRequestPurpose, ChordState, PendingChordRequest } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import { setSuccessorList, successorListOf } from '../state.ts'
-import { beginChordRequest, type ChordContext } from './requests.ts'
+import { beginChordRequest } from './requests.ts'
 import { replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
 
 /**
@@ -30,146 +17,78 @@ import { replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
  */
 export function createChordMaintenanceRules(settings: ChordSettings) {
   const { variant, successors: length, waits, code } = settings
-  const adopts = code.has('stabilize.adopt')
-  const notifies = code.has('stabilize.notify')
-  const adoptsItself = code.formOf('stabilize.if') === 'withSelf'
+  const isPeriodic = settings.periods !== undefined
+  const options = {
+    adopts: code.has('stabilize.adopt'),
+    adoptsItself: code.formOf('stabilize.if') === 'withSelf',
+    copiesList: length > 1 && variant !== 'paper',
+    notifies: code.has('stabilize.notify'),
+    isPeriodic,
+  }
   const adoptsOnlyIfNil = code.formOf('notify.if') === 'nilOnly'
   const clearsDeadPredecessor = code.has('check.nil')
-  /** With periodic maintenance, a step that changes nothing is marked as routine, so that the step controls skip it. */
-  const routine = settings.periods === undefined ? {} : ({ routine: true } as const)
 
-  /** The first line of `n.stabilize()` (slide 14). `x = succ.pred` takes a request and a reply. */
+  /** `n.stabilize()` (slide 14; Stoica et al. 2003, figure 6). `x = successor.predecessor` is a request and a reply. */
   function stabilize(n: ChordState, ctx: ChordContext): void {
-    if (n.successor === null) {
-      ctx.explain?.({
-        line: 'stabilize.ask',
-        says: say`Node ${nodeInSentence(ctx.self)} cannot run stabilize(), because it has no successor`,
-      })
-      return
-    }
-    ctx.announce?.({ says: say`Node ${nodeInSentence(ctx.self)} runs stabilize()`, ...routine })
-    askSuccessor(n, n.successor, 0, ctx)
+    if (n.successor === null) return ctx.note?.({ kind: 'stabilizeRefused', reason: 'noSuccessor' })
+    ctx.note?.({ kind: 'procedureStarted', procedure: 'stabilize', isPeriodic })
+    requestPredecessor(n, n.successor, 0, ctx)
   }
 
-  function askSuccessor(n: ChordState, successor: DhtId, tries: number, ctx: ChordContext): void {
-    const request = waits ? beginChordRequest(n, successor, { for: 'stabilize', tries }, settings, ctx) : undefined
-    ctx.send(successor, { kind: 'askPredecessor', request })
-    ctx.explain?.({
-      line: 'stabilize.ask',
-      sends: say`asks its successor, node ${nodeInSentence(successor)}, for ${successor}’s predecessor`,
-    })
+  /** The rest of `n.stabilize()`, once x has arrived. `rest` is the successor's own successor list (slide 30). */
+  function finishStabilize(n: ChordState, x: DhtId | null, rest: readonly DhtId[], ctx: ChordContext): void {
+    const self = dhtIdOfCurrentNode(ctx)
+    const { successor, backups } = n
+    if (successor === null) return
+    const isBetween = x !== null && (inOpenInterval(x, self, successor) || (options.adoptsItself && x === self))
+    const adoptsX = isBetween && options.adopts
+    if (adoptsX) n.successor = x
+    if (variant !== 'paper') setSuccessorList(n, adoptsX ? [x, successor, ...rest] : [successor, ...rest], length)
+    if (options.notifies) ctx.send(n.successor as DhtId, { kind: 'notify', node: self })
+
+    const isListChanged = n.backups.some((backup, i) => backup !== backups[i])
+    ctx.note?.({ kind: 'stabilized', x, successor, isBetween, isListChanged, list: successorListOf(n), options })
+    if (adoptsX || isListChanged) replicateOwnedKeys(n, settings, ctx)
   }
 
-  function sendPredecessor(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
-    const list = length > 1 && variant !== 'paper' ? successorListOf(n).slice(0, length - 1) : undefined
-    ctx.send(to, { kind: 'predecessor', predecessor: n.predecessor, successors: list, request })
-    const pred = n.predecessor ?? 'nil'
-    ctx.announce?.({
-      line: 'pred.return',
-      value: `${pred}`,
-      says: say`Node ${nodeInSentence(ctx.self)} runs pred()`,
-      sends: describePredecessorReply(dhtIdOfCurrentNode(ctx), to, n.predecessor, list),
-      ...routine,
-    })
-  }
-
-  /** The rest of `n.stabilize()`, once x has arrived: updates the successor and notifies it. */
-  function adoptSuccessor(n: ChordState, x: DhtId | null, successorsList: readonly DhtId[], ctx: ChordContext): void {
-    const old = n.successor
-    if (old === null) return
-    const isBetween =
-      x !== null && (inOpenInterval(x, dhtIdOfCurrentNode(ctx), old) || (adoptsItself && x === ctx.self))
-    const closer = isBetween && adopts
-    ctx.explain?.({ line: 'stabilize.ask', value: `x = ${x ?? 'nil'}` })
-    ctx.explain?.({
-      line: 'stabilize.if',
-      value: `${x ?? 'nil'} ∈ ${adoptsItself ? '[' : '('}${ctx.self}, ${old})`,
-      outcome: isBetween,
-    })
-    const before = successorListOf(n)
-    if (variant === 'paper') {
-      if (closer) n.successor = x
-    } else setSuccessorList(n, closer ? [x, old, ...successorsList] : [old, ...successorsList], length)
-    const listChanged = n.backups.some((backup, i) => backup !== before[i + 1])
-    if (closer) {
-      ctx.announce?.({
-        line: 'stabilize.adopt',
-        says: say`Node ${nodeInSentence(ctx.self)} changes its successor ${changedValueInSentence(`from ${old} to ${x}`)}${listChanged ? '' : formatIdBetweenReason(x, dhtIdOfCurrentNode(ctx), old)}`,
-        milestone: successorChangedMilestone(dhtIdOfCurrentNode(ctx), x),
-      })
-    } else {
-      ctx.announce?.({
-        says: say`Node ${nodeInSentence(ctx.self)} keeps node ${nodeInSentence(old)} as its successor${listChanged ? '' : explainUnchangedSuccessor(x, dhtIdOfCurrentNode(ctx), isBetween)}`,
-        ...(listChanged ? {} : routine),
-      })
-    }
-    const after = successorListOf(n)
-    if (variant !== 'paper' && length > 1) {
-      // Slide 30: the node concatenates its successor and the list in the reply.
-      ctx.explain?.({ line: 'stabilize.list', value: formatNodeIds(after) })
-    }
-    if (listChanged) {
-      ctx.explain?.({
-        says: say`It updates its successor list ${changedValueInSentence(`to ${formatSuccessorList(after)}`)}`,
-      })
-    }
-    const successor = n.successor as DhtId
-    if (notifies) {
-      ctx.send(successor, { kind: 'notify', node: dhtIdOfCurrentNode(ctx) })
-      ctx.explain?.({
-        line: 'stabilize.notify',
-        value: `${successor}.notify(${ctx.self})`,
-        sends: say`sends ${messageInSentence(`notify(${ctx.self})`)} to ${listChanged ? '' : 'announce itself to '}node ${nodeInSentence(successor)}`,
-      })
-    }
-    if (closer || listChanged) replicateOwnedKeys(n, settings, ctx)
-  }
-
-  /** `n.notify(n′)` (slide 14). A new predecessor receives the keys that it now owns. */
+  /** `n.notify(n′)` (slide 14; Stoica et al. 2003, figure 6): `candidate`, or n′, thinks that it is the predecessor. */
   function notify(n: ChordState, candidate: DhtId, ctx: ChordContext): void {
-    const old = n.predecessor
-    const closer = old === null || (!adoptsOnlyIfNil && inOpenInterval(candidate, old, dhtIdOfCurrentNode(ctx)))
-    ctx.explain?.({
-      line: 'notify.if',
-      value: old === null ? 'pred = nil' : adoptsOnlyIfNil ? `pred = ${old}` : `${candidate} ∈ (${old}, ${ctx.self})`,
-      outcome: closer,
-    })
-    if (closer) adoptPredecessor(n, candidate, ctx)
-    else {
-      const reason =
-        old === candidate
-          ? `the notify message came from node ${candidate} itself`
-          : adoptsOnlyIfNil
-            ? 'the edited code never replaces an existing predecessor'
-            : `node ${candidate} does not lie between them`
-      ctx.announce?.({
-        says: say`Node ${nodeInSentence(ctx.self)} keeps node ${nodeInSentence(old as DhtId)} as its predecessor, because ${reason}`,
-        ...routine,
-      })
-    }
+    const self = dhtIdOfCurrentNode(ctx)
+    const { predecessor } = n
+    const isCloser = predecessor === null || (!adoptsOnlyIfNil && inOpenInterval(candidate, predecessor, self))
+    ctx.note?.({ kind: 'notified', candidate, predecessor, isCloser, adoptsOnlyIfNil, isPeriodic })
+    if (isCloser) adoptPredecessor(n, candidate, ctx)
   }
 
   /**
    * Makes `candidate` the predecessor, and transfers to it the keys that it now owns.
    *
-   * @param isOldDead whether the old predecessor timed out. This changes only the narration.
+   * @param isOldDead whether the old predecessor timed out. It is only reported, and changes nothing.
    */
   function adoptPredecessor(n: ChordState, candidate: DhtId, ctx: ChordContext, isOldDead = false): void {
-    const old = n.predecessor
+    ctx.note?.({ kind: 'predecessorChanged', from: n.predecessor, to: candidate, isOldDead })
     n.predecessor = candidate
-    ctx.announce?.({
-      line: 'notify.adopt',
-      says: describeNewPredecessor(dhtIdOfCurrentNode(ctx), old, candidate, isOldDead),
-      milestone: predecessorChangedMilestone(dhtIdOfCurrentNode(ctx), candidate),
-    })
     transferKeysToPredecessor(n, candidate, settings, ctx)
     replicateOwnedKeys(n, settings, ctx)
+  }
+
+  function requestPredecessor(n: ChordState, successor: DhtId, tries: number, ctx: ChordContext): void {
+    const request = waits ? beginChordRequest(n, successor, { for: 'stabilize', tries }, settings, ctx) : undefined
+    ctx.send(successor, { kind: 'askPredecessor', request })
+    ctx.note?.({ kind: 'predecessorRequested', successor })
+  }
+
+  function sendPredecessor(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
+    const { predecessor } = n
+    const list = options.copiesList ? successorListOf(n).slice(0, length - 1) : undefined
+    ctx.send(to, { kind: 'predecessor', predecessor, successors: list, request })
+    ctx.note?.({ kind: 'predecessorSent', to, predecessor, list, isPeriodic })
   }
 
   /** `n.reconcile()`: copies the successor's list, shifted by one (Zave 2012). */
   function reconcile(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null || length === 1) return skipProcedure('reconcile', ctx)
-    ctx.announce?.({ says: say`Node ${nodeInSentence(ctx.self)} runs reconcile()`, ...routine })
+    ctx.note?.({ kind: 'procedureStarted', procedure: 'reconcile', isPeriodic })
     requestSuccessorList(n, n.successor, { for: 'reconcile' }, ctx)
   }
 
@@ -180,75 +99,42 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     ctx: ChordContext,
   ): void {
     ctx.send(successor, { kind: 'askSuccessors', request: beginChordRequest(n, successor, request, settings, ctx) })
-    ctx.explain?.({ line: 'reconcile.ask', sends: say`asks for node ${nodeInSentence(successor)}’s successor list` })
+    ctx.note?.({ kind: 'successorListRequested', successor })
   }
 
   function sendSuccessorList(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
     const list = successorListOf(n)
     ctx.send(to, { kind: 'successors', successors: list, request })
-    ctx.announce?.({
-      line: 'list.return',
-      value: formatNodeIds(list),
-      says: say`Node ${nodeInSentence(ctx.self)} runs get_succ_list()`,
-      sends: say`replies to node ${nodeInSentence(to)} with its successor list, ${formatSuccessorList(list)}`,
-
-      ...routine,
-    })
+    ctx.note?.({ kind: 'successorListSent', to, list, isPeriodic })
   }
 
   function copyList(n: ChordState, from: DhtId, successorsList: readonly DhtId[], ctx: ChordContext): void {
-    if (n.successor !== from) {
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} ignores the list from node ${nodeInSentence(from)}, because that node is no longer its successor`,
-      })
-      return
-    }
+    if (n.successor !== from) return ctx.note?.({ kind: 'formerSuccessorIgnored', from, about: 'successors' })
     const before = successorListOf(n)
     setSuccessorList(n, [from, ...successorsList], length)
     const after = successorListOf(n)
-    if (after.length === before.length && after.every((id, i) => id === before[i])) {
-      ctx.announce?.({
-        line: 'reconcile.copy',
-        says: say`Node ${nodeInSentence(ctx.self)} keeps its successor list, because the list is already up to date`,
-        ...routine,
-      })
-      return
-    }
-    ctx.explain?.({
-      line: 'reconcile.copy',
-      says: say`Node ${nodeInSentence(ctx.self)} updates its successor list ${changedValueInSentence(`from ${formatSuccessorList(before)} to ${formatSuccessorList(after)}`)}`,
-    })
-    replicateOwnedKeys(n, settings, ctx)
+    const isChanged = after.length !== before.length || after.some((id, i) => id !== before[i])
+    ctx.note?.({ kind: 'successorListCopied', before, after, isChanged, isPeriodic })
+    if (isChanged) replicateOwnedKeys(n, settings, ctx)
   }
 
   /** `n.update()`: drops dead successors from the head of the list (Zave 2012). */
   function update(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null) return skipProcedure('update', ctx)
-    ctx.announce?.({ says: say`Node ${nodeInSentence(ctx.self)} runs update()`, ...routine })
+    ctx.note?.({ kind: 'procedureStarted', procedure: 'update', isPeriodic })
     pingSuccessor(n, n.successor, ctx)
   }
 
   function pingSuccessor(n: ChordState, successor: DhtId, ctx: ChordContext): void {
     ping(n, successor, { for: 'update' }, ctx)
-    ctx.explain?.({
-      line: 'update.while',
-      sends:
-        successor === ctx.self
-          ? say`pings itself, because it is its own successor`
-          : say`pings its successor, node ${nodeInSentence(successor)}, to check that it is alive`,
-    })
+    ctx.note?.({ kind: 'successorPinged', successor })
   }
 
   /** `n.check_predecessor()` (Stoica et al. 2003, figure 6). */
   function checkPredecessor(n: ChordState, ctx: ChordContext): void {
-    if (n.predecessor === null || n.predecessor === ctx.self) return skipProcedure('check_predecessor', ctx)
+    if (n.predecessor === null || n.predecessor === ctx.self) return skipProcedure('checkPredecessor', ctx)
     ping(n, n.predecessor, { for: 'checkPredecessor' }, ctx)
-    ctx.announce?.({
-      line: 'check.if',
-      says: say`Node ${nodeInSentence(ctx.self)} runs check_predecessor()`,
-      sends: say`pings its predecessor, node ${nodeInSentence(n.predecessor)}, to check that it is alive`,
-      ...routine,
-    })
+    ctx.note?.({ kind: 'predecessorPinged', predecessor: n.predecessor, isPeriodic })
   }
 
   function ping(
@@ -262,54 +148,31 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
 
   function pong(from: DhtId, request: number | undefined, ctx: ChordContext): void {
     ctx.send(from, { kind: 'ack', request })
-    ctx.announce?.({
-      says: say`Node ${nodeInSentence(ctx.self)} receives a ping from ${from === ctx.self ? 'itself' : say`node ${nodeInSentence(from)}`}`,
-      sends: say`replies to show that it is alive`,
-      routine: true,
-    })
+    ctx.note?.({ kind: 'pingAnswered', from })
   }
 
   /** Replaces a successor that timed out with the next entry in the list. Returns whether the successor changed. */
   function dropHead(n: ChordState, dead: DhtId, ctx: ChordContext): boolean {
     const [next, ...rest] = n.backups
-    const says = say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}`
     if (n.successor !== dead) {
-      ctx.explain?.({ says: say`${says}, but that node is no longer its successor, so nothing changes` })
+      ctx.note?.({ kind: 'requestTimedOut', to: dead, outcome: 'noLongerSuccessor' })
       return false
     }
     if (next === undefined) {
-      ctx.explain?.({ says: say`${says} and has no other successor to fall back on` })
+      ctx.note?.({ kind: 'requestTimedOut', to: dead, outcome: 'noBackup' })
       return false
     }
     setSuccessorList(n, [next, ...rest], length)
-    ctx.announce?.({
-      line: 'update.drop',
-      says: say`${says}, so it ${changedValueInSentence(`makes node ${next} its successor`)}`,
-      milestone: chordMilestones.drop(dhtIdOfCurrentNode(ctx), dead),
-    })
+    ctx.note?.({ kind: 'successorDropped', dead, next })
     return true
   }
 
   /** Sets a predecessor that timed out to nil, until another node calls notify. */
   function dropPredecessor(n: ChordState, dead: DhtId, ctx: ChordContext): void {
-    if (n.predecessor !== dead) {
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}, but that node is no longer its predecessor, so nothing changes`,
-      })
-      return
-    }
-    if (!clearsDeadPredecessor) {
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}, but keeps it as its predecessor`,
-      })
-      return
-    }
+    if (n.predecessor !== dead) return ctx.note?.({ kind: 'requestTimedOut', to: dead, outcome: 'noLongerPredecessor' })
+    if (!clearsDeadPredecessor) return ctx.note?.({ kind: 'requestTimedOut', to: dead, outcome: 'predecessorKept' })
     n.predecessor = null
-    ctx.announce?.({
-      line: 'check.nil',
-      says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}, so it marks that node dead and ${changedValueInSentence('sets its predecessor to nil')}`,
-      milestone: chordMilestones.drop(dhtIdOfCurrentNode(ctx), dead),
-    })
+    ctx.note?.({ kind: 'predecessorDropped', dead })
   }
 
   function onTimeout(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
@@ -319,7 +182,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
         replicateOwnedKeys(n, settings, ctx)
         return stabilizeWithNextSuccessor(n, waiting.tries + 1, ctx)
       case 'reconcile':
-        if (waiting.tries === undefined) return explainNoReply(waiting, ctx)
+        if (waiting.tries === undefined) return ctx.note?.({ kind: 'requestTimedOut', to: waiting.to })
         if (dropHead(n, waiting.to, ctx)) stabilizeWithNextSuccessor(n, waiting.tries + 1, ctx)
         return
       case 'update':
@@ -328,12 +191,8 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
       case 'checkPredecessor':
         return dropPredecessor(n, waiting.to, ctx)
       default:
-        explainNoReply(waiting, ctx)
+        ctx.note?.({ kind: 'requestTimedOut', to: waiting.to })
     }
-  }
-
-  function explainNoReply({ to }: PendingChordRequest, ctx: ChordContext): void {
-    ctx.explain?.({ says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(to)}` })
   }
 
   /**
@@ -346,7 +205,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   function stabilizeWithNextSuccessor(n: ChordState, tries: number, ctx: ChordContext): void {
     const successor = n.successor as DhtId
     if (variant === 'paper' && length > 1) requestSuccessorList(n, successor, { for: 'reconcile', tries }, ctx)
-    else askSuccessor(n, successor, tries, ctx)
+    else requestPredecessor(n, successor, tries, ctx)
   }
 
   /** Handles the reply to `askPredecessor`. A reply that arrives after its timeout is ignored. */
@@ -357,13 +216,8 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     ctx: ChordContext,
   ): void {
     if (message.request !== undefined && endDhtRequest(n, message.request, ctx) === undefined) return
-    if (waits && from !== n.successor) {
-      ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} ignores the reply from node ${nodeInSentence(from)}, because that node is no longer its successor`,
-      })
-      return
-    }
-    adoptSuccessor(n, message.predecessor, message.successors ?? [], ctx)
+    if (waits && from !== n.successor) return ctx.note?.({ kind: 'formerSuccessorIgnored', from, about: 'predecessor' })
+    finishStabilize(n, message.predecessor, message.successors ?? [], ctx)
   }
 
   function onSuccessorListReply(
@@ -376,15 +230,12 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     if (waiting === undefined) return
     copyList(n, from, message.successors, ctx)
     if (waiting.for === 'reconcile' && waiting.tries !== undefined && n.successor !== null) {
-      askSuccessor(n, n.successor, waiting.tries, ctx)
+      requestPredecessor(n, n.successor, waiting.tries, ctx)
     }
   }
 
-  function skipProcedure(procedure: string, ctx: ChordContext): void {
-    ctx.announce?.({
-      says: say`Node ${nodeInSentence(ctx.self)} skips ${procedure}(), because it has no other node to check`,
-      ...routine,
-    })
+  function skipProcedure(procedure: ChordMaintenanceProcedure, ctx: ChordContext): void {
+    ctx.note?.({ kind: 'procedureSkipped', procedure, reason: 'noOtherNode', isPeriodic })
   }
 
   return {

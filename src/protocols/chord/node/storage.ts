@@ -1,10 +1,10 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
-import { type ChordKeyValueStore, type ChordState, formatKeysForLabel, formatKeysForSentence } from '../messages.ts'
+import type { ChordContext } from '../facts.ts'
+import type { ChordKeyValueStore, ChordState } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import { isKeyValueStoreEmpty, storeChordKeys, successorListOf } from '../state.ts'
-import { beginChordRequest, type ChordContext } from './requests.ts'
+import { beginChordRequest } from './requests.ts'
 
 /**
  * Transfers to a new predecessor the keys that it now owns (slide 9). With replication, this node keeps them as
@@ -24,11 +24,7 @@ export function transferKeysToPredecessor(
   }
   if (isKeyValueStoreEmpty(transferred)) return
   transferKeys(n, predecessor, transferred, settings, ctx)
-  ctx.explain?.({
-    line: 'notify.transfer',
-    value: formatKeysForLabel(transferred),
-    sends: say`transfers ${messageInSentence(formatKeysForSentence(transferred))} to the new owner, node ${nodeInSentence(predecessor)}`,
-  })
+  ctx.note?.({ kind: 'keysTransferred', keys: transferred, to: predecessor, cause: 'newOwner' })
 }
 
 /** Sends keys to their owner. With timeouts, this node keeps them until the transfer is acknowledged. */
@@ -61,11 +57,7 @@ export function forwardKeyToOwner(n: ChordState, k: DhtId, settings: ChordSettin
     return
   const keys = { [k]: n.keys[k] as string }
   transferKeys(n, predecessor, keys, settings, ctx)
-  ctx.explain?.({
-    line: 'notify.transfer',
-    value: formatKeysForLabel(keys),
-    sends: say`transfers ${messageInSentence(formatKeysForSentence(keys))} to the owner, node ${nodeInSentence(predecessor)}`,
-  })
+  ctx.note?.({ kind: 'keysTransferred', keys, to: predecessor, cause: 'put' })
 }
 
 export function receiveTransferredKeys(
@@ -76,10 +68,7 @@ export function receiveTransferredKeys(
   ctx: ChordContext,
 ): void {
   storeChordKeys(n, keys)
-  ctx.explain?.({
-    line: 'take.store',
-    says: say`Node ${nodeInSentence(ctx.self)} receives and stores ${changedValueInSentence(formatKeysForSentence(keys))}, which node ${nodeInSentence(from)} has transferred to it`,
-  })
+  ctx.note?.({ kind: 'keysReceived', keys, from })
   if (settings.replicas > 1) return replicateOwnedKeys(n, settings, ctx)
   // A new predecessor may have joined while the keys were in flight, so pass on the keys that it owns. Never send keys
   // back to their sender: a predecessor sends keys only when it is leaving.
@@ -121,24 +110,13 @@ export function replicateChordKeys(
   if (beyond !== undefined && beyond !== ctx.self && !to.includes(beyond)) {
     ctx.send(beyond, { kind: 'release', keys: names.map(Number) })
   }
-  if (to.length === 0) return
-  ctx.explain?.({
-    line: 'replicate.send',
-    value: to.join(', '),
-    sends: say`replicates ${messageInSentence(formatKeysForSentence(keys))} to ${to.length === 1 ? 'node' : 'nodes'} ${to.flatMap((id, i) => (i === 0 ? [nodeInSentence(id)] : [i === to.length - 1 ? ' and ' : ', ', nodeInSentence(id)]))}`,
-  })
+  if (to.length > 0) ctx.note?.({ kind: 'replicasSent', keys, holders: to })
 }
 
 export function storeReplicasOfKeys(n: ChordState, keys: ChordKeyValueStore, from: DhtId, ctx: ChordContext): void {
   const isNew = Object.keys(keys).some((key) => n.keys[Number(key)] !== keys[Number(key)])
   if (isNew) storeChordKeys(n, keys)
-  ctx.announce?.({
-    line: 'replicate.keep',
-    says: isNew
-      ? say`Node ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stores a replica of ${formatKeysForSentence(keys)}`)} for the owner, node ${nodeInSentence(from)}`
-      : say`Node ${nodeInSentence(ctx.self)} already has the replica of ${formatKeysForSentence(keys)} that node ${nodeInSentence(from)} sent, so nothing changes`,
-    ...(isNew ? {} : { routine: true }),
-  })
+  ctx.note?.({ kind: 'replicasReceived', keys, from, isNew })
 }
 
 /** Deletes replicas that their owner no longer needs on this node. */
@@ -149,13 +127,5 @@ export function deleteReplicasOfKeys(n: ChordState, keys: readonly DhtId[], from
       !(n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, dhtIdOfCurrentNode(ctx))),
   )
   for (const key of dropped) delete n.keys[key]
-  const label = `${dropped.length === 1 ? 'key' : 'keys'} ${dropped.slice(0, 3).join(', ')}`
-  ctx.announce?.({
-    line: 'replicate.release',
-    says:
-      dropped.length > 0
-        ? say`Node ${nodeInSentence(ctx.self)} ${changedValueInSentence(`deletes its replica of ${label}`)}, because the owner, node ${nodeInSentence(from)}, now keeps its replicas on other nodes`
-        : say`Node ${nodeInSentence(ctx.self)} receives a request from node ${nodeInSentence(from)} to delete extra replicas, but it has none`,
-    ...(dropped.length > 0 ? {} : { routine: true }),
-  })
+  ctx.note?.({ kind: 'replicasReleased', dropped, from })
 }

@@ -3,16 +3,16 @@ import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { StepStream } from '../../../../src/engine/record/stepStream.ts'
 import { inapplicableChordProperties } from '../../../../src/labs/chord/model/hiddenProperties.ts'
-import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
-import { FingerCorrectnessTracker } from '../../../../src/protocols/chord/checks/fingerTracker.ts'
-import { CircularIdSet } from '../../../../src/protocols/chord/checks/idCircle.ts'
 import {
   chordMilestones,
   JOIN_COMPLETE_MILESTONE,
   JOINED_WITH_STALE_FINGERS_MILESTONE,
   ONLY_FINGERS_STALE_MILESTONE,
   RING_STABILIZED_MILESTONE,
-} from '../../../../src/protocols/chord/narration/milestones.ts'
+} from '../../../../src/narration/chord/milestones.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
+import { FingerCorrectnessTracker } from '../../../../src/protocols/chord/checks/fingerTracker.ts'
+import { CircularIdSet } from '../../../../src/protocols/chord/checks/idCircle.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 

@@ -37,10 +37,14 @@ describe('C4 (CS162 slide 29): looking up key 42 from node 80, with fingers and 
   test('node 80 checks finger 6 first and stops, because node 20 lies between 80 and 42', () => {
     const notes = recording.step(1)?.notes.filter(({ line }) => line?.startsWith('closest.'))
     expect(notes).toMatchObject([
-      { line: 'closest.if', outcome: true, candidate: { node: 20, key: 42, isDead: false } },
-      { line: 'closest.for', fingerIndex: 6 },
+      { line: 'closest.if', outcome: true },
+      { line: 'closest.for' },
       { line: 'closest.return', value: '20' },
     ])
+    expect(recording.step(1)?.facts.at(-1)).toMatchObject({
+      kind: 'hopChosen',
+      hop: { key: 42, tested: [{ node: 20, result: 'yes' }], passedIndex: 6 },
+    })
     expect(notes?.map(({ value }) => value).join('; ')).toMatchInlineSnapshot(`"20 ∈ (80, 42); i = 6; 20"`)
   })
 
@@ -123,10 +127,17 @@ test('after a timeout, the lookup skips the finger that did not reply, and the n
   expect(step && narrateStepAsText(step, narratedChordProtocol)).toMatchInlineSnapshot(
     `"Node 80 gets no reply from node 20 within 31 ms. It tries the next closest preceding node. It sends lookup(42) to node 112."`,
   )
-  expect(step?.notes.filter(({ line }) => line === 'closest.if')).toMatchObject([
-    { candidate: { node: 20, isDead: true }, outcome: false },
-    { candidate: { node: 112, key: 42, isDead: false }, outcome: true },
-  ])
+  expect(step?.notes.filter(({ line }) => line === 'closest.if')).toMatchObject([{ outcome: false }, { outcome: true }])
+  expect(step?.facts.at(-1)).toMatchObject({
+    kind: 'hopChosen',
+    hop: {
+      key: 42,
+      tested: [
+        { node: 20, result: 'dead' },
+        { node: 112, result: 'yes' },
+      ],
+    },
+  })
   expect(step?.notes.find(({ line }) => line === 'closest.if')?.value).toMatchInlineSnapshot(`"20 is alive"`)
 })
 

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import type { Fact } from '../../../../src/engine/kernel/fact.ts'
 import type { HandlerContext, StepNote } from '../../../../src/engine/kernel/role.ts'
+import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../../../src/protocols/chord/messages.ts'
 import { chordNodeRole } from '../../../../src/protocols/chord/node/role.ts'
 import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
@@ -16,6 +18,7 @@ function isolatedNode(self: number, state: Partial<ChordState>) {
   const sent: Sent[] = []
   const notes: StepNote[] = []
   const replies: unknown[] = []
+  const note = (fact: Fact) => void notes.push(...(narratedChordProtocol.narration?.facts?.describe(fact, self) ?? []))
   let stopped = false
   const ctx: HandlerContext<ChordMessage, ChordTimer> = {
     self,
@@ -28,8 +31,8 @@ function isolatedNode(self: number, state: Partial<ChordState>) {
     stop: () => {
       stopped = true
     },
-    explain: (note) => void notes.push(note),
-    announce: (note) => void notes.push(note),
+    note,
+    noteDetail: note,
   }
   const observe = () => ({ succ: n.successor, pred: n.predecessor, keys: n.keys, sent, replies, stopped, notes })
   return {

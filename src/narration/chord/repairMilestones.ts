@@ -1,7 +1,8 @@
-import type { MilestoneRule } from '../../../engine/checker/property.ts'
-import type { DhtId } from '../../dht/identifiers.ts'
-import type { ChordConfig } from '../config.ts'
-import type { ChordCommand } from '../messages.ts'
+import type { MilestoneRule } from '../../engine/checker/property.ts'
+import type { PropertyMilestones } from '../../engine/run/protocol.ts'
+import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { ChordCommand } from '../../protocols/chord/messages.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import {
   chordMilestones,
   JOIN_COMPLETE_MILESTONE,
@@ -10,12 +11,10 @@ import {
   RING_STABILIZED_MILESTONE,
 } from './milestones.ts'
 
-// Whether lookups use finger tables. If they do, the timeline calls a ring repaired only when its fingers are correct
-// too.
-
+/** If lookups use finger tables, the timeline calls a ring repaired only when its fingers are correct too. */
 const usesFingers = (config: unknown): boolean => (config as ChordConfig).routing === 'finger'
 
-export const milestoneWhenRingIdeal: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
+const milestoneWhenRingIdeal: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
   const isJoin = cause?.kind === 'command' && (cause.input as ChordCommand).do === 'join'
   if (usesFingers(config) && !holds('FingersCorrect'))
     return isJoin ? JOINED_WITH_STALE_FINGERS_MILESTONE : ONLY_FINGERS_STALE_MILESTONE
@@ -27,11 +26,16 @@ export const milestoneWhenRingIdeal: MilestoneRule = ({ config, holds, topologyC
  * Marks the step at which a successor or predecessor becomes wrong. Without this milestone, the timeline would still
  * show "Ring repaired" for a ring that has broken again.
  */
-export const milestoneWhenRingNotIdeal: MilestoneRule = ({ event }) =>
+const milestoneWhenRingNotIdeal: MilestoneRule = ({ event }) =>
   event.kind === 'crash' ? chordMilestones.crash(event.node as DhtId) : chordMilestones.repairNeeded()
 
-export const milestoneWhenFingersCorrect: MilestoneRule = ({ config, holds }) =>
+const milestoneWhenFingersCorrect: MilestoneRule = ({ config, holds }) =>
   usesFingers(config) && holds('Ideal') ? chordMilestones.fingersRepaired() : undefined
 
-export const milestoneWhenFingersStale: MilestoneRule = ({ config, holds }) =>
+const milestoneWhenFingersStale: MilestoneRule = ({ config, holds }) =>
   usesFingers(config) && holds('Ideal') ? chordMilestones.repairNeeded() : undefined
+
+export const CHORD_PROPERTY_MILESTONES: Readonly<Record<string, PropertyMilestones>> = {
+  Ideal: { restored: milestoneWhenRingIdeal, lost: milestoneWhenRingNotIdeal },
+  FingersCorrect: { restored: milestoneWhenFingersCorrect, lost: milestoneWhenFingersStale },
+}

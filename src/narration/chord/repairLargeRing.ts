@@ -1,9 +1,9 @@
-import type { StuckWork } from '../../../engine/run/protocol.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import type { DhtId } from '../../dht/identifiers.ts'
-import { type ChordSettings, phasesOfMaintenanceRound } from '../settings.ts'
-import { nodesWithWrongPointers } from './properties.ts'
-import type { ChordRingAnalysis } from './ringSurvey.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
+import type { ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
+import { type ChordSettings, phasesOfMaintenanceRound } from '../../protocols/chord/settings.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
 type Remedy = NonNullable<StuckWork['remedy']>
 

@@ -1,5 +1,5 @@
-import { defineMilestones, type Milestone } from '../../../engine/kernel/milestone.ts'
-import { formatHopCount } from '../../dht/lookupResults.ts'
+import { defineMilestones, type Milestone } from '../../engine/kernel/milestone.ts'
+import { formatHopCount } from '../../protocols/dht/lookupResults.ts'
 
 export const chordMilestones = defineMilestones({
   createRing: (_node: number) => `Ring created`,

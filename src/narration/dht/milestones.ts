@@ -1,7 +1,13 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import type { DhtFact } from '../../protocols/dht/facts.ts'
+import type { FactMarks } from '../narrateFacts.ts'
 
 /** The milestones of the actions that Chord and the other overlays share. */
-export const dhtMilestones = defineMilestones({
+const dhtMilestones = defineMilestones({
   failNodes: (count: number) => formatCountWithSeparators(count, 'node crashes', 'nodes crash'),
 })
+
+export const dhtMarks: FactMarks<DhtFact> = {
+  crashedWithOthers: ({ count, isLast }) => (isLast ? dhtMilestones.failNodes(count) : 'routine'),
+}

@@ -1,0 +1,43 @@
+import { changedValueInSentence, messageInSentence, say } from '../../engine/kernel/role.ts'
+import type { ChordFingerFact } from '../../protocols/chord/facts.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import type { FactSentences } from '../narrateFacts.ts'
+
+const formatFingerRange = ({ first, last, firstFinger }: Record<'first' | 'last' | 'firstFinger', number>): string =>
+  first === last ? `finger ${first + firstFinger}` : `fingers ${first + firstFinger} to ${last + firstFinger}`
+
+export const chordFingerSentences: FactSentences<ChordFingerFact, DhtId> = {
+  fixFingersRefused: (_, self) => ({
+    says: say`${subject(self)} cannot build its finger table, because it has no successor yet`,
+  }),
+  fingerLookupStarted: ({ index, start, firstFinger, isContinued }, self) => ({
+    line: 'fix.ask',
+    value: `find_successor(${self} + 2^${index} = ${start})`,
+    says: say`${isContinued ? 'It' : subject(self)} looks up identifier ${start} to find finger ${index + firstFinger}`,
+  }),
+  fingerSent: ({ query, finger }, self) => ({
+    line: 'lookup.last',
+    value: `${finger}`,
+    says: say`${subject(self)} finds that ${node(finger)} is the first node at or after identifier ${query.key}`,
+    sends: say`replies to ${node(query.origin)} with ${messageInSentence(`succ = ${finger}`)}`,
+  }),
+  fingersChanged(fact, self) {
+    const { first, last, finger, before } = fact
+    const old = [...new Set(before.slice(first, last + 1))].filter((id) => id !== finger)
+    const replaced = old.length === 0 ? '' : ` instead of ${old.length === 1 ? 'node' : 'nodes'} ${old.join(' and ')}`
+    return {
+      line: 'fix.set',
+      value: `${finger}`,
+      says: say`${subject(self)} points ${changedValueInSentence(`${formatFingerRange(fact)} to node ${finger}`)}${replaced}`,
+    }
+  },
+  fingersKept: (fact, self) => ({
+    line: 'fix.set',
+    value: `${fact.finger}`,
+    says: say`${subject(self)} keeps ${node(fact.finger)} as ${formatFingerRange(fact)}`,
+  }),
+  lateFingerIgnored: ({ index, firstFinger }, self) => ({
+    says: say`${subject(self)} ignores the late reply for finger ${index + firstFinger}, because it has started to rebuild its finger table`,
+  }),
+}

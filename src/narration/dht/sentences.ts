@@ -1,0 +1,35 @@
+import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { DhtFact } from '../../protocols/dht/facts.ts'
+import type { FactSentences } from '../narrateFacts.ts'
+
+/** Returns "Node 4", for the start of a sentence. */
+export const dhtNodeAsSubject = (id: Address): Sentence => say`Node ${nodeInSentence(id)}`
+
+/** Returns "node 4". */
+export const dhtNodeWithNoun = (id: Address): Sentence => say`node ${nodeInSentence(id)}`
+
+/** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". */
+export const dhtNodeListWithNoun = (ids: readonly Address[]): Sentence =>
+  ids.flatMap((id, i) => [
+    i > 0 ? (i + 1 < ids.length ? ', ' : ' and ') : ids.length === 1 ? 'node ' : 'nodes ',
+    nodeInSentence(id),
+  ])
+
+export const describeMissingDhtReply = (self: Address, from: Address): Sentence =>
+  say`${dhtNodeAsSubject(self)} gets no reply from ${dhtNodeWithNoun(from)}`
+
+export const describeIgnoredDhtReply = (self: Address, from: Address, reason: string): Sentence =>
+  say`${dhtNodeAsSubject(self)} ignores the reply from ${dhtNodeWithNoun(from)}, because ${reason}`
+
+export const dhtSentences = {
+  duplicateDiscarded: ({ from }, self) => ({
+    says: say`${dhtNodeAsSubject(self)} discards the duplicate, because it has already received this message from ${dhtNodeWithNoun(from)}`,
+  }),
+  // The sentence of the last crash describes all of the crashes together.
+  crashedWithOthers: ({ count, liveBefore, isLast }) =>
+    isLast
+      ? {
+          says: say`${count.toLocaleString('en')} of the ${liveBefore.toLocaleString('en')} nodes crash at the same time`,
+        }
+      : [],
+} satisfies FactSentences<DhtFact>
