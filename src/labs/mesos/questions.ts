@@ -1,7 +1,7 @@
 import { nodeInSentence, say, sentenceToText } from '../../engine/kernel/role.ts'
 import { narrateStepDecision } from '../../engine/record/narrate.ts'
 import { createQuizChoiceForNode, messagesSentByStep, type QuestionGenerator } from '../../features/predict/question.ts'
-import { masterAsSentenceSubject } from '../../protocols/mesos/masterSubject.ts'
+import { masterAsSentenceSubject } from '../../narration/mesos/phrases.ts'
 import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { addResources, formatResources, isLargeEnoughToOffer } from '../../protocols/mesos/resources.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'

@@ -1,4 +1,45 @@
-import { mesosProtocol } from '../../protocols/mesos/protocol.ts'
-import { withNarration } from '../narrateFacts.ts'
+import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { MesosFact } from '../../protocols/mesos/facts.ts'
+import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
+import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
+import { MAX_UNANSWERED_HEARTBEATS } from '../../protocols/mesos/master/frameworks.ts'
+import { isMesosMaintenance, mesosProtocol } from '../../protocols/mesos/protocol.ts'
+import type { MesosNodeState } from '../../protocols/mesos/state.ts'
+import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { mesosAgentSentences } from './agentSentences.ts'
+import { mesosAllocationSentences } from './allocationSentences.ts'
+import { mesosFrameworkSentences } from './frameworkSentences.ts'
+import { describeLeadingMasterCrash, mesosMembershipSentences } from './membershipSentences.ts'
+import { mesosMarks } from './milestones.ts'
+import { masterAsSentenceSubject } from './phrases.ts'
+import { findStuckMesosWork } from './stuck.ts'
 
-export const narratedMesosProtocol = withNarration(mesosProtocol, {})
+export const narratedMesosProtocol = withNarration(mesosProtocol, {
+  facts: narrateFacts<MesosFact>(
+    { ...mesosAllocationSentences, ...mesosMembershipSentences, ...mesosAgentSentences, ...mesosFrameworkSentences },
+    mesosMarks,
+  ),
+  stuck: findStuckMesosWork,
+  lessonStartsAt: 'offer',
+  explainCrash: (node, world) => describeMesosCrash(String(node), world),
+  // The loss of these messages is not worth showing, because they are sent again anyway. For example, a new master
+  // repeats its announcement until every node has registered.
+  isLossRoutine: (message) => message.kind === 'newMaster' || isMesosMaintenance(message),
+})
+
+/** Returns a sentence that says which node crashes, which node will detect the crash, and when. */
+function describeMesosCrash(name: string, world: World<MesosNodeState>): Sentence {
+  const crashes = say`${nodeInSentence(name)} crashes`
+  const leader = mesosLeaderOf(world)
+  const seconds = (missing: number) => ((missing + 1) * leadingMasterState(world).report_us) / 1e6
+  switch (world.state(name)?.role) {
+    case 'agent':
+      return say`Agent ${crashes}. ${masterAsSentenceSubject(leader)} will mark it dead after ${MAX_MISSED_AGENT_REPORTS} missed reports, within ${seconds(MAX_MISSED_AGENT_REPORTS)} s`
+    case 'framework':
+      return say`The scheduler of framework ${crashes}. ${masterAsSentenceSubject(leader)} will notice after ${MAX_UNANSWERED_HEARTBEATS} unanswered heartbeats, within ${seconds(MAX_UNANSWERED_HEARTBEATS)} s`
+    default:
+      if (name !== leader) return say`Standby ${crashes}. The leader is not affected`
+      return describeLeadingMasterCrash(name, hasStandbyMaster(world))
+  }
+}

@@ -33,6 +33,8 @@ export const layerFactNarration: FactNarration = {
   mark(wrapped, self) {
     const { part, narration, fact, node } = unwrap(wrapped, self)
     const mark = narration?.mark(fact, node)
+    // The timeline has no space for the milestones of all systems.
+    if (part.name === 'mesos' && mark?.milestone && mark.milestone.kind !== 'markDead') return undefined
     // Chord's milestones would crowd the timeline of the whole stack.
     return part.name === 'chord' && mark?.milestone ? undefined : mark
   },

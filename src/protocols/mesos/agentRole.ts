@@ -1,16 +1,6 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
-import {
-  formatMesosTask,
-  formatNumberOfTasks,
-  formatShortList,
-  formatTaskWithJob,
-  type MesosContext,
-  type MesosMessage,
-  type MesosRole,
-  type TaskStatusUpdate,
-} from './messages.ts'
-import { mesosMilestones } from './milestones.ts'
-import { copyResources, formatResources } from './resources.ts'
+import type { MesosContext, MesosRole } from './facts.ts'
+import type { MesosMessage, TaskStatusUpdate } from './messages.ts'
+import { copyResources } from './resources.ts'
 import {
   type AgentState,
   type AgentTask,
@@ -18,8 +8,8 @@ import {
   MAX_AGENT_SESSIONS,
   MAX_MESOS_SEND_ATTEMPTS,
   type MesosTaskAttempt,
-  type TaskLaunch,
   type TerminalTaskState,
+  toTaskLaunch,
 } from './state.ts'
 
 /**
@@ -38,13 +28,7 @@ export const mesosAgentRole: MesosRole<AgentState> = {
 
   onMessage(a, message, from, ctx) {
     if (message.kind === 'newMaster') return followNewLeader(a, String(from), message.epoch, ctx)
-    if (from !== a.master) {
-      ctx.announce?.({
-        says: say`Agent ${nodeInSentence(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeInSentence(a.master)}`,
-        routine: true,
-      })
-      return
-    }
+    if (from !== a.master) return ctx.note?.({ kind: 'otherMasterIgnored', role: 'agent', leader: a.master })
     switch (message.kind) {
       case 'agentRegistered':
         return onRegistered(a, message.session, ctx)
@@ -77,7 +61,7 @@ export const mesosAgentRole: MesosRole<AgentState> = {
 }
 
 /** Starts a new session: drops all tasks and executors, then registers with the master. */
-function beginSession(a: AgentState, ctx: MesosContext, isRoutine = true): void {
+function beginSession(a: AgentState, ctx: MesosContext, wasDropped = false): void {
   for (const task of a.tasks) {
     if (task.timer !== null) ctx.cancelTimer(task.timer)
     ctx.reply(task.operation, { state: 'lost' })
@@ -89,10 +73,10 @@ function beginSession(a: AgentState, ctx: MesosContext, isRoutine = true): void 
   a.tasks = []
   a.updates = []
   a.started = {}
-  register(a, ctx, isRoutine)
+  register(a, ctx, wasDropped)
 }
 
-function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
+function register(a: AgentState, ctx: MesosContext, wasDropped = false): void {
   a.tries++
   if (a.tries < MAX_MESOS_SEND_ATTEMPTS) scheduleReport(a, ctx)
   ctx.send(a.master, {
@@ -100,16 +84,10 @@ function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
     session: a.session,
     total: { ...a.total },
     rack: a.rack,
-    tasks: a.tasks.map((task) => launchOf(task, String(ctx.self))),
+    tasks: a.tasks.map((task) => toTaskLaunch(task, String(ctx.self))),
     executors: Object.fromEntries(Object.entries(a.executors).map(([name, info]) => [name, { ...info }])),
   })
-  ctx.announce?.({
-    line: 'register.send',
-    value: formatResources(a.total),
-    says: say`Agent ${nodeInSentence(ctx.self)} has ${formatResources(a.total)} and is running ${formatNumberOfTasks(a.tasks)}`,
-    sends: say`registers with the master`,
-    ...(isRoutine ? { routine: true as const } : {}),
-  })
+  ctx.note?.({ kind: 'agentRegistering', total: { ...a.total }, taskCount: a.tasks.length, wasDropped })
 }
 
 /** Registers with a new or restarted leader, which learns the running tasks from the agents. */
@@ -127,10 +105,7 @@ function onRegistered(a: AgentState, session: number, ctx: MesosContext): void {
     a.registered = true
     scheduleReport(a, ctx)
   }
-  ctx.announce?.({
-    says: say`Agent ${nodeInSentence(ctx.self)} receives the master’s confirmation that it is registered`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'registrationConfirmed', role: 'agent' })
 }
 
 function scheduleReport(a: AgentState, ctx: MesosContext): void {
@@ -149,13 +124,7 @@ function sendReport(a: AgentState, ctx: MesosContext): void {
     tasks: a.tasks.map(attemptOf),
     updates: a.updates.map(({ state, ...update }) => ({ ...attemptOf(update), state })),
   })
-  ctx.announce?.({
-    line: 'report.send',
-    value: formatNumberOfTasks(a.tasks),
-    says: say`Agent ${nodeInSentence(ctx.self)} is running ${formatNumberOfTasks(a.tasks)}`,
-    sends: say`sends its periodic report to the master`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'reportSent', taskCount: a.tasks.length })
 }
 
 /**
@@ -168,13 +137,9 @@ function runTask(
   ctx: MesosContext,
 ): void {
   const { framework, task, job, attempt, duration_us } = launch
-  if (session !== a.session || (a.started[framework]?.[task] ?? 0) >= attempt) {
-    ctx.explain?.({
-      says: say`Agent ${nodeInSentence(ctx.self)} ignores a duplicate or outdated request to run ${nodeInSentence(framework)}’s ${messageInSentence(task)}`,
-    })
-    return
-  }
-  const isFirst = a.executors[framework] === undefined
+  if (session !== a.session || (a.started[framework]?.[task] ?? 0) >= attempt)
+    return ctx.note?.({ kind: 'oldLaunchIgnored', launch })
+  const isNewExecutor = a.executors[framework] === undefined
   a.executors[framework] = { ...info }
   a.started[framework] ??= {}
   a.started[framework][task] = attempt
@@ -193,15 +158,7 @@ function runTask(
       : ctx.setTimer({ kind: 'taskEnds', framework, task, attempt }, duration_us, 'background')
   a.tasks.push({ framework, task, job, attempt, ...copyResources(launch), duration_us, operation, timer })
   sendStatusUpdate(a, { framework, task, attempt, state: 'running' }, ctx)
-  ctx.explain?.({ line: 'run.executor', value: 'no executor', outcome: isFirst })
-  ctx.explain?.({
-    line: 'run.start',
-    value: `${framework}, ${task}`,
-    says: isFirst
-      ? say`Agent ${nodeInSentence(ctx.self)} starts an executor for ${nodeInSentence(framework)}, which ${changedValueInSentence(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)}`
-      : say`Agent ${nodeInSentence(ctx.self)} ${changedValueInSentence(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)} in ${nodeInSentence(framework)}’s existing executor`,
-    sends: say`sends a status update to the master`,
-  })
+  ctx.note?.({ kind: 'taskStarted', launch, isNewExecutor })
 }
 
 /**
@@ -209,15 +166,8 @@ function runTask(
  * status update.
  */
 function finishTask(a: AgentState, task: AgentTask, ctx: MesosContext): void {
-  const name = `${task.framework}’s ${formatTaskWithJob(task)}`
   endTask(a, task, 'finished', ctx)
-  ctx.announce?.({
-    line: 'ends.send',
-    value: `${task.task} finished`,
-    says: say`Agent ${nodeInSentence(ctx.self)} ${changedValueInSentence(`finishes ${name}`)}, which used ${formatResources(task)}`,
-    sends: say`sends a status update to the master`,
-    milestone: mesosMilestones.finishTask(task.framework, task.task),
-  })
+  ctx.note?.({ kind: 'taskFinished', launch: toTaskLaunch(task, String(ctx.self)) })
 }
 
 function endTask(a: AgentState, task: AgentTask, state: TerminalTaskState, ctx: MesosContext): void {
@@ -235,11 +185,7 @@ function sendStatusUpdate(a: AgentState, update: TaskStatusUpdate, ctx: MesosCon
 
 function onAcknowledged(a: AgentState, update: TaskStatusUpdate, session: number, ctx: MesosContext): void {
   if (session === a.session) a.updates = a.updates.filter((candidate) => !isSameAttempt(candidate, update))
-  ctx.announce?.({
-    line: 'report.send',
-    says: say`Agent ${nodeInSentence(ctx.self)} learns that ${nodeInSentence(update.framework)} received the status update for ${formatMesosTask(update.task)} (${update.state}), so the agent need not resend it`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'statusAcknowledged', update })
 }
 
 /** Stops the executor of a removed framework and kills its tasks. */
@@ -247,12 +193,7 @@ function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext):
   const tasks = a.tasks.filter((task) => task.framework === framework)
   delete a.executors[framework]
   for (const task of tasks) endTask(a, task, 'killed', ctx)
-  ctx.announce?.({
-    line: 'shutdown.kill',
-    value: formatShortList(tasks.map(({ task }) => task)),
-    says: say`Agent ${nodeInSentence(ctx.self)} stops ${nodeInSentence(framework)}’s executor and ${changedValueInSentence(`kills ${formatNumberOfTasks(tasks)}`)}`,
-    ...(tasks.length === 0 ? { routine: true as const } : { sends: say`sends status updates to the master` }),
-  })
+  ctx.note?.({ kind: 'executorStopped', framework, killed: tasks.map(({ task }) => task) })
 }
 
 /**
@@ -264,28 +205,14 @@ function shutdown(
   { session, stop }: Extract<MesosMessage, { kind: 'shutdownAgent' }>,
   ctx: MesosContext,
 ): void {
-  if (session !== a.session) {
-    ctx.announce?.({
-      says: say`Agent ${nodeInSentence(ctx.self)} ignores an outdated shutdown message, because it has registered again since then`,
-      routine: true,
-    })
-    return
-  }
-  ctx.explain?.({
-    line: 'shutdown.kill',
-    says: say`Agent ${nodeInSentence(ctx.self)} was removed from the cluster by the master, so it ${changedValueInSentence(`kills ${formatNumberOfTasks(a.tasks)}`)}`,
-  })
-  if (!stop && a.session < MAX_AGENT_SESSIONS) return beginSession(a, ctx, false)
+  if (session !== a.session) return ctx.note?.({ kind: 'oldShutdownIgnored' })
+  ctx.note?.({ kind: 'agentShutDown', taskCount: a.tasks.length })
+  if (!stop && a.session < MAX_AGENT_SESSIONS) return beginSession(a, ctx, true)
   for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })
   a.tasks = []
   a.executors = {}
   a.updates = []
   ctx.stop()
-}
-
-function launchOf(running: AgentTask, agent: string): TaskLaunch {
-  const { framework, task, job, attempt, duration_us } = running
-  return { framework, task, job, attempt, agent, ...copyResources(running), duration_us }
 }
 
 const attemptOf = ({ framework, task, attempt }: MesosTaskAttempt): MesosTaskAttempt => ({ framework, task, attempt })

@@ -1,4 +1,3 @@
-import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { RoleQuota } from './allocator/quota.ts'
@@ -157,9 +156,6 @@ export type MesosTimer =
   /** A framework's decision time for an offer has elapsed. */
   | { readonly kind: 'thought'; readonly offer: number }
 
-export type MesosContext = HandlerContext<MesosMessage, MesosTimer>
-export type MesosRole<S> = Role<S, MesosMessage, MesosTimer, MesosCommand>
-
 export type MesosCommand =
   /** Starts the node. If `agent` or `framework` is given, the node is created from that description. */
   | {
@@ -235,27 +231,6 @@ export function formatMesosMessage(message: MesosMessage): string {
   }
 }
 
-/** Formats launches briefly enough to fit beside a line of pseudocode: "task 1 on S1, task 2 on S2", or "7 tasks". */
-export function formatTaskLaunches(launches: readonly { readonly task: string; readonly agent: string }[]): string {
-  return launches.length > 2
-    ? `${launches.length} tasks`
-    : launches.map(({ task, agent }) => `${task} on ${agent}`).join(', ')
-}
-
-/** Formats a task with its job: "task 3 (job 1)". */
-export function formatTaskWithJob({ task, job }: { readonly task: string; readonly job: string | null }): string {
-  return job === null ? task : `${task} (${job})`
-}
-
-/**
- * Formats a task name for use in a sentence, adding a noun or an article if needed: "task 1", "the large task", "task
- * m0".
- */
-export function formatMesosTask(name: string): string {
-  if (/^task\b|^\p{L}+ \d/iu.test(name)) return name
-  return /\btask\b/i.test(name) ? `the ${name}` : `task ${name}`
-}
-
 /** Lists the agents of an offer, up to three: "S1, S2, S3 and 2 more". */
 export function formatAgentList(parts: readonly AgentResources[]): string {
   return formatShortList(parts.map(({ agent }) => agent))
@@ -266,6 +241,3 @@ export function formatShortList(names: readonly string[]): string {
   const more = names.length - 3
   return more > 0 ? `${names.slice(0, 3).join(', ')} and ${more} more` : names.join(', ')
 }
-
-export const formatNumberOfTasks = ({ length }: readonly unknown[]): string =>
-  length === 1 ? '1 task' : `${length === 0 ? 'no' : length} tasks`

@@ -1,5 +1,4 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
@@ -8,24 +7,15 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import { formatCount } from '../../engine/text/plural.ts'
 import { mesosAgentRole } from './agentRole.ts'
 import { ALLOCATION_MODULES } from './allocator/modules.ts'
+import type { MesosFact, MesosRole } from './facts.ts'
 import { mesosFieldLabels } from './fieldLabels.ts'
 import { createFrameworkRole } from './framework/role.ts'
 import { createMesosMonitors } from './invariants/monitors.ts'
 import { mesosProperties } from './invariants/properties.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from './leader.ts'
 import { mesosListing } from './listing.ts'
-import { MAX_MISSED_AGENT_REPORTS } from './master/agents.ts'
-import { MAX_UNANSWERED_HEARTBEATS } from './master/frameworks.ts'
-import { ZOOKEEPER_SESSION_TIMEOUT_us } from './master/leadership.ts'
 import { createMesosMasterRole } from './master/role.ts'
-import { masterAsSentenceSubject } from './masterSubject.ts'
-import {
-  formatMesosMessage,
-  type MesosCommand,
-  type MesosMessage,
-  type MesosRole,
-  type MesosTimer,
-} from './messages.ts'
+import { formatMesosMessage, type MesosCommand, type MesosMessage, type MesosTimer } from './messages.ts'
 import { mesosModelCheckSpec } from './modelCheckSpec.ts'
 import { mesosMutationFlagsOf } from './mutations.ts'
 import { checkMesosPreconditions, type MesosFrameworkAction } from './preconditions.ts'
@@ -46,7 +36,6 @@ import {
   toRoleQuota,
 } from './scenario/specs.ts'
 import type { MesosNodeState } from './state.ts'
-import { findStuckMesosWork } from './stuck.ts'
 
 const POLICIES = {
   greedy: 'scheduling greedily',
@@ -113,7 +102,7 @@ export const mesosProtocol: MesosProtocol = {
       spawn,
       // Real Mesos connections time out, so delays are capped. An unbounded delay would make the run endless.
       transit: (_, network) => Math.min(network.delay(), MAX_DELAY_us),
-      isBackground: isMaintenance,
+      isBackground: isMesosMaintenance,
     }
   },
   initialNodes: createMesosNodes,
@@ -129,20 +118,13 @@ export const mesosProtocol: MesosProtocol = {
       createMesosNodes(scenario).map(([address]) => createCommandInstruction(String(address), { do: 'start' })),
     checkPreconditions: checkMesosPreconditions,
   },
-  progress: { hasUnfinishedWork: mesosHasPendingWork, stuck: findStuckMesosWork },
+  progress: { hasUnfinishedWork: mesosHasPendingWork },
   checking: { monitors: createMesosMonitors, modelCheckSpec: mesosModelCheckSpec },
-  narration: {
-    lessonStartsAt: 'offer',
-    explainCrash: (node, world) => describeMesosCrash(String(node), world),
-    // The loss of these messages is not worth showing, because they are sent again anyway. For example, a new master
-    // repeats its announcement until every node has registered.
-    isLossRoutine: (message) => message.kind === 'newMaster' || isMaintenance(message),
-  },
   display: { fieldLabels: mesosFieldLabels, parameters: describeMesosParameters },
   tableFields: ['tasks', 'started'],
 }
 
-function isMaintenance(message: MesosMessage): boolean {
+export function isMesosMaintenance(message: MesosMessage): boolean {
   return MAINTENANCE_KINDS.has(message.kind) || ('again' in message && message.again)
 }
 
@@ -176,10 +158,10 @@ function instructions(action: MesosAction, world: World<MesosNodeState>, config:
       return toLeader({ do: 'setQuota', role: action.role, quota: toRoleQuota(action) })
     case 'allocate':
       return toLeader({ do: 'allocate' })
-    case 'failMaster':
-      return [
-        { do: 'crash', node: mesosLeaderOf(world), note: { says: describeMesosCrash(mesosLeaderOf(world), world) } },
-      ]
+    case 'failMaster': {
+      const fact: MesosFact = { kind: 'leaderCrashed', hasStandby: hasStandbyMaster(world) }
+      return [{ do: 'crash', node: mesosLeaderOf(world), fact }]
+    }
     case 'finish':
       return finishTask(action.framework, action.task, world)
     default:
@@ -230,24 +212,6 @@ function frameworkInstructions(action: MesosFrameworkAction, world: World<MesosN
       return toFramework({ do: 'decline', agents: action.agents ?? null, refuse_us })
     default:
       return toFramework({ do: action.do })
-  }
-}
-
-/** Returns a sentence that says which node crashes, which node will detect the crash, and when. */
-function describeMesosCrash(name: string, world: World<MesosNodeState>): Sentence {
-  const crashes = say`${nodeInSentence(name)} crashes`
-  const leader = mesosLeaderOf(world)
-  const seconds = (missing: number) => ((missing + 1) * leadingMasterState(world).report_us) / 1e6
-  switch (world.state(name)?.role) {
-    case 'agent':
-      return say`Agent ${crashes}. ${masterAsSentenceSubject(leader)} will mark it dead after ${MAX_MISSED_AGENT_REPORTS} missed reports, within ${seconds(MAX_MISSED_AGENT_REPORTS)} s`
-    case 'framework':
-      return say`The scheduler of framework ${crashes}. ${masterAsSentenceSubject(leader)} will notice after ${MAX_UNANSWERED_HEARTBEATS} unanswered heartbeats, within ${seconds(MAX_UNANSWERED_HEARTBEATS)} s`
-    default:
-      if (name !== leader) return say`Standby ${crashes}. The leader is not affected`
-      return hasStandbyMaster(world)
-        ? say`${masterAsSentenceSubject(name)} crashes. Running tasks continue, and a standby master will take over after ${ZOOKEEPER_SESSION_TIMEOUT_us / 1e6} s`
-        : say`${masterAsSentenceSubject(name)} crashes. Running tasks continue, but no offers are made until it recovers`
   }
 }
 

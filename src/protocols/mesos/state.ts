@@ -3,7 +3,7 @@ import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { AllocationCandidate, FrameworkShare } from './allocator/modules.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import type { SkippedFramework } from './allocator/round.ts'
-import type { AgentResources, Resources } from './resources.ts'
+import { type AgentResources, copyResources, type Resources } from './resources.ts'
 import type { AllocatorName } from './scenario/config.ts'
 import type { SchedulerDecisionTime, SchedulerState } from './schedulers/state.ts'
 
@@ -172,6 +172,12 @@ export interface TaskLaunch extends MesosTaskAttempt, Resources {
   /** The job that the task belongs to. */
   readonly job: string | null
   readonly duration_us: Microseconds | null
+}
+
+/** Returns a new launch request with only the `TaskLaunch` fields of a task. */
+export function toTaskLaunch(source: Omit<TaskLaunch, 'agent'>, agent: string): TaskLaunch {
+  const { framework, task, job, attempt, duration_us } = source
+  return { framework, task, job, attempt, agent, ...copyResources(source), duration_us }
 }
 
 /** A framework's reply to one or more offers. */

@@ -1,12 +1,10 @@
-import { type Sentence, say } from '../../engine/kernel/role.ts'
+import type { Fact } from '../../engine/kernel/fact.ts'
+import { say } from '../../engine/kernel/role.ts'
 import { MAPREDUCE_MASTER } from '../mapreduce/state.ts'
 import type { MesosMessage } from '../mesos/messages.ts'
-import type { mesosMilestones } from '../mesos/milestones.ts'
 import type { MesosNodeState } from '../mesos/state.ts'
 import { HADOOP_FRAMEWORK_NAME, MAPREDUCE_SUBPROTOCOL } from './addresses.ts'
-import { type AnyRole, contextWithoutMilestones, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
-
-const KEPT_MILESTONES: readonly (keyof typeof mesosMilestones)[] = ['markDead']
+import { type AnyRole, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
 
 /**
  * Creates the Mesos handlers for the lab that combines all systems. They notify the jobtracker when one of Hadoop's
@@ -18,9 +16,8 @@ export function createMesosLayerRole(lab: AnyRole): AnyRole {
     const count = () =>
       state.role === 'agent' ? state.tasks.length : state.role === 'framework' ? state.queue.length : 0
     const before = count()
-    const layerContext = contextWithoutMilestones(ctx, KEPT_MILESTONES)
-    if (message?.kind === 'revive') withBriefRevive(layerContext, runOriginal)
-    else runOriginal(layerContext)
+    if (message?.kind === 'revive') runRevive(ctx, runOriginal)
+    else runOriginal(ctx)
     // A duplicate or outdated message adds no task, so there is nothing to report.
     if (count() <= before) return
     if (message?.kind === 'runTask' && message.launch.framework === HADOOP_FRAMEWORK_NAME)
@@ -40,22 +37,11 @@ export function createMesosLayerRole(lab: AnyRole): AnyRole {
   })
 }
 
-/**
- * Runs the handler, but omits the sentence "Offers to Hadoop resume" if another sentence follows in the same step. The
- * narration has only two lines of space.
- */
-function withBriefRevive(ctx: LayerHandlerContext, run: (ctx: LayerHandlerContext) => void): void {
-  const { explain } = ctx
-  if (explain === undefined) return run(ctx)
-  let pending: Sentence | undefined
-  run({
-    ...ctx,
-    explain(note) {
-      const { says, ...rest } = note
-      const isRevive = note.line === 'revive.note'
-      if (says !== undefined) pending = isRevive ? says : undefined
-      explain(isRevive ? rest : note)
-    },
-  })
-  if (pending !== undefined) explain({ says: pending })
+/** Runs the master's handler for a revive message, and adds to its fact whether an offer follows in the same step. */
+function runRevive(ctx: LayerHandlerContext, run: (ctx: LayerHandlerContext) => void): void {
+  if (ctx.note === undefined) return run(ctx)
+  const facts: Fact[] = []
+  run({ ...ctx, note: (fact) => facts.push(fact) })
+  const isOfferMade = facts.length > 1
+  for (const fact of facts) ctx.note(fact.kind === 'offersRevived' ? Object.assign(fact, { isOfferMade }) : fact)
 }

@@ -1,13 +1,12 @@
 import {
   type AgentResources,
-  addResources,
-  copyResources,
   isLargeEnoughToOffer,
   NO_RESOURCES,
   RESOURCE_KINDS,
   type Resources,
   resourceAmount,
   subtractResources,
+  sumResources,
 } from '../resources.ts'
 import type { FrameworkShare } from './modules.ts'
 import {
@@ -57,121 +56,110 @@ export interface AllocationRoundInput {
   readonly skipReason: (framework: string, part: AgentResources) => 'suppressed' | 'filtered' | undefined
 }
 
+/** A round in progress. `free` shrinks with every grant. */
+interface Round extends AllocationRoundInput {
+  free: Resources
+  readonly hasQuotas: boolean
+  readonly grants: Map<string, ResourcesGrantedInRound>
+}
+
 /**
- * Runs one allocation round as Mesos does (`__generateOffers`). The highest-ranked framework gets all free resources of
- * the first agent. Then the ranking is updated, and the next agent follows.
+ * Runs one allocation round as Mesos does (`__generateOffers`), one agent at a time.
  *
  * With quotas, there are two passes. The first serves the roles that have less than their guarantee. The second serves
  * all roles up to their limits, but leaves enough free for the remaining guarantees.
  */
-export function runAllocationRound(round: AllocationRoundInput): ResourcesGrantedInRound[] {
-  const grants = new Map<string, ResourcesGrantedInRound>()
-  const left = round.agents.map((part) => ({ ...part }))
-  const state = { free: round.free }
-  if (Object.keys(round.quotas).length > 0) allocateGuarantees(round, left, state, grants)
-  for (const part of left) allocateInOrder(round, part, state, grants)
-  return [...grants.values()]
-}
-
-type MutableAgentResources = { -readonly [K in keyof Resources]: Resources[K] } & { readonly agent: string }
-
-function allocateGuarantees(
-  round: AllocationRoundInput,
-  left: readonly MutableAgentResources[],
-  state: { free: Resources },
-  grants: Map<string, ResourcesGrantedInRound>,
-): void {
-  const { sorter, quotas } = round
-  for (const part of left) {
-    // The order is computed once, before this agent's resources are allocated.
-    for (const [role, members] of sorter.orderByRole()) {
-      const quota = quotaOfRole(quotas, role.name)
-      for (const framework of members) {
-        const missing = resourcesMissingForGuarantee(quota, role.allocated)
-        if (!RESOURCE_KINDS.some((kind) => missing[kind] > 0) || !isLargeEnoughToOffer(part)) break
-        // For a resource with a guarantee, the role gets the amount that it still lacks, plus any amount that no
-        // guarantee reserves. For other resources, it gets all that the agent has free. The role's limit caps both.
-        const spare = subtractResources(state.free, totalUnmetGuarantees(round))
-        const beyond = computeForEachResourceKind((kind) => {
-          const wanted = quota.guarantee[kind] === undefined ? resourceAmount(part, kind) : missing[kind]
-          return wanted + Math.max(0, resourceAmount(spare, kind))
-        })
-        const amount = minResources(part, beyond, resourcesLeftUnderQuotaLimit(quota, role.allocated))
-        if (round.skipReason(framework, { agent: part.agent, ...amount }) !== undefined) continue
-        grantResources(round, framework, part, amount, state, grants)
-      }
-    }
-  }
+export function runAllocationRound(input: AllocationRoundInput): ResourcesGrantedInRound[] {
+  const round: Round = { ...input, hasQuotas: Object.keys(input.quotas).length > 0, grants: new Map() }
+  const agents = input.agents.map((agent) => ({ ...agent }))
+  if (round.hasQuotas) for (const agent of agents) allocateGuarantees(round, agent)
+  for (const agent of agents) if (isLargeEnoughToOffer(agent)) allocateToLowestShare(round, agent)
+  return [...round.grants.values()]
 }
 
 /**
- * Allocates an agent's free resources to the highest-ranked eligible framework. If a quota reduces the offer, the next
- * framework gets the rest.
+ * Dominant Resource Fairness. The comments here and in `grant` quote Algorithm 1 of Ghodsi et al., NSDI 2011. The
+ * master does not know the demand of a framework's next task, so it takes all that the agent can offer as that demand.
  */
-function allocateInOrder(
-  round: AllocationRoundInput,
-  part: MutableAgentResources,
-  state: { free: Resources },
-  grants: Map<string, ResourcesGrantedInRound>,
-): void {
-  if (!isLargeEnoughToOffer(part)) return
-  const { sorter, quotas } = round
-  const hasQuotas = Object.keys(quotas).length > 0
-  // Granting resources changes the order, so the loop needs a copy of it. Without quotas, no copy is needed, because
-  // the first grant takes everything and ends the loop.
-  for (const framework of hasQuotas ? [...sorter.order()] : sorter.order()) {
-    let amount: Resources = part
-    if (hasQuotas) {
-      const role = sorter.topLevelRoleOf(framework)
-      const spare = computeForEachResourceKind((kind) =>
-        Math.max(0, resourceAmount(state.free, kind) - resourceAmount(totalUnmetGuarantees(round), kind)),
-      )
-      amount = minResources(part, spare, resourcesLeftUnderQuotaLimit(quotaOfRole(quotas, role.name), role.allocated))
-    }
-    // Filters are checked against the amount that would be offered, which a quota may have reduced.
-    if (round.skipReason(framework, { agent: part.agent, ...amount }) !== undefined) continue
-    grantResources(round, framework, part, amount, state, grants)
-    if (!isLargeEnoughToOffer(part)) return
+function allocateToLowestShare(round: Round, agent: AgentResources): void {
+  // pick user i with lowest dominant share sᵢ
+  for (const framework of frameworksByShare(round)) {
+    const demand = largestOfferFor(round, framework, agent) // Dᵢ ← demand of user i's next task
+    if (mayOffer(round, framework, demand)) grant(round, framework, demand, agent) // if C + Dᵢ ≤ R
+    if (!isLargeEnoughToOffer(agent)) return // the agent is full
   }
 }
 
-/** Returns the resources that must stay free for unmet guarantees, including those of roles that have no framework. */
-function totalUnmetGuarantees({ sorter, quotas }: AllocationRoundInput): Resources {
+function grant(round: Round, framework: string, demand: AgentResources, agent: AgentResources): void {
+  recordGrant(round, framework, demand)
+  round.free = subtractResources(round.free, demand) // C = C + Dᵢ, where `free` is R − C
+  Object.assign(agent, subtractResources(agent, demand))
+  round.sorter.charge(framework, demand) // Uᵢ = Uᵢ + Dᵢ, and sᵢ = maxⱼ {uᵢⱼ / rⱼ}
+}
+
+/**
+ * A grant changes the order, so the caller's loop needs a copy of it. Without quotas, no copy is needed, because the
+ * first grant takes the whole agent and ends the loop.
+ */
+const frameworksByShare = ({ sorter, hasQuotas }: Round) => (hasQuotas ? [...sorter.order()] : sorter.order())
+
+/** Filters are checked against the amount that would be offered, which a quota may have reduced. */
+const mayOffer = ({ skipReason }: Round, framework: string, offer: AgentResources) =>
+  skipReason(framework, offer) === undefined && isLargeEnoughToOffer(offer)
+
+/** Returns the agent's free resources, without those that a guarantee reserves or that exceed the role's limit. */
+function largestOfferFor(round: Round, framework: string, agent: AgentResources): AgentResources {
+  if (!round.hasQuotas) return { ...agent }
+  return { agent: agent.agent, ...minResources(agent, unreservedResources(round), roomUnderLimit(round, framework)) }
+}
+
+function allocateGuarantees(round: Round, agent: AgentResources): void {
+  // The order is computed once, before this agent's resources are allocated.
+  for (const [role, members] of round.sorter.orderByRole()) {
+    const quota = quotaOfRole(round.quotas, role.name)
+    for (const framework of members) {
+      const missing = resourcesMissingForGuarantee(quota, role.allocated)
+      if (!RESOURCE_KINDS.some((kind) => missing[kind] > 0) || !isLargeEnoughToOffer(agent)) break
+      // For a resource with a guarantee, the role gets the amount that it still lacks, plus any amount that no
+      // guarantee reserves. For other resources, it gets all that the agent has free. The role's limit caps both.
+      const unreserved = unreservedResources(round)
+      const wanted = computeForEachResourceKind(
+        (kind) =>
+          (quota.guarantee[kind] === undefined ? resourceAmount(agent, kind) : missing[kind]) + unreserved[kind],
+      )
+      const demand = { agent: agent.agent, ...minResources(agent, wanted, roomUnderLimit(round, framework)) }
+      if (mayOffer(round, framework, demand)) grant(round, framework, demand, agent)
+    }
+  }
+}
+
+/** Returns how much more the framework's top-level role may hold. */
+function roomUnderLimit({ sorter, quotas }: Round, framework: string): Resources {
+  const { name, allocated } = sorter.topLevelRoleOf(framework)
+  return resourcesLeftUnderQuotaLimit(quotaOfRole(quotas, name), allocated)
+}
+
+/** Returns the free resources that no unmet guarantee needs. Roles that have no framework count too. */
+function unreservedResources({ sorter, quotas, free }: Round) {
   const held = new Map(sorter.topLevelRoles.map(({ name, allocated }) => [name, allocated]))
-  return Object.entries(quotas)
-    .map(([role, quota]) => resourcesMissingForGuarantee(quota, held.get(role) ?? NO_RESOURCES))
-    .reduce(addResources, NO_RESOURCES)
+  const reserved = sumResources(
+    Object.entries(quotas).map(([role, quota]) => resourcesMissingForGuarantee(quota, held.get(role) ?? NO_RESOURCES)),
+  )
+  return computeForEachResourceKind((kind) => Math.max(0, resourceAmount(free, kind) - resourceAmount(reserved, kind)))
 }
 
-function grantResources(
-  round: AllocationRoundInput,
-  framework: string,
-  part: MutableAgentResources,
-  amount: Resources,
-  state: { free: Resources },
-  grants: Map<string, ResourcesGrantedInRound>,
-): void {
-  const given = copyResources(amount)
-  if (!isLargeEnoughToOffer(given)) return
-  const known = grants.get(framework)
-  if (known === undefined) grants.set(framework, firstGrant(round, framework, { ...part, ...given }))
-  else known.parts.push({ agent: part.agent, ...given })
-  round.sorter.charge(framework, given)
-  Object.assign(part, subtractResources(part, given))
-  state.free = subtractResources(state.free, given)
+/** Adds resources to the framework's offer. The first grant also records why the framework was picked. */
+function recordGrant(round: Round, framework: string, part: AgentResources): void {
+  const known = round.grants.get(framework)
+  if (known === undefined) round.grants.set(framework, firstGrant(round, framework, part))
+  else known.parts.push(part)
 }
 
-function firstGrant(
-  { sorter, skipReason, quotas }: AllocationRoundInput,
-  framework: string,
-  part: AgentResources,
-): ResourcesGrantedInRound {
+function firstGrant(round: Round, framework: string, part: AgentResources): ResourcesGrantedInRound {
+  const { sorter, skipReason } = round
   const standings = sorter.shares()
   const index = standings.findIndex((standing) => standing.framework === framework)
-  const isFull = (one: string) => {
-    const { name, allocated } = sorter.topLevelRoleOf(one)
-    return !isLargeEnoughToOffer(minResources(part, resourcesLeftUnderQuotaLimit(quotaOfRole(quotas, name), allocated)))
-  }
+  const isFull = (other: string) => !isLargeEnoughToOffer(minResources(part, roomUnderLimit(round, other)))
   const passed = standings.slice(0, index).map((standing) => ({
     framework: standing.framework,
     because:

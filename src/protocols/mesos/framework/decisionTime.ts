@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../../engine/kernel/time.ts'
-import type { MesosContext } from '../messages.ts'
+import type { MesosContext } from '../facts.ts'
 import type { AgentResources } from '../resources.ts'
 import type { FrameworkState, FrameworkTask, ReceivedOffer } from '../state.ts'
 import { jobNameOfTask, planTaskLaunches } from './placement.ts'

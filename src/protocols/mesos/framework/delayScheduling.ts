@@ -1,5 +1,4 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatShortList, type MesosContext } from '../messages.ts'
+import type { MesosContext } from '../facts.ts'
 import type { FrameworkState, FrameworkTask } from '../state.ts'
 import { jobNameOfTask, type TaskLaunchPlan } from './placement.ts'
 import { reviveOffers } from './queue.ts'
@@ -34,15 +33,10 @@ export function updateLocalityWaitTimers(
 /** Lets a job run on any agent, because its maximum wait for data locality has elapsed. */
 export function onLocalityWaitExpired(f: FrameworkState, job: string, ctx: MesosContext): void {
   const late = f.queue.filter((name) => jobNameOfTask(f.tasks[name] as FrameworkTask) === job)
-  if (late.length === 0) {
-    delete f.waits[job]
-    ctx.announce?.({
-      says: say`Framework ${nodeInSentence(ctx.self)} stops waiting for data locality, because all tasks of the job are already placed`,
-      routine: true,
-    })
-    return
+  ctx.note?.({ kind: 'localityWaitEnded', tasks: late, wait_us: f.wait_us })
+  if (late.length === 0) delete f.waits[job]
+  else {
+    f.waits[job] = { timer: null }
+    reviveOffers(f, ctx)
   }
-  f.waits[job] = { timer: null }
-  const says = say`Framework ${nodeInSentence(ctx.self)} has waited ${f.wait_us / 1e6} s for data locality and now lets ${formatShortList(late)} run ${changedValueInSentence('on any agent')}`
-  reviveOffers(f, says, ctx)
 }

@@ -1,7 +1,7 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { forReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
-import type { MesosContext, MesosMessage, OfferPayload, TaskAssumedActive } from '../messages.ts'
+import type { MesosContext } from '../facts.ts'
+import type { MesosMessage, OfferPayload, TaskAssumedActive } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { onResourceOffer } from './offers.ts'
@@ -26,19 +26,7 @@ export function onMasterHeartbeat(
   const lost = f.answers.filter((answer) => answer.offers.some(isOpen))
   for (const answer of lost) ctx.send(f.master, copyOfferReply(answer))
   const missed = offers.filter(({ offer }) => !f.seen.includes(offer))
-  if (lost.length > 0) {
-    ctx.explain?.({
-      line: 'offer.reply',
-      says: say`Framework ${nodeInSentence(ctx.self)} learns from a heartbeat that the master has not received its reply to an offer`,
-      sends: say`${changedValueInSentence('resends the reply')}`,
-    })
-  } else if (missed.length === 0) {
-    ctx.announce?.({ says: say`Framework ${nodeInSentence(ctx.self)} answers the master’s heartbeat`, routine: true })
-  }
-  if (missed.length > 0)
-    ctx.explain?.({
-      says: say`Framework ${nodeInSentence(ctx.self)} learns from a heartbeat about ${changedValueInSentence('an offer that it had missed')}`,
-    })
+  ctx.note?.({ kind: 'heartbeatAnswered', hasLostReplies: lost.length > 0, hasMissedOffers: missed.length > 0 })
   for (const offer of missed) onResourceOffer(f, copyOffer(offer), ctx)
   if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
   const { suppressed, wishes, instructed } = f

@@ -1,11 +1,10 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatShortList, type MesosCommand, type MesosContext, type UserRequestedTaskLaunch } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
+import type { MesosContext } from '../facts.ts'
+import type { MesosCommand, UserRequestedTaskLaunch } from '../messages.ts'
 import { type AgentResources, resourcesNeededForLaunch } from '../resources.ts'
 import { createFrameworkTask } from '../scenario/specs.ts'
 import type { FrameworkState } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
-import { markTaskLaunched, narrateTaskLaunches } from './queue.ts'
+import { markTaskLaunched } from './queue.ts'
 import { sendOfferReply } from './replies.ts'
 
 /** Launches the tasks that the user chose on the open offers, and declines the remaining resources. */
@@ -14,19 +13,14 @@ export function acceptOffersManually(
   { launches, refuse_us }: Extract<MesosCommand, { do: 'accept' }>,
   ctx: MesosContext,
 ): void {
-  if (f.offers.length === 0) return explainNoOpenOffer(ctx)
+  if (f.offers.length === 0) return ctx.note?.({ kind: 'noOfferToAnswer' })
   const sent = launches.flatMap((launch) =>
     prepareTask(f, launch) ? [markTaskLaunched(f, launch.task, launch.agent, offerOf(f, launch.agent), ctx)] : [],
   )
   const offers = f.offers.map(({ id }) => id)
   sendOfferReply(f, { kind: 'accept', offers, launches: sent, refuse_us: refuse_us ?? f.refuse_us }, ctx)
   discardOffers(f, () => true, ctx)
-  if (sent.length > 0) return narrateTaskLaunches(sent, false, ctx)
-  ctx.explain?.({
-    line: 'offer.reply',
-    says: say`You chose no tasks, so framework ${nodeInSentence(ctx.self)} launches nothing`,
-    sends: say`declines the offer`,
-  })
+  ctx.note?.(sent.length > 0 ? { kind: 'tasksPlaced', launches: sent } : { kind: 'noTasksChosen' })
 }
 
 /**
@@ -63,7 +57,7 @@ export function declineOffersManually(
 ): void {
   const isDeclined = (part: AgentResources) => agents === null || agents.includes(part.agent)
   const affected = f.offers.filter(({ parts }) => parts.some(isDeclined))
-  if (affected.length === 0) return explainNoOpenOffer(ctx)
+  if (affected.length === 0) return ctx.note?.({ kind: 'noOfferToAnswer' })
   const offers = affected.map(({ id }) => id)
   sendOfferReply(f, { kind: 'decline', offers, agents, refuse_us: refuse_us ?? f.refuse_us, again: false }, ctx)
   discardOffers(f, ({ parts }) => parts.every(isDeclined), ctx)
@@ -71,15 +65,5 @@ export function declineOffersManually(
     ...offer,
     parts: offer.parts.filter((part) => !isDeclined(part)).map((part) => ({ ...part })),
   }))
-  const what = agents === null ? 'decline' : `decline(${formatShortList(agents)})`
-  ctx.announce?.({
-    line: 'offer.reply',
-    says: say`Framework ${nodeInSentence(ctx.self)} declines ${changedValueInSentence(agents === null ? 'the offer' : `the resources on ${formatShortList(agents)}`)} at your request`,
-    sends: say`sends ${messageInSentence(what)} to the master`,
-    milestone: mesosMilestones.decline(ctx.self),
-  })
-}
-
-function explainNoOpenOffer(ctx: MesosContext): void {
-  ctx.explain?.({ says: say`Framework ${nodeInSentence(ctx.self)} has no open offer to answer` })
+  ctx.note?.({ kind: 'declinedByUser', agents })
 }

@@ -1,7 +1,5 @@
-import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { forReading } from '../../../engine/record/draft.ts'
-import { formatMesosTask, formatShortList, formatTaskLaunches, type MesosContext } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
+import type { MesosContext } from '../facts.ts'
 import { copyResources } from '../resources.ts'
 import { type FrameworkState, type FrameworkTask, MAX_LAUNCH_ATTEMPTS, type TaskLaunch } from '../state.ts'
 
@@ -37,36 +35,6 @@ export function removeTaskFromQueue(f: FrameworkState, name: string): void {
     : queue.slice(0, position).concat(queue.slice(position + 1))
 }
 
-/** Narrates the launches. `willSuppress` means that the framework suppresses offers later in the same step. */
-export function narrateTaskLaunches(
-  launches: readonly { readonly task: string; readonly agent: string }[],
-  willSuppress: boolean,
-  ctx: MesosContext,
-  scheduler?: FrameworkState['scheduler'],
-): void {
-  const list =
-    launches.length > 2
-      ? `${launches.length} tasks on ${formatShortList([...new Set(launches.map(({ agent }) => agent))])}`
-      : launches.map(({ task, agent }) => `${formatMesosTask(task)} on ${agent}`).join(' and ')
-  const value = formatTaskLaunches(launches)
-  ctx.explain?.({ line: 'offer.pick', value })
-  ctx.announce?.({
-    line: 'offer.reply',
-    value,
-    says: say`Framework ${nodeInSentence(ctx.self)} places ${changedValueInSentence(list)}`,
-    sends: describeAccept(launches.length === 1 ? 'the task' : 'the tasks', willSuppress, scheduler),
-    milestone: mesosMilestones.accept(ctx.self),
-  })
-}
-
-function describeAccept(what: string, willSuppress: boolean, scheduler: FrameworkState['scheduler']): Sentence {
-  if (scheduler === undefined)
-    return willSuppress
-      ? say`accepts these resources, declines the rest`
-      : say`accepts these resources and declines the rest of the offer`
-  return scheduler === 'sharedState' ? say`tries to commit ${what} to the shared state` : say`launches ${what}`
-}
-
 /**
  * Puts a lost task back at the front of the queue. Returns false, and marks the task as failed, if it has used all its
  * attempts.
@@ -89,11 +57,7 @@ export function suppressOffers(f: FrameworkState, ctx: MesosContext): void {
   if (f.suppressed) return
   f.suppressed = true
   ctx.send(f.master, { kind: 'suppress', wishes: ++f.wishes })
-  const sends =
-    f.scheduler === undefined
-      ? say`asks the master to stop sending offers`
-      : say`tells the master that its queue is empty`
-  ctx.explain?.({ line: 'offer.suppress', sends })
+  ctx.note?.({ kind: 'suppressSent', scheduler: f.scheduler })
 }
 
 /** Sends all waiting tasks to the global scheduler. Does nothing in other architectures. */
@@ -108,20 +72,14 @@ export function submitToGlobalScheduler(f: FrameworkState, ctx: MesosContext): v
 
 /** Called when tasks have been queued. Resumes offers if the framework has suppressed them. */
 export function reviveOffersIfSuppressed(f: FrameworkState, ctx: MesosContext): void {
-  submitToGlobalScheduler(f, ctx)
-  if (!f.suppressed) return
-  f.suppressed = false
-  ctx.send(f.master, { kind: 'revive', wishes: ++f.wishes })
-  ctx.explain?.({ line: 'submit.revive', sends: describeRevive(f) })
+  if (f.suppressed) reviveOffers(f, ctx)
+  else submitToGlobalScheduler(f, ctx)
 }
 
-/** Requests offers again and narrates the reason. The master then clears the framework's filters. */
-export function reviveOffers(f: FrameworkState, says: Sentence, ctx: MesosContext): void {
+/** Requests offers again. The master then clears the framework's filters. */
+export function reviveOffers(f: FrameworkState, ctx: MesosContext): void {
   submitToGlobalScheduler(f, ctx)
   f.suppressed = false
   ctx.send(f.master, { kind: 'revive', wishes: ++f.wishes })
-  ctx.explain?.({ line: 'submit.revive', says, sends: describeRevive(f) })
+  ctx.note?.({ kind: 'reviveSent', scheduler: f.scheduler })
 }
-
-const describeRevive = ({ scheduler }: FrameworkState) =>
-  scheduler === undefined ? say`asks the master for offers (revive)` : say`tells the master that it has waiting tasks`

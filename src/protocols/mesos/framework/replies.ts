@@ -1,4 +1,4 @@
-import type { MesosContext } from '../messages.ts'
+import type { MesosContext } from '../facts.ts'
 import type { FrameworkState, OfferReply } from '../state.ts'
 
 /** Sends a reply to offers, and keeps it until the master's heartbeats no longer list those offers as open. */

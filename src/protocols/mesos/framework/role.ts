@@ -1,22 +1,9 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import {
-  formatNumberOfTasks,
-  formatShortList,
-  type MesosCommand,
-  type MesosContext,
-  type MesosMessage,
-  type MesosRole,
-} from '../messages.ts'
+import type { MesosContext, MesosRole } from '../facts.ts'
+import type { MesosCommand, MesosMessage } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { createFrameworkTask, type MesosTaskSpec } from '../scenario/specs.ts'
-import {
-  copyFrameworkInfo,
-  type FrameworkState,
-  type FrameworkTask,
-  MAX_LAUNCH_ATTEMPTS,
-  MAX_MESOS_SEND_ATTEMPTS,
-} from '../state.ts'
+import { copyFrameworkInfo, type FrameworkState, type FrameworkTask, MAX_MESOS_SEND_ATTEMPTS } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { onLocalityWaitExpired } from './delayScheduling.ts'
 import { onMasterHeartbeat } from './heartbeat.ts'
@@ -52,15 +39,11 @@ export const createFrameworkRole = ({ requeuesLostTasks }: MesosMutationFlags): 
         return declineOffersManually(f, command, ctx)
       case 'revive':
         if (!f.registered) return registerAgain(f, ctx)
-        return reviveOffers(
-          f,
-          say`Framework ${nodeInSentence(ctx.self)} wants offers again, including resources that it declined earlier`,
-          ctx,
-        )
+        ctx.note?.({ kind: 'offersToggledByUser', wantsOffers: true })
+        return reviveOffers(f, ctx)
       case 'suppress':
         suppressOffers(f, ctx)
-        ctx.explain?.({ says: say`Framework ${nodeInSentence(ctx.self)} does not need resources for now` })
-        return
+        return ctx.note?.({ kind: 'offersToggledByUser', wantsOffers: false })
       case 'configure':
         return configure(f, command, ctx)
     }
@@ -69,13 +52,7 @@ export const createFrameworkRole = ({ requeuesLostTasks }: MesosMutationFlags): 
   onMessage(f, message, from, ctx) {
     if (message.kind === 'newMaster') return followNewLeader(f, String(from), message.epoch, ctx)
     if (message.kind === 'teardown' && message.epoch >= f.epoch) return teardown(f, String(from), ctx)
-    if (from !== f.master) {
-      ctx.announce?.({
-        says: say`Framework ${nodeInSentence(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeInSentence(f.master)}`,
-        routine: true,
-      })
-      return
-    }
+    if (from !== f.master) return ctx.note?.({ kind: 'otherMasterIgnored', role: 'framework', leader: f.master })
     switch (message.kind) {
       case 'frameworkRegistered':
         return onRegistered(f, message.scheduler, ctx)
@@ -117,12 +94,7 @@ function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void
   ctx.send(f.master, { kind: 'registerFramework', info, suppressed: f.suppressed, wishes: f.wishes, failover })
   f.retry =
     f.tries < MAX_MESOS_SEND_ATTEMPTS ? ctx.setTimer({ kind: 'register' }, REGISTRATION_RETRY_us, 'background') : null
-  ctx.announce?.({
-    line: 'register.framework',
-    says: say`Framework ${nodeInSentence(ctx.self)} has ${formatNumberOfTasks(f.queue)} waiting to run`,
-    sends: say`registers with the master`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'frameworkRegistering', taskCount: f.queue.length })
 }
 
 /** Starts a new series of registration attempts, because the master has not answered the earlier ones. */
@@ -153,10 +125,7 @@ function onRegistered(f: FrameworkState, scheduler: FrameworkState['scheduler'],
   if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
   if (f.retry !== null) ctx.cancelTimer(f.retry)
   f.retry = null
-  ctx.announce?.({
-    says: say`Framework ${nodeInSentence(ctx.self)} receives the master’s confirmation that it is registered`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'registrationConfirmed', role: 'framework' })
 }
 
 /** Changes how the framework answers future offers. Existing filters keep their original duration. */
@@ -167,10 +136,7 @@ function configure(
 ): void {
   f.refuse_us = refuse_us ?? f.refuse_us
   f.suppresses = suppresses ?? f.suppresses
-  const idle = f.suppresses ? 'wants no offers while idle' : 'receives offers even while idle'
-  ctx.explain?.({
-    says: say`Framework ${nodeInSentence(ctx.self)} now ${changedValueInSentence(`blocks new offers of declined resources for ${f.refuse_us / 1e6} s`)} and ${idle}`,
-  })
+  ctx.note?.({ kind: 'configured', refuse_us: f.refuse_us, suppresses: f.suppresses })
   if (shouldSuppressOffers(f)) suppressOffers(f, ctx)
 }
 
@@ -180,13 +146,8 @@ function submit(f: FrameworkState, tasks: readonly MesosTaskSpec[], ctx: MesosCo
     f.tasks[task.name] = createFrameworkTask(task)
     f.queue.push(task.name)
   }
-  const names = added.map(({ name }) => name)
-  ctx.explain?.({
-    line: 'submit.queue',
-    value: formatShortList(names),
-    says: say`Framework ${nodeInSentence(ctx.self)} adds ${changedValueInSentence(names.length === 0 ? 'no new tasks' : formatShortList(names))} to its queue`,
-  })
-  if (names.length > 0) reviveOffersIfSuppressed(f, ctx)
+  ctx.note?.({ kind: 'tasksSubmitted', tasks: added.map(({ name }) => name) })
+  if (added.length > 0) reviveOffersIfSuppressed(f, ctx)
 }
 
 /**
@@ -200,19 +161,8 @@ function onOfferRescinded(f: FrameworkState, offer: number, ctx: MesosContext): 
     return task.state === 'staging' && task.offer === offer
   })
   const requeued = [...launched].reverse().filter((name) => requeueTask(f, name))
-  const failed = launched.filter((name) => !requeued.includes(name))
-  ctx.explain?.({
-    line: 'offer.rescinded',
-    says:
-      requeued.length === 0
-        ? say`Framework ${nodeInSentence(ctx.self)} discards the offer, because the master has withdrawn it`
-        : say`Framework ${nodeInSentence(ctx.self)} discards the withdrawn offer and ${changedValueInSentence(`puts ${formatShortList(requeued)} back in its queue`)}`,
-  })
-  if (failed.length > 0) {
-    ctx.explain?.({
-      says: say`It abandons ${changedValueInSentence(formatShortList(failed))}, because ${MAX_LAUNCH_ATTEMPTS} attempts to launch used offers that were no longer open`,
-    })
-  }
+  const abandoned = launched.filter((name) => !requeued.includes(name))
+  ctx.note?.({ kind: 'offerDiscarded', requeued, abandoned })
   if (requeued.length > 0 || f.scheduler === 'global') reviveOffersIfSuppressed(f, ctx)
 }
 
@@ -223,9 +173,7 @@ function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
   f.queue = []
   f.offers = []
   ctx.send(master, { kind: 'stopped' })
-  ctx.explain?.({
-    says: say`Framework ${nodeInSentence(ctx.self)} has been removed from the cluster, so its scheduler stops`,
-  })
+  ctx.note?.({ kind: 'schedulerStopped' })
   ctx.stop()
 }
 
@@ -245,10 +193,6 @@ function onSharedStateConflict(
     task.attempt--
   }
   f.queue.unshift(...requeued)
-  const says = say`Framework ${nodeInSentence(ctx.self)} chose resources that were already taken, so it ${changedValueInSentence(`puts ${formatShortList(requeued)} back in its queue`)}`
-  if (requeued.length > 0) return reviveOffers(f, says, ctx)
-  ctx.announce?.({
-    says: say`Framework ${nodeInSentence(ctx.self)} has already handled this conflict and ignores the message`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'conflictReceived', requeued })
+  if (requeued.length > 0) reviveOffers(f, ctx)
 }

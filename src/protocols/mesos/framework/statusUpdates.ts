@@ -1,7 +1,6 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatMesosTask, formatTaskWithJob, type MesosContext, type MesosMessage } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
-import { type FrameworkState, type FrameworkTask, MAX_LAUNCH_ATTEMPTS } from '../state.ts'
+import type { MesosContext } from '../facts.ts'
+import type { MesosMessage } from '../messages.ts'
+import type { FrameworkState, FrameworkTask } from '../state.ts'
 import { removeTaskFromQueue, requeueTask, reviveOffersIfSuppressed } from './queue.ts'
 
 type StatusUpdate = Extract<MesosMessage, { kind: 'statusUpdate' }>
@@ -17,12 +16,7 @@ export function onStatusUpdateAtFramework(
   const task = f.tasks[update.task]
   const isNew = task !== undefined && task.attempt === update.attempt && isNewStatus(task, update.state)
   if (isNew) applyStatusUpdate(f, task, update, requeues, ctx)
-  else {
-    ctx.announce?.({
-      says: say`Framework ${nodeInSentence(ctx.self)} ignores a duplicate or outdated status update for ${formatMesosTask(update.task)} on agent ${nodeInSentence(agent)} (${update.state})`,
-      routine: true,
-    })
-  }
+  else ctx.note?.({ kind: 'oldStatusIgnored', update, agent })
   // The agent repeats a terminal update until it is acknowledged (reliable status updates in Mesos). Other updates need
   // no acknowledgment.
   if (update.state === 'running' || session === null) return
@@ -44,44 +38,14 @@ function applyStatusUpdate(
   ctx: MesosContext,
 ): void {
   const name = update.task
-  const where = nodeInSentence(task.agent as string)
-  if (update.state === 'running') {
-    task.state = 'running'
-    ctx.announce?.({
-      line: 'update.state',
-      value: 'running',
-      says: say`Framework ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`${formatMesosTask(name)} has started`)} on agent ${where}`,
-      routine: true,
-    })
-    return
-  }
+  const agent = task.agent as string
   if (update.state !== 'lost') {
     task.state = update.state
-    removeTaskFromQueue(f, name)
-    ctx.explain?.({
-      line: 'update.state',
-      value: update.state,
-      says: say`Framework ${nodeInSentence(ctx.self)} learns that ${formatTaskWithJob({ task: formatMesosTask(name), job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${changedValueInSentence(update.state)}`,
-      sends: say`acknowledges the status update`,
-    })
-    return
-  }
-  if (!requeues) {
-    task.state = 'failed'
-    return
-  }
-  if (!requeueTask(f, name)) {
-    ctx.explain?.({
-      line: 'update.requeue',
-      says: say`Framework ${nodeInSentence(ctx.self)} abandons ${changedValueInSentence(formatMesosTask(name))} after ${MAX_LAUNCH_ATTEMPTS} failed attempts`,
-    })
-    return
-  }
-  ctx.announce?.({
-    line: 'update.requeue',
-    value: name,
-    says: say`Framework ${nodeInSentence(ctx.self)} learns that ${formatMesosTask(name)} was lost on agent ${where}, so it ${changedValueInSentence('queues the task again')}`,
-    milestone: mesosMilestones.loseTask(ctx.self, name),
-  })
-  reviveOffersIfSuppressed(f, ctx)
+    if (update.state !== 'running') removeTaskFromQueue(f, name)
+    ctx.note?.({ kind: 'statusRecorded', update, agent, job: task.job })
+  } else if (!requeues) task.state = 'failed'
+  else if (requeueTask(f, name)) {
+    ctx.note?.({ kind: 'taskRequeued', task: name, agent })
+    reviveOffersIfSuppressed(f, ctx)
+  } else ctx.note?.({ kind: 'taskAbandoned', task: name })
 }

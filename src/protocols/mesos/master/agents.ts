@@ -1,10 +1,8 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import { formatTaskWithJob, type MesosContext, type MesosMessage, type TaskStatusUpdate } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
+import type { MesosContext } from '../facts.ts'
+import type { MesosMessage, TaskStatusUpdate } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
-import { addResources, copyResources, formatResources, NO_RESOURCES } from '../resources.ts'
+import { addResources, copyResources, NO_RESOURCES } from '../resources.ts'
 import {
   type AgentTrackedByMaster,
   copyFrameworkInfo,
@@ -12,6 +10,7 @@ import {
   isSameAttempt,
   type MesosMasterState,
   type TaskLaunch,
+  toTaskLaunch,
 } from '../state.ts'
 import { allocateResources, onClusterChanged, rescindOffer } from './allocation.ts'
 import {
@@ -20,7 +19,7 @@ import {
   markTaskResourcesFree,
   recordTaskAllocation,
 } from './allocationState.ts'
-import { addRecoveringFramework, sendFrameworkHeartbeats } from './frameworks.ts'
+import { addRecoveringFramework, sendFrameworkHeartbeats, sendStatusFromMaster } from './frameworks.ts'
 import { announceNewMaster, emptyAgentEntry } from './leadership.ts'
 
 type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
@@ -35,8 +34,6 @@ export const MAX_MISSED_AGENT_REPORTS = 5
  * Availability").
  */
 const REREGISTER_TIMEOUT_us = fromSeconds(600)
-/** In a cluster with more agents than this, playback does not stop at each further agent registration. */
-const MAX_NARRATED_AGENTS = 6
 
 /** Registers an agent that joins for the first time, after a crash, or after a leader change. */
 export function registerAgent(
@@ -54,14 +51,7 @@ export function registerAgent(
   const isStale = known !== undefined && (session < known.session || (session === known.session && wasDropped))
   if (isStale || known?.state === 'removed') return rejectAgent(m, agent, session, ctx)
   ctx.send(agent, { kind: 'agentRegistered', session })
-  if (known?.session === session && known.state === 'active') {
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} has already registered agent ${nodeInSentence(agent)}`,
-      sends: say`confirms the registration again`,
-      routine: true,
-    })
-    return
-  }
+  if (known?.session === session && known.state === 'active') return ctx.note?.({ kind: 'agentAlreadyAdmitted', agent })
   if (known?.state === 'active') dropAgent(m, agent, 'lost', ctx)
   const isBack = known?.state === 'recovering' && known.session === session
   if (known?.state === 'recovering' && !isBack) ctx.reply(known.operation, { state: 'lost' })
@@ -78,15 +68,13 @@ export function registerAgent(
   for (const [framework, info] of Object.entries(message.executors)) addRecoveringFramework(m, framework, info, ctx)
   for (const { agent: _, ...task } of message.tasks)
     recordTaskAllocation(m, agent, { ...task, state: 'running', missing: 0 })
-  const isLarge = Object.keys(m.agents).length > MAX_NARRATED_AGENTS
-  ctx.announce?.({
-    line: 'register.agent',
-    value: formatResources(total),
-    says: isBack
-      ? say`${masterAsSentenceSubject(ctx.self)} re-registers agent ${nodeInSentence(agent)}, which has ${changedValueInSentence(formatResources((m.agents[agent] as AgentTrackedByMaster).free))} free`
-      : say`${masterAsSentenceSubject(ctx.self)} registers agent ${nodeInSentence(agent)}, which has ${changedValueInSentence(formatResources(total))} free`,
-    sends: say`sends ${nodeInSentence(agent)} a confirmation`,
-    ...(isLarge ? { routine: true as const } : {}),
+  ctx.note?.({
+    kind: 'agentAdmitted',
+    agent,
+    total,
+    free: copyResources(m.agents[agent].free),
+    isKnown: isBack,
+    agentCount: Object.keys(m.agents).length,
   })
   onClusterChanged(m, ctx)
   allocateResources(m, ctx, agent)
@@ -99,12 +87,7 @@ export function registerAgent(
 function rejectAgent(m: MesosMasterState, agent: string, session: number, ctx: MesosContext): void {
   const stop = m.agents[agent]?.state === 'removed'
   ctx.send(agent, { kind: 'shutdownAgent', session, stop })
-  ctx.explain?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} has already removed agent ${nodeInSentence(agent)} from the cluster`,
-    sends: stop
-      ? say`tells ${nodeInSentence(agent)} to shut down`
-      : say`tells ${nodeInSentence(agent)} to register again`,
-  })
+  ctx.note?.({ kind: 'agentRejected', agent, mustStop: stop })
 }
 
 /**
@@ -121,19 +104,9 @@ export function onAgentReport(
   const entry = m.agents[agent]
   if (entry === undefined || entry.state === 'recovering') {
     ctx.send(agent, { kind: 'newMaster', epoch: m.epoch, again: true })
-    ctx.explain?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} receives a report from agent ${nodeInSentence(agent)}, which has not registered with it yet`,
-      sends: say`asks ${nodeInSentence(agent)} to register`,
-    })
-    return
+    return ctx.note?.({ kind: 'unknownAgentReported', agent })
   }
-  if (message.session < entry.session) {
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} ignores an outdated report, because agent ${nodeInSentence(agent)} has registered again since then`,
-      routine: true,
-    })
-    return
-  }
+  if (message.session < entry.session) return ctx.note?.({ kind: 'ignoredByMaster', from: agent, reason: 'oldReport' })
   if (entry.state !== 'active') return rejectAgent(m, agent, message.session, ctx)
   if (entry.silent !== 0) entry.silent = 0
   for (const update of message.updates) onStatusUpdateAtMaster(m, agent, message.session, update, flags, ctx, true)
@@ -143,15 +116,10 @@ export function onAgentReport(
   )
   for (const framework of gone) {
     ctx.send(agent, { kind: 'shutdownFramework', framework })
-    ctx.explain?.({ sends: say`again tells agent ${nodeInSentence(agent)} to stop ${framework}’s executor` })
+    ctx.note?.({ kind: 'executorShutdownResent', agent, framework })
   }
   if (message.updates.length > 0 || hasRepeated || gone.size > 0) return
-  ctx.announce?.({
-    line: 'report.note',
-    value: agent,
-    says: say`${masterAsSentenceSubject(ctx.self)} receives a report from agent ${nodeInSentence(agent)}, so it knows that the agent is alive`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'agentSeenAlive', agent })
 }
 
 /** Tells an agent to run a task. */
@@ -181,14 +149,10 @@ function resendLostLaunches(
     }
     task.missing++
     if (task.missing < 2) continue
-    const { framework, task: name, job, attempt, duration_us } = task
-    const launch = { framework, task: name, job, attempt, agent, ...copyResources(task), duration_us }
+    const launch = toTaskLaunch(task, agent)
     sendTaskLaunch(m, launch, ctx)
     hasRepeated = true
-    ctx.explain?.({
-      line: 'accept.run',
-      sends: say`resends ${nodeInSentence(framework)}’s ${name} to agent ${nodeInSentence(agent)}`,
-    })
+    ctx.note?.({ kind: 'launchResent', launch })
   }
   return hasRepeated
 }
@@ -196,8 +160,7 @@ function resendLostLaunches(
 /**
  * `master.statusUpdate(task)`: frees the resources of a task that has ended, and forwards the update to the framework.
  *
- * `isRepeated` means that the agent repeated the update in its report. This shows that a message was lost, so playback
- * does not skip the step.
+ * @param isRepeated Whether the agent repeated the update in its report, because a message was lost.
  */
 export function onStatusUpdateAtMaster(
   m: MesosMasterState,
@@ -209,42 +172,27 @@ export function onStatusUpdateAtMaster(
   isRepeated = false,
 ): void {
   const entry = m.agents[agent]
-  if (entry?.state !== 'active' || entry.session !== session) {
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} ignores the status update, because the earlier registration of agent ${nodeInSentence(agent)} is no longer valid`,
-      routine: true,
-    })
-    return
-  }
+  if (entry?.state !== 'active' || entry.session !== session)
+    return ctx.note?.({ kind: 'ignoredByMaster', from: agent, reason: 'oldStatusUpdate' })
   const allocatedTask = entry.tasks.find((task) => isSameAttempt(task, update))
-  const { framework, task, state } = update
+  const { framework, state } = update
   const isFrameworkGone = isFrameworkRemoved(m, framework)
   // A removed framework cannot acknowledge the update, so the master does it. If the framework has not re-registered
   // yet, nothing is sent, and the agent will repeat the update later.
-  const forwardText = isFrameworkGone
-    ? say`acknowledges the update to agent ${nodeInSentence(agent)}`
-    : say`forwards the status update to ${nodeInSentence(framework)}`
   if (isFrameworkGone) ctx.send(agent, { kind: 'acknowledge', session, agent, update })
   else if (isFrameworkActive(m, framework)) ctx.send(framework, { kind: 'statusUpdate', session, agent, update })
   if (allocatedTask === undefined || state === 'running') {
     if (allocatedTask !== undefined && allocatedTask.state === 'staging') allocatedTask.state = 'running'
-    ctx.announce?.({
-      line: 'status.forward',
-      value: `${task} ${state}`,
-      says: say`${masterAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(framework)}’s ${task} on agent ${nodeInSentence(agent)} ${state === 'running' ? 'has started' : `is ${state}`}`,
-      sends: forwardText,
-      ...(isRepeated ? {} : { routine: true as const }),
-    })
-    return
+    return ctx.note?.({ kind: 'statusForwarded', agent, update, isFrameworkGone, isRepeated })
   }
-  const name = formatTaskWithJob(allocatedTask)
   if (freesEndedTasks) markTaskResourcesFree(m, agent, allocatedTask)
-  ctx.explain?.({ line: 'status.ended', value: state, outcome: true })
-  ctx.explain?.({
-    line: 'status.free',
-    value: formatResources(allocatedTask),
-    says: say`${masterAsSentenceSubject(ctx.self)} frees ${changedValueInSentence(formatResources(allocatedTask))} on agent ${nodeInSentence(agent)}, because ${nodeInSentence(framework)}’s ${name} ${state === 'finished' ? 'has' : 'was'} ${state}`,
-    sends: forwardText,
+  ctx.note?.({
+    kind: 'resourcesFreed',
+    agent,
+    update,
+    isFrameworkGone,
+    job: allocatedTask.job,
+    resources: copyResources(allocatedTask),
   })
   onClusterChanged(m, ctx)
 }
@@ -262,21 +210,9 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosContext): v
   }
   if (m.epoch > 1) announceNewMaster(m, ctx)
   sendFrameworkHeartbeats(m, ctx)
-  if (silent.length === 0) {
-    ctx.announce?.({
-      line: 'watch.if',
-      says: say`${masterAsSentenceSubject(ctx.self)} checks for failed agents. No agent has missed ${MAX_MISSED_AGENT_REPORTS} reports, so none is marked dead`,
-      routine: true,
-    })
-    return
-  }
-  ctx.explain?.({ line: 'watch.if', value: silent.join(', '), outcome: true })
+  ctx.note?.({ kind: 'agentsChecked', silent })
   for (const agent of silent) {
-    ctx.announce?.({
-      line: 'watch.drop',
-      says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('marks')} agent ${nodeInSentence(agent)} ${changedValueInSentence('dead')} after ${MAX_MISSED_AGENT_REPORTS} missed reports`,
-      milestone: mesosMilestones.markDead(agent),
-    })
+    ctx.note?.({ kind: 'agentMarkedDead', agent })
     dropAgent(m, agent, 'lost', ctx)
   }
 }
@@ -288,12 +224,11 @@ function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed'
     rescindOffer(m, offer, ctx)
   const lost = [...entry.tasks]
   for (const allocatedTask of lost) {
-    const { framework, task, attempt } = allocatedTask
+    const { framework, task } = allocatedTask
     markTaskResourcesFree(m, agent, allocatedTask)
     if (!isFrameworkActive(m, framework)) continue
-    const update = { framework, task, attempt, state: 'lost' } as const
-    ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
-    ctx.explain?.({ sends: say`tells ${nodeInSentence(framework)} that ${task} was lost` })
+    sendStatusFromMaster({ ...allocatedTask, agent }, 'lost', ctx)
+    ctx.note?.({ kind: 'taskLostWithAgent', framework, task })
   }
   ctx.reply(entry.operation, { state })
   m.registry.agents[agent] = { session: entry.session, state, operation: entry.operation }
@@ -308,17 +243,9 @@ function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed'
 /** Removes an agent permanently, at the operator's request. */
 export function removeAgent(m: MesosMasterState, agent: string, ctx: MesosContext): void {
   const entry = m.agents[agent]
-  if (entry === undefined || entry.state === 'removed') {
-    ctx.explain?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} cannot remove agent ${agent}, because no such agent is registered`,
-    })
-    return
-  }
-  ctx.announce?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('removes')} agent ${nodeInSentence(agent)} from the cluster`,
-    sends: say`tells ${nodeInSentence(agent)} to shut down`,
-    milestone: mesosMilestones.remove(agent),
-  })
+  if (entry === undefined || entry.state === 'removed')
+    return ctx.note?.({ kind: 'removalFailed', role: 'agent', name: agent })
+  ctx.note?.({ kind: 'agentRemoved', agent })
   ctx.send(agent, { kind: 'shutdownAgent', session: entry.session, stop: true })
   dropAgent(m, agent, 'removed', ctx)
 }

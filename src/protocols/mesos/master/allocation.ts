@@ -1,18 +1,8 @@
-import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { ALLOCATION_MODULES, type AllocationModule, type FrameworkShare } from '../allocator/modules.ts'
-import { type ResourcesGrantedInRound, runAllocationRound, type SkippedFramework } from '../allocator/round.ts'
+import { ALLOCATION_MODULES, type FrameworkShare } from '../allocator/modules.ts'
+import { type ResourcesGrantedInRound, runAllocationRound } from '../allocator/round.ts'
 import { AllocationSorter, type FrameworkToRank, type RankingReason } from '../allocator/sorter.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import { formatAgentList, formatShortList, type MesosContext } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
-import {
-  type AgentResources,
-  addResources,
-  copyResources,
-  formatResources,
-  isLargeEnoughToOffer,
-  sumResources,
-} from '../resources.ts'
+import type { MesosContext } from '../facts.ts'
+import { type AgentResources, addResources, copyResources, isLargeEnoughToOffer, sumResources } from '../resources.ts'
 import { runAlternativeScheduler } from '../schedulers/allocate.ts'
 import {
   type AllocationOrderReason,
@@ -31,7 +21,7 @@ import {
   totalClusterResources,
 } from './allocationState.ts'
 import { hasOfferFilters, reasonNotToOffer, sendResourceOffer } from './offers.ts'
-import { describeRegistrationWait, tryToEndRegistrationWait } from './registrationWait.ts'
+import { awaitedFrameworks, tryToEndRegistrationWait } from './registrationWait.ts'
 
 /**
  * `master.allocateResources()`: for each agent, the allocation module picks a framework, and the master offers it all of the
@@ -68,46 +58,25 @@ export function allocateResources(m: MesosMasterState, ctx: MesosContext, only?:
  * would give most of their resources to the roles that have a quota. Like Apache Mesos, it waits until 80% of the
  * agents have re-registered or been marked dead.
  */
-function countAwaitedAgents(m: MesosMasterState): number {
+export function countAwaitedAgents(m: MesosMasterState): number {
   if (Object.keys(m.registry.quotas).length === 0) return 0
   const known = Object.values(m.agents).filter(({ state }) => state !== 'removed')
   const reregistered = known.filter(({ state }) => state !== 'recovering').length
   return Math.max(0, Math.floor(known.length * 0.8) - reregistered)
 }
 
-/** Returns a sentence that says the master is waiting for agents to re-register, or undefined if it is not waiting. */
-export function describeWhyAllocationIsPaused(m: MesosMasterState, ctx: MesosContext): Sentence | undefined {
-  const missing = countAwaitedAgents(m)
-  const agents = missing === 1 ? '1 more agent has' : `${missing} more agents have`
-  return missing === 0
-    ? undefined
-    : say`${masterAsSentenceSubject(ctx.self)} makes no offers until ${changedValueInSentence(`${agents} re-registered`)}, so that it does not violate a quota`
-}
-
-/**
- * Runs an allocation round. If no offer is made, the narration explains why. Playback skips that explanation unless the
- * user requested the round.
- */
-export function allocateOrExplainWhyNot(m: MesosMasterState, ctx: MesosContext, isUserRequest = false): void {
+/** Runs an allocation round. If it makes no offer, reports the circumstances that prevented one. */
+export function allocateOrReportWhyNot(m: MesosMasterState, ctx: MesosContext, isUserRequest = false): void {
   if (allocateResources(m, ctx)) return
-  ctx.announce?.({
-    line: 'allocate.offer',
-    value: 'nothing',
-    says: describeNoOffer(m, ctx),
-    ...(isUserRequest ? {} : { routine: true as const }),
+  ctx.note?.({
+    kind: 'noOfferMade',
+    isUserRequest,
+    awaitedFrameworks: awaitedFrameworks(m),
+    awaitedAgentCount: countAwaitedAgents(m),
+    hasFreeResources: activeAgents(m).some(([, { free }]) => isLargeEnoughToOffer(free)),
+    hasQuotas: Object.keys(m.registry.quotas).length > 0,
+    holders: m.offers.map(({ framework }) => framework),
   })
-}
-
-function describeNoOffer(m: MesosMasterState, ctx: MesosContext): Sentence {
-  const pause = describeRegistrationWait(m, ctx) ?? describeWhyAllocationIsPaused(m, ctx)
-  if (pause !== undefined) return pause
-  const kept = Object.keys(m.registry.quotas).length > 0 ? ' that are not reserved by a quota' : ''
-  if (activeAgents(m).some(([, { free }]) => isLargeEnoughToOffer(free)))
-    return say`${masterAsSentenceSubject(ctx.self)} makes no offer in this round, because no framework currently wants the free resources${kept}`
-  const holders = [...new Set(m.offers.map(({ framework }) => framework))]
-  return holders.length === 0
-    ? say`${masterAsSentenceSubject(ctx.self)} has no free resources to offer`
-    : say`${masterAsSentenceSubject(ctx.self)} has no free resources to offer, because ${formatShortList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
 }
 
 /** Shuffles the agents, as Mesos does, so that a framework does not always get the same machines. */
@@ -160,10 +129,12 @@ export function rankFrameworks(m: MesosMasterState): FrameworkShare[] {
   return sorterOf(m, 'tasks').shares()
 }
 
-/**
- * @param isFirst Whether this is the first offer of the round. Only that offer explains why its framework was picked.
- */
-function makeOffer(m: MesosMasterState, grant: ResourcesGrantedInRound, isFirst: boolean, ctx: MesosContext): void {
+function makeOffer(
+  m: MesosMasterState,
+  grant: ResourcesGrantedInRound,
+  isFirstInRound: boolean,
+  ctx: MesosContext,
+): void {
   const { framework, parts, standings, passed, precedence } = grant
   const id = sendResourceOffer(m, framework, parts, ctx)
   const decision = {
@@ -175,7 +146,7 @@ function makeOffer(m: MesosMasterState, grant: ResourcesGrantedInRound, isFirst:
     reason: precedence === undefined ? null : reasonOf(precedence),
   }
   pushAndDropOldest(m.ledger, decision, MAX_REMEMBERED_ALLOCATIONS)
-  explainOffer(m, grant, isFirst, ctx)
+  ctx.note?.({ kind: 'offerMade', decision, allocator: m.allocator, isFirstInRound })
 }
 
 /** Converts the sorter's comparison into plain data for the master's history of allocation decisions (`ledger`). */
@@ -184,72 +155,14 @@ function reasonOf({ by, first, second }: RankingReason): AllocationOrderReason {
   return { by, first: of(first), second: of(second) }
 }
 
-function explainOffer(
-  m: MesosMasterState,
-  { framework, parts, standings, passed, precedence }: ResourcesGrantedInRound,
-  isFirst: boolean,
-  ctx: MesosContext,
-): void {
-  if (ctx.announce === undefined) return
-  const module = ALLOCATION_MODULES[m.allocator]
-  const own = standings.find((standing) => standing.framework === framework) as FrameworkShare
-  const all = formatResources(sumResources(parts))
-  if (isFirst) {
-    ctx.explain?.({ line: 'allocate.pick', value: `${framework}, ${module.formatSortKey(own.figure)}` })
-    ctx.explain?.({
-      line: 'allocate.offer',
-      value: all,
-      says: say`${masterAsSentenceSubject(ctx.self)} picks ${nodeInSentence(framework)}${passed.length > 0 ? describeSkipped(passed) : describePrecedence(module, precedence)}`,
-    })
-  }
-  ctx.announce({
-    line: 'allocate.send',
-    value: `to ${framework}`,
-    sends: say`offers ${nodeInSentence(framework)} ${changedValueInSentence(all)} on ${formatAgentList(parts)}`,
-    milestone: mesosMilestones.offer(framework),
-  })
-}
-
-/** Explains why a framework ranks above the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
-function describePrecedence(module: AllocationModule, precedence: RankingReason | undefined): string {
-  if (precedence === undefined) return ', the only framework'
-  const { by, first, second } = precedence
-  const isWeighted = module !== ALLOCATION_MODULES.priority && (first.weight !== 1 || second.weight !== 1)
-  if (by === 'figure')
-    return `, which has ${module.criterion}${isWeighted ? ' per unit of weight' : ''} (${module.formatSortKey(first.figure)} vs. ${second.name}’s ${module.formatSortKey(second.figure)})`
-  const tie = `, which ties with ${second.name} at ${module.formatSortKey(first.figure)}`
-  return by === 'allocations' ? `${tie} but has had fewer offers` : `${tie} but comes first alphabetically`
-}
-
-/** Explains why higher-ranked frameworks were skipped: ", because MPI does not want offers". */
-function describeSkipped(passed: readonly SkippedFramework[]): string {
-  const of = (because: SkippedFramework['because']) =>
-    passed.filter((item) => item.because === because).map(({ framework }) => framework)
-  const [suppressed, filtered, atLimit, blockedByQuota] = [of('suppressed'), of('filtered'), of('quota'), of('kept')]
-  const wants = suppressed.length === 1 ? 'does not want offers' : 'do not want offers'
-  const has = filtered.length === 1 ? 'has declined the free resources' : 'have declined the free resources'
-  const may = atLimit.length === 1 ? 'has reached its quota limit' : 'have reached their quota limits'
-  const reasons = [
-    suppressed.length > 0 && `${formatShortList(suppressed)} ${wants}`,
-    filtered.length > 0 && `${formatShortList(filtered)} ${has}`,
-    atLimit.length > 0 && `${formatShortList(atLimit)} ${may}`,
-    blockedByQuota.length > 0 &&
-      `the resources are reserved by a quota, so ${formatShortList(blockedByQuota)} cannot have them`,
-  ].filter((reason) => reason !== false)
-  return `, because ${reasons.join(' and ')}`
-}
-
 /**
  * Runs the periodic allocation round. Rounds occur at fixed intervals from the time the master became the leader,
  * regardless of when frameworks ask for offers.
  */
 export function runPeriodicAllocation(m: MesosMasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
-  if (frameworksWantingOffers(m).length > 0) return allocateOrExplainWhyNot(m, ctx)
-  ctx.announce?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} makes no offer in this round, because no framework is asking for offers`,
-    routine: true,
-  })
+  if (frameworksWantingOffers(m).length > 0) return allocateOrReportWhyNot(m, ctx)
+  ctx.note?.({ kind: 'noOffersWanted' })
 }
 
 /**
@@ -290,7 +203,7 @@ export function withdrawOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: 
 export function rescindOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosContext): void {
   withdrawOffer(m, offer, ctx)
   ctx.send(offer.framework, { kind: 'rescind', offer: offer.id, again: false })
-  ctx.explain?.({ sends: say`withdraws its offer to ${nodeInSentence(offer.framework)}` })
+  ctx.note?.({ kind: 'offerRescinded', framework: offer.framework })
 }
 
 /** Stops offering these resources to the framework for `refuse_us`. Each decline creates its own filter. */
@@ -326,14 +239,10 @@ export function onOfferFilterExpired(m: MesosMasterState, framework: string, fil
       open.push(agent)
     }
   }
-  const isIdle = open.length === 0 || m.frameworks[framework]?.suppressed !== false
-  ctx.announce?.({
-    line: 'decline.filter',
-    value: framework,
-    says:
-      open.length === 0
-        ? say`${masterAsSentenceSubject(ctx.self)} stops blocking offers of resources that ${nodeInSentence(framework)} declined, but has nothing new to offer ${framework}`
-        : say`${masterAsSentenceSubject(ctx.self)} has waited long enough and may again offer ${nodeInSentence(framework)} the resources that ${framework} declined on ${open.length === 1 ? `agent ${open[0]}` : `${open.length} agents`}`,
-    ...(isIdle ? { routine: true as const } : {}),
+  ctx.note?.({
+    kind: 'filterExpired',
+    framework,
+    agents: open,
+    wantsOffers: m.frameworks[framework]?.suppressed === false,
   })
 }

@@ -1,7 +1,5 @@
-import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import { formatShortList, type MesosContext, type MesosMessage, type TaskAssumedActive } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
+import type { MesosContext } from '../facts.ts'
+import type { MesosMessage, TaskAssumedActive } from '../messages.ts'
 import { NO_RESOURCES, sumResources } from '../resources.ts'
 import {
   copyFrameworkInfo,
@@ -9,10 +7,12 @@ import {
   type FrameworkTrackedByMaster,
   isSameAttempt,
   type MesosMasterState,
+  type MesosTaskAttempt,
+  type MesosTaskPlacement,
 } from '../state.ts'
 import { allocateResources, onClusterChanged, withdrawOffer } from './allocation.ts'
 import { activeAgents, isFrameworkRemoved } from './allocationState.ts'
-import { describeRegistrationWait } from './registrationWait.ts'
+import { awaitedFrameworks } from './registrationWait.ts'
 
 type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 
@@ -28,17 +28,10 @@ export function onMessageFromRemovedFramework(
 ): void {
   if (kind === 'stopped') {
     m.registry.frameworks[framework] = 'stopped'
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} learns that framework ${nodeInSentence(framework)} has stopped`,
-      routine: true,
-    })
-    return
+    return ctx.note?.({ kind: 'teardownConfirmed', framework })
   }
   ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: false })
-  ctx.explain?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} has already removed framework ${nodeInSentence(framework)}`,
-    sends: say`tells ${nodeInSentence(framework)} to stop`,
-  })
+  ctx.note?.({ kind: 'teardownResent', framework })
 }
 
 /**
@@ -55,11 +48,7 @@ export function registerFramework(
   ctx.send(framework, { kind: 'frameworkRegistered', scheduler: m.scheduler?.kind })
   if (known?.connected && !message.failover) {
     if (applySuppressOrRevive(known, message)) onClusterChanged(m, ctx)
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} has already registered framework ${nodeInSentence(framework)}`,
-      routine: true,
-    })
-    return
+    return ctx.note?.({ kind: 'frameworkAlreadyAdmitted', framework })
   }
   for (const offer of m.offers.filter((offer) => offer.framework === framework)) withdrawOffer(m, offer, ctx)
   if (known !== undefined) cancelFailoverTimer(known, ctx)
@@ -73,16 +62,12 @@ export function registerFramework(
   }
   m.registry.frameworks[framework] = 'active'
   if (!m.order.includes(framework)) m.order.push(framework)
-  ctx.explain?.({
-    line: 'register.framework',
-    value: framework,
-    says:
-      known === undefined
-        ? say`${masterAsSentenceSubject(ctx.self)} registers framework ${changedValueInSentence(framework)}`
-        : say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('re-registers')} framework ${nodeInSentence(framework)}`,
+  ctx.note?.({
+    kind: 'frameworkAdmitted',
+    framework,
+    isKnown: known !== undefined,
+    awaitedFrameworks: awaitedFrameworks(m),
   })
-  const wait = ctx.explain && describeRegistrationWait(m, ctx)
-  if (wait !== undefined) ctx.explain?.({ says: wait })
   onClusterChanged(m, ctx)
   allocateResources(m, ctx)
 }
@@ -176,19 +161,8 @@ function disconnect(m: MesosMasterState, framework: string, entry: FrameworkTrac
   startFailoverTimer(framework, entry, ctx)
   const open = m.offers.filter((offer) => offer.framework === framework)
   for (const offer of open) withdrawOffer(m, offer, ctx)
-  ctx.announce?.({
-    line: 'watch.away',
-    value: framework,
-    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence(open.length > 0 ? 'withdraws its offer' : 'stops making offers')} to ${nodeInSentence(framework)}, because ${nodeInSentence(framework)} no longer answers heartbeats`,
-    milestone: mesosMilestones.disconnect(framework),
-  })
+  ctx.note?.({ kind: 'frameworkDisconnected', framework, hadOffers: open.length > 0 })
   onClusterChanged(m, ctx)
-}
-
-/** Removes a framework that has not reconnected within its failover timeout. */
-export function onFailoverTimeout(m: MesosMasterState, framework: string, ctx: MesosContext): void {
-  const seconds = ((m.frameworks[framework] as FrameworkTrackedByMaster).failover_us as number) / 1e6
-  removeFramework(m, framework, say`because the framework did not reconnect within ${seconds} s`, ctx)
 }
 
 /**
@@ -204,12 +178,7 @@ export function onFrameworkHeartbeatReply(
   const entry = m.frameworks[framework]
   if (entry?.state !== 'active') {
     ctx.send(framework, { kind: 'newMaster', epoch: m.epoch, again: true })
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} has no registration for framework ${nodeInSentence(framework)}`,
-      sends: say`asks ${nodeInSentence(framework)} to register`,
-      routine: true,
-    })
-    return
+    return ctx.note?.({ kind: 'unknownFrameworkReplied', framework })
   }
   entry.silent = 0
   if (message.instructed) onClusterChanged(m, ctx)
@@ -219,37 +188,27 @@ export function onFrameworkHeartbeatReply(
   // unknown to the master in two heartbeat replies in a row.
   const lost = unknown.filter((_, i) => entry.doubts.includes(names[i] as string))
   entry.doubts = names
-  for (const { agent, task, attempt } of lost) {
-    const update = { framework, task, attempt, state: 'lost' } as const
-    ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
-  }
-  if (lost.length > 0)
-    ctx.explain?.({
-      line: 'status.forward',
-      says: say`${masterAsSentenceSubject(ctx.self)} finds that no agent is running ${nodeInSentence(framework)}’s ${formatShortList(lost.map(({ task }) => task))}`,
-      sends: say`tells ${nodeInSentence(framework)} that ${lost.length === 1 ? 'the task was' : 'the tasks were'} ${changedValueInSentence('lost')}`,
-    })
-  for (const { agent, task, attempt } of message.tasks.filter((task) => didFrameworkMissTaskStart(m, task))) {
-    const update = { framework, task, attempt, state: 'running' } as const
-    ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
-  }
+  for (const task of lost) sendStatusFromMaster(task, 'lost', ctx)
+  if (lost.length > 0) ctx.note?.({ kind: 'tasksFoundMissing', framework, tasks: lost.map(({ task }) => task) })
+  for (const task of message.tasks) if (didFrameworkMissTaskStart(m, task)) sendStatusFromMaster(task, 'running', ctx)
   const hasReconnected = !entry.connected
   entry.connected = true
   cancelFailoverTimer(entry, ctx)
   const wantsOffers = applySuppressOrRevive(entry, message)
   if (hasReconnected || wantsOffers) {
-    ctx.explain?.({
-      line: 'revive.note',
-      value: framework,
-      says: say`${masterAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(framework)} ${changedValueInSentence(hasReconnected ? 'has reconnected' : 'wants offers')}`,
-    })
+    ctx.note?.({ kind: 'frameworkAvailable', framework, hasReconnected })
     onClusterChanged(m, ctx)
     allocateResources(m, ctx)
-  } else if (lost.length === 0)
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} receives a heartbeat reply, so it knows that framework ${nodeInSentence(framework)} is alive`,
-      routine: true,
-    })
+  } else if (lost.length === 0) ctx.note?.({ kind: 'frameworkSeenAlive', framework })
+}
+
+/** Sends a framework a status update that comes from the master itself, and therefore needs no acknowledgment. */
+export function sendStatusFromMaster(
+  { framework, task, attempt, agent }: MesosTaskAttempt & MesosTaskPlacement,
+  state: 'running' | 'lost',
+  ctx: MesosContext,
+): void {
+  ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update: { framework, task, attempt, state } })
 }
 
 /**
@@ -269,14 +228,15 @@ export function didFrameworkMissTaskStart(m: MesosMasterState, task: TaskAssumed
 }
 
 /** Removes a framework: tells its scheduler to stop and tells the agents to kill its tasks. */
-export function removeFramework(m: MesosMasterState, framework: string, why: Sentence, ctx: MesosContext): void {
+export function removeFramework(
+  m: MesosMasterState,
+  framework: string,
+  cause: 'operator' | 'failoverTimeout',
+  ctx: MesosContext,
+): void {
   const entry = m.frameworks[framework]
-  if (entry === undefined || entry.state === 'removed') {
-    ctx.explain?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} cannot remove framework ${framework}, because no such framework is registered`,
-    })
-    return
-  }
+  if (entry === undefined || entry.state === 'removed')
+    return ctx.note?.({ kind: 'removalFailed', role: 'framework', name: framework })
   cancelFailoverTimer(entry, ctx)
   entry.state = 'removed'
   entry.silent = 0
@@ -284,16 +244,8 @@ export function removeFramework(m: MesosMasterState, framework: string, why: Sen
   m.registry.frameworks[framework] = 'removed'
   for (const offer of m.offers.filter((offer) => offer.framework === framework)) withdrawOffer(m, offer, ctx)
   ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: false })
-  const hosts = activeAgents(m).filter(([, { executors }]) => executors.includes(framework))
-  for (const [agent] of hosts) ctx.send(agent, { kind: 'shutdownFramework', framework })
-  const agents = formatShortList(hosts.map(([agent]) => agent))
-  ctx.announce?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence(`removes framework ${framework}`)} ${why}`,
-    sends:
-      hosts.length === 0
-        ? say`tells ${nodeInSentence(framework)} to stop`
-        : say`tells ${nodeInSentence(framework)} to stop and tells ${agents} to kill ${nodeInSentence(framework)}’s tasks`,
-    milestone: mesosMilestones.remove(framework),
-  })
+  const hosts = activeAgents(m).flatMap(([agent, { executors }]) => (executors.includes(framework) ? agent : []))
+  for (const agent of hosts) ctx.send(agent, { kind: 'shutdownFramework', framework })
+  ctx.note?.({ kind: 'frameworkRemoved', framework, hosts, cause, failover_us: entry.failover_us })
   onClusterChanged(m, ctx)
 }

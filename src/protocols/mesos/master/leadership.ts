@@ -1,12 +1,10 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import type { MesosContext, MesosMessage } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
+import type { MesosContext } from '../facts.ts'
+import type { MesosMessage } from '../messages.ts'
 import { NO_RESOURCES } from '../resources.ts'
 import { resetSchedulerQueue } from '../schedulers/initialState.ts'
 import { type AgentTrackedByMaster, MAX_MASTER_EPOCH, type MasterRegistry, type MesosMasterState } from '../state.ts'
-import { closeOffer, describeWhyAllocationIsPaused } from './allocation.ts'
+import { closeOffer, countAwaitedAgents } from './allocation.ts'
 import { isFrameworkRemoved } from './allocationState.ts'
 import { cancelFailoverTimer } from './frameworks.ts'
 import { startRegistrationWait } from './registrationWait.ts'
@@ -25,10 +23,7 @@ export const ZOOKEEPER_SESSION_TIMEOUT_us = HEARTBEATS_PER_SESSION * LEADER_HEAR
 export function startAsInitialLeader(m: MesosMasterState, ctx: MesosContext): void {
   startTimers(m, ctx)
   if (m.masters.length > 1) ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
-  ctx.announce?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} starts and waits for agents and frameworks to register`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'masterStarted', isLeader: true })
 }
 
 /**
@@ -40,10 +35,7 @@ export function startOrRecoverMaster(m: MesosMasterState, ctx: MesosContext): vo
   m.leading = false
   m.missed = 0
   ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
-  ctx.announce?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} starts as a standby, ready to take over if the leader fails`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'masterStarted', isLeader: false })
 }
 
 /**
@@ -72,14 +64,7 @@ function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
   m.fruitless = 0
   announceNewMaster(m, ctx)
   startTimers(m, ctx)
-  ctx.announce?.({
-    line: 'lead.ask',
-    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('becomes the leader')}. It has a list of the agents, but not of their tasks`,
-    sends: say`asks all agents and frameworks to register again`,
-    milestone: mesosMilestones.becomeLeader(ctx.self),
-  })
-  const pause = describeWhyAllocationIsPaused(m, ctx)
-  if (pause !== undefined) ctx.explain?.({ says: pause })
+  ctx.note?.({ kind: 'leaderElected', awaitedAgentCount: countAwaitedAgents(m) })
 }
 
 /**
@@ -114,11 +99,7 @@ export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosContext): 
     for (const other of m.masters) {
       if (other !== ctx.self) ctx.send(other, { kind: 'registry', epoch: m.epoch, registry: copyRegistry(m.registry) })
     }
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} sends its list of agents to the standby masters. This tells them that the leader is still alive`,
-      routine: true,
-    })
-    return
+    return ctx.note?.({ kind: 'registrySent' })
   }
   m.missed++
   // Each standby waits longer than the one before it in the list. So only one of them takes over, and the others hear
@@ -126,10 +107,7 @@ export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosContext): 
   const successionRank = m.masters.indexOf(String(ctx.self)) || m.masters.length
   if (m.missed >= HEARTBEATS_PER_SESSION * successionRank && m.epoch < MAX_MASTER_EPOCH)
     return becomeLeadingMaster(m, ctx)
-  ctx.announce?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} checks whether it should replace the leader, and decides to remain a standby`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'standbyKeptWaiting' })
 }
 
 /** Handles a leader's heartbeat. An old leader that was presumed dead steps down when it sees a newer epoch. */
@@ -141,29 +119,14 @@ export function onRegistryFromLeader(
 ): void {
   if (epoch < m.epoch) {
     ctx.send(from, { kind: 'registry', epoch: m.epoch, registry: copyRegistry(m.registry) })
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} receives a message from an outdated leader`,
-      sends: say`tells ${nodeInSentence(from)} that there is a newer leader`,
-      routine: true,
-    })
-    return
+    return ctx.note?.({ kind: 'oldLeaderCorrected', leader: from })
   }
-  const stepsDown = m.leading
+  ctx.note?.({ kind: 'registryReceived', wasLeader: m.leading })
   m.leading = false
   m.missed = 0
   m.epoch = epoch
   m.registry = copyRegistry(registry)
   for (const offer of m.offers) closeOffer(m, offer, 'rescinded', ctx)
-  ctx.announce?.(
-    stepsDown
-      ? {
-          says: say`${masterAsSentenceSubject(ctx.self)} learns of a newer leader and ${changedValueInSentence('becomes a standby')}`,
-        }
-      : {
-          says: say`${masterAsSentenceSubject(ctx.self)} receives the list of agents from the leader, so it knows that the leader is alive`,
-          routine: true,
-        },
-  )
 }
 
 /** Returns an agent entry without resources or tasks. */

@@ -1,4 +1,4 @@
-import type { MesosContext } from '../messages.ts'
+import type { MesosContext } from '../facts.ts'
 import { type AgentResources, copyResources, isLargeEnoughToOffer, resourcesFit } from '../resources.ts'
 import type { FrameworkTrackedByMaster, MesosMasterState, MesosTaskPlacement } from '../state.ts'
 import { activeAgents, frameworksWantingOffers, markResourcesOffered } from './allocationState.ts'

@@ -1,7 +1,5 @@
-import { changedValueInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import { formatShortList, type MesosContext } from '../messages.ts'
+import type { MesosContext } from '../facts.ts'
 import type { MesosMasterState } from '../state.ts'
 import { isFrameworkActive, isFrameworkRemoved } from './allocationState.ts'
 
@@ -12,7 +10,7 @@ import { isFrameworkActive, isFrameworkRemoved } from './allocationState.ts'
 const REGISTRATION_TIMEOUT_s = 10
 
 /** Returns the frameworks that must still register before the leader makes offers. */
-function awaitedFrameworks(m: MesosMasterState): string[] {
+export function awaitedFrameworks(m: MesosMasterState): string[] {
   if (m.registrationWait === undefined || m.registrationWait.timeout === null) return []
   return m.registrationWait.frameworks.filter((name) => !isFrameworkActive(m, name) && !isFrameworkRemoved(m, name))
 }
@@ -37,15 +35,5 @@ export function tryToEndRegistrationWait(m: MesosMasterState, ctx: MesosContext)
 export function onRegistrationTimeout(m: MesosMasterState, ctx: MesosContext): void {
   const missing = awaitedFrameworks(m)
   if (m.registrationWait !== undefined) m.registrationWait.timeout = null
-  if (missing.length === 0) return
-  ctx.explain?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('stops waiting')} for ${formatShortList(missing)}, which did not register within ${REGISTRATION_TIMEOUT_s} s`,
-  })
-}
-
-/** Returns a sentence that names the awaited frameworks, or undefined if the leader is not waiting. */
-export function describeRegistrationWait(m: MesosMasterState, ctx: MesosContext): Sentence | undefined {
-  const missing = awaitedFrameworks(m)
-  if (missing.length === 0) return undefined
-  return say`${masterAsSentenceSubject(ctx.self)} makes no offers until ${formatShortList(missing)} ${missing.length === 1 ? 'has' : 'have'} registered`
+  if (missing.length > 0) ctx.note?.({ kind: 'registrationTimedOut', missing, after_s: REGISTRATION_TIMEOUT_s })
 }

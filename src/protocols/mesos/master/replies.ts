@@ -1,18 +1,9 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import {
-  formatMesosTask,
-  formatShortList,
-  formatTaskLaunches,
-  type MesosContext,
-  type MesosMessage,
-} from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
+import type { MesosContext } from '../facts.ts'
+import type { MesosMessage } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import {
   type AgentResources,
   copyResources,
-  formatResources,
   isLargeEnoughToOffer,
   NO_RESOURCES,
   resourcesEqual,
@@ -43,8 +34,8 @@ import {
   isFrameworkActive,
   markOfferedResourcesFree,
 } from './allocationState.ts'
-import { describeEqualShares, describeUnfairShare } from './fairness.ts'
-import { applySuppressOrRevive } from './frameworks.ts'
+import { exceedsFairShare, findEqualShares } from './fairness.ts'
+import { applySuppressOrRevive, sendStatusFromMaster } from './frameworks.ts'
 
 type ReplyOfKind<K extends 'accept' | 'decline'> = Extract<MesosMessage, { kind: K }>
 
@@ -73,26 +64,17 @@ export function onOfferAccepted(
   }
   if (conflicts.length === 0) addOfferFilter(m, framework, rest.filter(isLargeEnoughToOffer), answer.refuse_us, ctx)
   m.fruitless = launched.length > 0 ? 0 : m.fruitless + 1
-  ctx.explain?.({ line: 'accept.book', value: formatResources(sumResources(launched)) })
-  ctx.explain?.({
-    line: 'accept.run',
-    value: formatTaskLaunches(launched),
-    says:
-      launched.length === 0
-        ? refused.length > 0 && !doOffersLockResources(m)
-          ? say`${masterAsSentenceSubject(ctx.self)} rejects ${nodeInSentence(framework)}’s tasks, because the chosen resources are no longer free`
-          : say`${masterAsSentenceSubject(ctx.self)} frees the offered resources, because ${nodeInSentence(framework)} launched no tasks`
-        : say`${masterAsSentenceSubject(ctx.self)} allocates ${changedValueInSentence(formatResources(sumResources(launched)))} to ${nodeInSentence(framework)}${describeAllocationEffect(m, framework, launched, rest)}`,
-    ...(launched.length > 0
-      ? {
-          sends:
-            launched.length > 2
-              ? say`sends ${launched.length} tasks to the agents`
-              : say`sends ${launched.map(({ task, agent }) => `${formatMesosTask(task)} to ${agent}`).join(' and ')}`,
-        }
-      : {}),
+  ctx.noteDetail?.({
+    kind: 'offerAccepted',
+    framework,
+    launched,
+    hasConflicts: conflicts.length > 0,
+    unused: rest,
+    scheduler: m.scheduler?.kind,
+    equalShares: findEqualShares(m, framework),
+    exceedsFairShare: exceedsFairShare(m, framework),
   })
-  if (doOffersLockResources(m)) refuseLaunches(m, refused, ctx)
+  if (doOffersLockResources(m)) refuseLaunches(m, framework, refused, ctx)
   else reportSharedStateConflicts(framework, answer.offers[0] as number, refused, ctx)
   scheduleImmediateAllocation(m, ctx)
 }
@@ -100,23 +82,6 @@ export function onOfferAccepted(
 function outcomeOf(launched: readonly TaskLaunch[], conflicts: readonly TaskLaunch[]) {
   if (launched.length > 0) return 'accepted'
   return conflicts.length > 0 ? 'conflict' : 'declined'
-}
-
-/**
- * Returns an optional clause for the narration of an allocation, about the resulting shares or the unused resources.
- */
-function describeAllocationEffect(
-  m: MesosMasterState,
-  framework: string,
-  launched: readonly TaskLaunch[],
-  rest: readonly AgentResources[],
-): string {
-  if (m.scheduler !== undefined) return ''
-  return (
-    describeEqualShares(m, framework) ??
-    describeUnfairShare(m, framework, launched) ??
-    (rest.length === 0 ? '' : ` and frees the remaining ${formatResources(sumResources(rest))}`)
-  )
 }
 
 function openOffers(m: MesosMasterState, framework: string, ids: readonly number[]): UnansweredOffer[] {
@@ -151,22 +116,20 @@ function tryLaunch(
     (!doOffersLockResources(m) && !doesTaskStillFitOnAgent(m, launch))
   )
     return false
-  if (!recordsAllocations) {
-    sendTaskLaunch(m, launch, ctx)
-    return true
+  if (recordsAllocations) {
+    pool.set(launch.agent, { agent: launch.agent, ...subtractResources(part, launch) })
+    const { framework, task, job, attempt, duration_us } = launch
+    allocateTaskFromOffer(m, launch.agent, {
+      framework,
+      task,
+      job,
+      attempt,
+      ...copyResources(launch),
+      duration_us,
+      state: 'staging',
+      missing: 0,
+    })
   }
-  pool.set(launch.agent, { agent: launch.agent, ...subtractResources(part, launch) })
-  const { framework, task, job, attempt, duration_us } = launch
-  allocateTaskFromOffer(m, launch.agent, {
-    framework,
-    task,
-    job,
-    attempt,
-    ...copyResources(launch),
-    duration_us,
-    state: 'staging',
-    missing: 0,
-  })
   sendTaskLaunch(m, launch, ctx)
   return true
 }
@@ -178,33 +141,22 @@ function rejectLateAccept(
   { offers, launches }: ReplyOfKind<'accept'>,
   ctx: MesosContext,
 ): void {
-  if (!isFrameworkActive(m, framework) || offers.every((id) => m.accepted.includes(id))) {
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} ignores a duplicate or outdated reply from ${nodeInSentence(framework)}`,
-      routine: true,
-    })
-    return
-  }
-  ctx.explain?.({
-    line: 'accept.book',
-    value: 'offer still open',
-    outcome: false,
-    says: say`${masterAsSentenceSubject(ctx.self)} rejects ${nodeInSentence(framework)}’s reply, because the offer is no longer open`,
-  })
-  refuseLaunches(m, launches, ctx)
+  if (!isFrameworkActive(m, framework) || offers.every((id) => m.accepted.includes(id)))
+    return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'oldAccept' })
+  ctx.note?.({ kind: 'lateAcceptRejected', framework })
+  refuseLaunches(m, framework, launches, ctx)
 }
 
 /** Reports rejected launches to their framework as lost tasks. */
-function refuseLaunches(m: MesosMasterState, launches: readonly TaskLaunch[], ctx: MesosContext): void {
-  for (const { framework, task, attempt, agent } of launches) {
-    const update = { framework, task, attempt, state: 'lost' } as const
-    ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
-  }
-  const [first] = launches
-  if (first === undefined || !isFrameworkActive(m, first.framework)) return
-  ctx.explain?.({
-    sends: say`tells ${nodeInSentence(first.framework)} that ${formatShortList(launches.map(({ task }) => task))} cannot run`,
-  })
+function refuseLaunches(
+  m: MesosMasterState,
+  framework: string,
+  launches: readonly TaskLaunch[],
+  ctx: MesosContext,
+): void {
+  for (const launch of launches) sendStatusFromMaster(launch, 'lost', ctx)
+  if (launches.length > 0 && isFrameworkActive(m, framework))
+    ctx.note?.({ kind: 'launchesRefused', framework, launches })
 }
 
 /**
@@ -221,36 +173,15 @@ export function onOfferDeclined(
   const refused: AgentResources[] = []
   for (const offer of openOffers(m, framework, answer.offers)) {
     const isRefused = ({ agent }: AgentResources) => answer.agents === null || answer.agents.includes(agent)
-    refused.push(...offer.parts.filter(isRefused))
+    refused.push(...offer.parts.filter(isRefused).map((part) => ({ ...part })))
     offer.parts = offer.parts.filter((part) => !isRefused(part))
     if (offer.parts.length === 0) closeOffer(m, offer, 'declined', ctx)
   }
-  if (refused.length === 0) {
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} ignores the decline message, because the offer is no longer open`,
-      routine: true,
-    })
-    return
-  }
+  if (refused.length === 0) return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'oldDecline' })
   if (freesDeclined) for (const part of refused) markOfferedResourcesFree(m, framework, part)
-  addOfferFilter(
-    m,
-    framework,
-    refused.map((part) => ({ ...part })),
-    answer.refuse_us,
-    ctx,
-  )
+  addOfferFilter(m, framework, refused, answer.refuse_us, ctx)
   m.fruitless++
-  const where = formatShortList(refused.map(({ agent }) => agent))
-  ctx.explain?.({ line: 'decline.back', value: formatResources(sumResources(refused)) })
-  ctx.explain?.({
-    line: 'decline.filter',
-    value: answer.refuse_us === 0 ? 'none' : `${answer.refuse_us / 1e6} s`,
-    says:
-      answer.refuse_us === 0
-        ? say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('frees the resources')} that ${nodeInSentence(framework)} declined on ${where}`
-        : say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('frees the declined resources')} on ${where} and sets a filter: it will not offer them to ${nodeInSentence(framework)} for ${answer.refuse_us / 1e6} s`,
-  })
+  ctx.note?.({ kind: 'offerDeclined', framework, parts: refused, refuse_us: answer.refuse_us })
 }
 
 /** Rescinds an offer that the framework has not answered in time (NSDI 2011, section 3.2.3). */
@@ -265,13 +196,7 @@ export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosContex
   if (isFrameworkActive(m, framework)) addOfferFilter(m, framework, parts, m.interval_us, ctx)
   m.fruitless++
   ctx.send(framework, { kind: 'rescind', offer: id, again: offer.again })
-  ctx.announce?.({
-    line: 'rescind.back',
-    value: framework,
-    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('withdraws the offer')}, because ${nodeInSentence(framework)} did not answer in time`,
-    sends: say`notifies ${nodeInSentence(framework)}`,
-    milestone: mesosMilestones.rescindOffer(framework),
-  })
+  ctx.note?.({ kind: 'offerTimedOut', framework })
 }
 
 export function onSuppressOffers(
@@ -281,15 +206,11 @@ export function onSuppressOffers(
   ctx: MesosContext,
 ): void {
   const entry = m.frameworks[framework]
-  if (entry?.state !== 'active' || sequenceNumber <= entry.wishes) return explainOutdatedRequest(framework, ctx)
+  if (entry?.state !== 'active' || sequenceNumber <= entry.wishes)
+    return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'oldRequest' })
   applySuppressOrRevive(entry, { suppressed: true, wishes: sequenceNumber })
   m.fruitless = 0
-  ctx.announce?.({
-    line: 'suppress.note',
-    value: framework,
-    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('stops making offers')} to ${nodeInSentence(framework)}, because ${nodeInSentence(framework)} asked it to stop`,
-    routine: true,
-  })
+  ctx.note?.({ kind: 'offersSuppressed', framework })
 }
 
 /** Resumes offers to a framework and clears its filters. */
@@ -300,22 +221,12 @@ export function onReviveOffers(
   ctx: MesosContext,
 ): void {
   const entry = m.frameworks[framework]
-  if (entry?.state !== 'active' || sequenceNumber <= entry.wishes) return explainOutdatedRequest(framework, ctx)
+  if (entry?.state !== 'active' || sequenceNumber <= entry.wishes)
+    return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'oldRequest' })
   // The message shows that the framework is reachable again, for example after a long network partition.
   entry.silent = 0
   applySuppressOrRevive(entry, { suppressed: false, wishes: sequenceNumber })
-  ctx.explain?.({
-    line: 'revive.note',
-    value: framework,
-    says: say`Offers to ${nodeInSentence(framework)} ${changedValueInSentence('resume')}`,
-  })
+  ctx.note?.({ kind: 'offersRevived', framework })
   onClusterChanged(m, ctx)
   allocateResources(m, ctx)
-}
-
-function explainOutdatedRequest(framework: string, ctx: MesosContext): void {
-  ctx.announce?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} ignores an outdated request from ${nodeInSentence(framework)}, because it already has newer information from that framework`,
-    routine: true,
-  })
 }

@@ -1,21 +1,12 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { RoleQuota } from '../allocator/quota.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import type { MesosContext, MesosRole } from '../messages.ts'
+import type { MesosContext, MesosRole } from '../facts.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
-import {
-  formatResourceAmount,
-  formatResources,
-  RESOURCE_KINDS,
-  type Resources,
-  resourceAmount,
-  sumResources,
-} from '../resources.ts'
+import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from '../resources.ts'
 import { onGlobalSchedulerDecided, onTasksSentToGlobalScheduler } from '../schedulers/global.ts'
 import type { MesosMasterState } from '../state.ts'
 import { detectClusterFailures, onAgentReport, onStatusUpdateAtMaster, registerAgent, removeAgent } from './agents.ts'
 import {
-  allocateOrExplainWhyNot,
+  allocateOrReportWhyNot,
   onClusterChanged,
   onOfferFilterExpired,
   rescindOffer,
@@ -23,7 +14,6 @@ import {
 } from './allocation.ts'
 import { isFrameworkRemoved } from './allocationState.ts'
 import {
-  onFailoverTimeout,
   onFrameworkHeartbeatReply,
   onMessageFromRemovedFramework,
   registerFramework,
@@ -49,7 +39,7 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
       case 'start':
         return m.leading ? startAsInitialLeader(m, ctx) : startOrRecoverMaster(m, ctx)
       case 'allocate':
-        return allocateOrExplainWhyNot(m, ctx, true)
+        return allocateOrReportWhyNot(m, ctx, true)
       case 'setWeight':
         return setWeight(m, command.role, command.weight, ctx)
       case 'setQuota':
@@ -57,20 +47,14 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
       case 'removeAgent':
         return removeAgent(m, command.agent, ctx)
       case 'removeFramework':
-        return removeFramework(m, command.framework, say`at the operator’s request`, ctx)
+        return removeFramework(m, command.framework, 'operator', ctx)
     }
   },
 
   onMessage(m, message, from, ctx) {
     const sender = String(from)
     if (message.kind === 'registry') return onRegistryFromLeader(m, sender, message, ctx)
-    if (!m.leading) {
-      ctx.announce?.({
-        says: say`${masterAsSentenceSubject(ctx.self)} ignores the message, because it is only a standby`,
-        routine: true,
-      })
-      return
-    }
+    if (!m.leading) return ctx.note?.({ kind: 'ignoredByMaster', from: sender, reason: 'standby' })
     if (isFrameworkRemoved(m, sender)) return onMessageFromRemovedFramework(m, sender, message, ctx)
     switch (message.kind) {
       case 'registerAgent':
@@ -81,12 +65,11 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
         return onStatusUpdateAtMaster(m, sender, message.session ?? 0, message.update, flags, ctx)
       case 'acknowledge':
         ctx.send(message.agent, message)
-        ctx.announce?.({
-          line: 'status.forward',
-          says: say`${masterAsSentenceSubject(ctx.self)} forwards ${nodeInSentence(message.update.framework)}’s acknowledgment to agent ${nodeInSentence(message.agent)}`,
-          routine: true,
+        return ctx.note?.({
+          kind: 'acknowledgmentForwarded',
+          agent: message.agent,
+          framework: message.update.framework,
         })
-        return
       case 'registerFramework':
         return registerFramework(m, sender, message, ctx)
       case 'accept':
@@ -106,28 +89,22 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
 
   onTimer(m, timer, ctx) {
     if (timer.kind === 'session') return onLeaderHeartbeatTimer(m, ctx)
-    if (!m.leading || ('epoch' in timer && timer.epoch !== m.epoch)) {
-      ctx.announce?.({
-        says: say`${masterAsSentenceSubject(ctx.self)} ignores a timer left over from its earlier time as the leader`,
-        routine: true,
-      })
-      return
-    }
+    if (!m.leading || ('epoch' in timer && timer.epoch !== m.epoch)) return ctx.note?.({ kind: 'oldTimerIgnored' })
     switch (timer.kind) {
       case 'allocate':
         return runPeriodicAllocation(m, ctx)
       case 'allocateNow':
-        return allocateOrExplainWhyNot(m, ctx)
+        return allocateOrReportWhyNot(m, ctx)
       case 'registrationTimeout':
         onRegistrationTimeout(m, ctx)
-        return allocateOrExplainWhyNot(m, ctx)
+        return allocateOrReportWhyNot(m, ctx)
       case 'decided':
         if (m.scheduler?.kind === 'global') onGlobalSchedulerDecided(m, m.scheduler, timer.tasks, ctx)
         return
       case 'watch':
         return detectClusterFailures(m, ctx)
       case 'failoverEnds':
-        return onFailoverTimeout(m, timer.framework, ctx)
+        return removeFramework(m, timer.framework, 'failoverTimeout', ctx)
       case 'offerTimeout':
         return flags.rescindsOffers ? onOfferTimeout(m, timer.offer, ctx) : undefined
       case 'filterEnds':
@@ -144,9 +121,7 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
 
 function setWeight(m: MesosMasterState, role: string, weight: number, ctx: MesosContext): void {
   m.registry.weights[role] = weight
-  ctx.explain?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} gives role ${role} ${changedValueInSentence(`a weight of ${weight}`)}, starting with the next allocation round`,
-  })
+  ctx.note?.({ kind: 'weightSet', role, weight })
   onClusterChanged(m, ctx)
 }
 
@@ -159,33 +134,11 @@ function setQuota(m: MesosMasterState, role: string, quota: RoleQuota, ctx: Meso
   const exceedsLimit = (held: Resources) =>
     RESOURCE_KINDS.some((kind) => resourceAmount(held, kind) > (quota.limit[kind] ?? Number.POSITIVE_INFINITY))
   const held = sumResources(members.map(([, { allocated }]) => allocated))
-  if (exceedsLimit(held)) {
-    ctx.explain?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('rejects the quota')}, because role ${role} already holds ${formatResources(held)}, which exceeds the limit`,
-    })
-    return
-  }
+  if (exceedsLimit(held)) return ctx.note?.({ kind: 'quotaRejected', role, held })
   m.registry.quotas[role] = { guarantee: { ...quota.guarantee }, limit: { ...quota.limit } }
-  ctx.explain?.({
-    says: say`${masterAsSentenceSubject(ctx.self)} gives role ${role} ${changedValueInSentence(formatQuota(quota))} for future allocations`,
-  })
+  ctx.note?.({ kind: 'quotaSet', role, quota })
   for (const offer of m.offers.filter((offer) => members.some(([name]) => name === offer.framework)))
     if (exceedsLimit(sumResources(members.flatMap(([, { allocated, offered }]) => [allocated, offered]))))
       rescindOffer(m, offer, ctx)
   onClusterChanged(m, ctx)
-}
-
-function formatQuota({ guarantee, limit }: RoleQuota): string {
-  const guaranteeText = formatPartialResources(guarantee)
-  const limitText = formatPartialResources(limit)
-  return [
-    guaranteeText === '' ? 'no guarantee' : `a guarantee of ${guaranteeText}`,
-    ...(limitText === '' ? [] : [`a limit of ${limitText}`]),
-  ].join(' and ')
-}
-
-function formatPartialResources(some: Partial<Resources>): string {
-  return RESOURCE_KINDS.flatMap((kind) =>
-    some[kind] === undefined ? [] : [formatResourceAmount(kind, some[kind])],
-  ).join(', ')
 }

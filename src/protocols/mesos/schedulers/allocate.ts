@@ -1,6 +1,6 @@
+import type { MesosContext } from '../facts.ts'
 import { activeAgents } from '../master/allocationState.ts'
 import { hasOfferFilters } from '../master/offers.ts'
-import type { MesosContext } from '../messages.ts'
 import { isLargeEnoughToOffer } from '../resources.ts'
 import type { MesosMasterState } from '../state.ts'
 import { assignPlannedTasks } from './assign.ts'

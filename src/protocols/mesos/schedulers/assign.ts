@@ -1,9 +1,6 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import type { MesosContext } from '../facts.ts'
 import { activeAgents, frameworksWantingOffers } from '../master/allocationState.ts'
 import { sendResourceOffer } from '../master/offers.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import { formatTaskLaunches, type MesosContext } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
 import {
   type AgentResources,
   copyResources,
@@ -51,13 +48,7 @@ export function assignPlannedTasks(m: MesosMasterState, scheduler: GlobalSchedul
   scheduler.waiting = scheduler.waiting.filter((item) => left.has(item))
   for (const [framework, { parts, tasks }] of assigned) {
     sendResourceOffer(m, framework, mergeByAgent(parts), ctx, tasks)
-    ctx.explain?.({ line: 'allocate.pick', value: formatTaskLaunches(tasks) })
-    ctx.announce?.({
-      line: 'allocate.send',
-      value: `to ${framework}`,
-      says: say`${masterAsSentenceSubject(ctx.self)} tells ${nodeInSentence(framework)} to launch ${changedValueInSentence(formatTaskLaunches(tasks))}, following its own plan`,
-      milestone: mesosMilestones.assignTasks(framework),
-    })
+    ctx.note?.({ kind: 'tasksAssigned', framework, tasks })
   }
   return assigned.size > 0
 }

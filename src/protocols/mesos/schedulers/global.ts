@@ -1,9 +1,6 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
+import type { MesosContext } from '../facts.ts'
 import { onClusterChanged } from '../master/allocation.ts'
 import { isFrameworkActive } from '../master/allocationState.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import type { MesosContext } from '../messages.ts'
 import type { MesosTaskSpec } from '../scenario/specs.ts'
 import type { FrameworkState, MesosMasterState } from '../state.ts'
 import { qualifiedTaskId } from './assign.ts'
@@ -21,13 +18,8 @@ export function onTasksSentToGlobalScheduler(
   tasks: readonly MesosTaskSpec[],
   ctx: MesosContext,
 ): void {
-  if (!isFrameworkActive(m, framework)) {
-    ctx.announce?.({
-      says: say`${masterAsSentenceSubject(ctx.self)} ignores the tasks, because framework ${nodeInSentence(framework)} has not registered yet`,
-      routine: true,
-    })
-    return
-  }
+  if (!isFrameworkActive(m, framework))
+    return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'unregistered' })
   const own = new Map(
     scheduler.waiting.filter((item) => item.framework === framework).map((item) => [item.name, item.decided]),
   )
@@ -43,12 +35,7 @@ export function onTasksSentToGlobalScheduler(
       decided: own.get(task.name) ?? scheduler.thinking === undefined,
     })),
   ]
-  ctx.announce?.({
-    line: 'handOver.queue',
-    value: `${fresh.length} from ${framework}`,
-    says: say`${masterAsSentenceSubject(ctx.self)} adds ${changedValueInSentence(`${fresh.length} new task${fresh.length === 1 ? '' : 's'}`)} from ${nodeInSentence(framework)} to the global queue`,
-    ...(fresh.length === 0 ? { routine: true as const } : {}),
-  })
+  ctx.note?.({ kind: 'tasksQueuedGlobally', framework, count: fresh.length })
   if (fresh.length === 0) return
   startNextDecision(scheduler, ctx)
   onClusterChanged(m, ctx)
@@ -92,11 +79,7 @@ export function onGlobalSchedulerDecided(
 ): void {
   scheduler.busy = false
   for (const one of scheduler.waiting) if (tasks.includes(qualifiedTaskId(one.framework, one.name))) one.decided = true
-  ctx.explain?.({
-    line: 'handOver.decide',
-    value: formatCount(tasks.length, 'task'),
-    says: say`${masterAsSentenceSubject(ctx.self)} has ${changedValueInSentence(`finished planning ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
-  })
+  ctx.note?.({ kind: 'jobPlanned', tasks })
   startNextDecision(scheduler, ctx)
   onClusterChanged(m, ctx)
 }

@@ -1,17 +1,8 @@
-import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import type { MesosContext } from '../facts.ts'
 import { frameworksWantingOffers } from '../master/allocationState.ts'
 import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import { formatShortList, type MesosContext } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
-import { formatResources, resourcesFit, sumResources } from '../resources.ts'
+import { type AgentResources, resourcesFit } from '../resources.ts'
 import type { MesosMasterState, TaskLaunch } from '../state.ts'
-
-/**
- * The ID of the milestone "Cluster state sent to …" lists at most this many frameworks. Saved scenarios contain that
- * ID, so this number must never change.
- */
-const FRAMEWORKS_IN_MILESTONE = 3
 
 // The shared-state architecture of Omega (Schwarzkopf et al., EuroSys 2013, section 3.4). A scheduler gets a copy of
 // the cluster's state, places tasks on that copy, and sends the placements to the master. The master accepts each task
@@ -22,22 +13,18 @@ const FRAMEWORKS_IN_MILESTONE = 3
  * locked.
  */
 export function sendFreeResourcesToFrameworks(m: MesosMasterState, ctx: MesosContext): boolean {
-  const shown: string[] = []
+  const frameworks: string[] = []
+  const copies: AgentResources[][] = []
   for (const framework of frameworksWantingOffers(m)) {
     if (m.offers.some((copy) => copy.framework === framework)) continue
     const parts = offerableResourcesFor(m, framework)
     if (parts.length === 0) continue
     sendResourceOffer(m, framework, parts, ctx)
-    shown.push(framework)
-    ctx.explain?.({ line: 'allocate.offer', value: formatResources(sumResources(parts)) })
+    frameworks.push(framework)
+    copies.push(parts)
   }
-  if (shown.length === 0) return false
-  ctx.announce?.({
-    line: 'allocate.send',
-    value: `to ${formatShortList(shown)}`,
-    says: say`${masterAsSentenceSubject(ctx.self)} shows ${changedValueInSentence('all free resources')} to ${formatShortList(shown)} without locking them`,
-    milestone: mesosMilestones.shareState(shown.length, ...shown.slice(0, FRAMEWORKS_IN_MILESTONE)),
-  })
+  if (frameworks.length === 0) return false
+  ctx.note?.({ kind: 'stateShared', frameworks, copies })
   return true
 }
 
@@ -56,14 +43,5 @@ export function reportSharedStateConflicts(
 ): void {
   if (refused.length === 0) return
   ctx.send(framework, { kind: 'conflict', offer, tasks: refused.map(({ task }) => task) })
-  ctx.announce?.({
-    line: 'accept.conflict',
-    value: formatShortList(refused.map(({ task }) => task)),
-    outcome: true,
-    sends: say`reports ${errorInSentence(formatConflicts(refused))} to ${nodeInSentence(framework)}`,
-    milestone: mesosMilestones.conflict(framework),
-  })
+  ctx.note?.({ kind: 'conflictsFound', framework, launches: refused })
 }
-
-const formatConflicts = (refused: readonly TaskLaunch[]) =>
-  refused.length === 1 ? `a conflict on agent ${refused[0]?.agent}` : `${refused.length} conflicts`

@@ -1,10 +1,6 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import type { MesosContext } from '../facts.ts'
 import { frameworksWantingOffers } from '../master/allocationState.ts'
 import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
-import { masterAsSentenceSubject } from '../masterSubject.ts'
-import type { MesosContext } from '../messages.ts'
-import { mesosMilestones } from '../milestones.ts'
-import { formatResources, sumResources } from '../resources.ts'
 import type { MesosMasterState } from '../state.ts'
 import type { StaticPartitionState } from './state.ts'
 
@@ -44,14 +40,7 @@ export function offerStaticPartitions(
     const parts = offerableResourcesFor(m, framework).filter(({ agent }) => ownerOf(m, partition, agent) === framework)
     if (parts.length === 0) continue
     sendResourceOffer(m, framework, parts, ctx)
-    ctx.explain?.({ line: 'allocate.pick', value: framework })
-    ctx.explain?.({ line: 'allocate.offer', value: formatResources(sumResources(parts)) })
-    ctx.announce?.({
-      line: 'allocate.send',
-      value: `to ${framework}`,
-      says: say`${masterAsSentenceSubject(ctx.self)} gives ${nodeInSentence(framework)} ${changedValueInSentence(formatResources(sumResources(parts)))} from ${framework}’s own partition`,
-      milestone: mesosMilestones.offerPartition(framework),
-    })
+    ctx.note?.({ kind: 'partitionOffered', framework, parts })
     hasOffered = true
   }
   return hasOffered

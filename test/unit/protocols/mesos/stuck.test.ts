@@ -3,7 +3,7 @@ import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
-import { findStuckMesosWork } from '../../../../src/protocols/mesos/stuck.ts'
+import { findStuckMesosWork } from '../../../../src/narration/mesos/stuck.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 import { findStep, mesosScenario, run } from './support.ts'
 

@@ -3,13 +3,13 @@ import type { World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from './allocator/quota.ts'
-import { planTaskLaunches } from './framework/placement.ts'
-import { leadingMasterState, mesosLeaderOf } from './leader.ts'
-import { MAX_MISSED_AGENT_REPORTS } from './master/agents.ts'
-import { activeAgents } from './master/allocationState.ts'
-import { formatShortList } from './messages.ts'
-import { mesosHasPendingWork, unfinishedMesosTasks } from './progress.ts'
+import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from '../../protocols/mesos/allocator/quota.ts'
+import { planTaskLaunches } from '../../protocols/mesos/framework/placement.ts'
+import { leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
+import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
+import { activeAgents } from '../../protocols/mesos/master/allocationState.ts'
+import { formatShortList } from '../../protocols/mesos/messages.ts'
+import { mesosHasPendingWork, unfinishedMesosTasks } from '../../protocols/mesos/progress.ts'
 import {
   addResources,
   formatResourceAmount,
@@ -19,7 +19,7 @@ import {
   resourcesFit,
   subtractResources,
   sumResources,
-} from './resources.ts'
+} from '../../protocols/mesos/resources.ts'
 import {
   FIRST_MESOS_MASTER,
   type FrameworkState,
@@ -27,7 +27,7 @@ import {
   isSameAttempt,
   type MesosNodeState,
   type MesosTaskAttempt,
-} from './state.ts'
+} from '../../protocols/mesos/state.ts'
 
 type Cluster = World<MesosNodeState>
 

@@ -1,0 +1,78 @@
+import {
+  type Address,
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../engine/kernel/role.ts'
+import type { MesosAgentFact, MesosFollowerFact } from '../../protocols/mesos/facts.ts'
+import { formatShortList } from '../../protocols/mesos/messages.ts'
+import { formatResources } from '../../protocols/mesos/resources.ts'
+import type { FactSentences } from '../narrateFacts.ts'
+import { formatMesosTask, formatNumberOfTasks, formatTaskWithJob } from './phrases.ts'
+
+const subject = (self: Address, role = 'agent') =>
+  say`${role === 'agent' ? 'Agent' : 'Framework'} ${nodeInSentence(self)}`
+
+export const mesosAgentSentences: FactSentences<MesosFollowerFact | MesosAgentFact> = {
+  registrationConfirmed: ({ role }, self) => ({
+    says: say`${subject(self, role)} receives the master’s confirmation that it is registered`,
+  }),
+  otherMasterIgnored: ({ role, leader }, self) => ({
+    says: say`${subject(self, role)} ignores the message, because it accepts messages only from its current leader, ${nodeInSentence(leader)}`,
+  }),
+
+  agentRegistering: ({ total, taskCount }, self) => ({
+    line: 'register.send',
+    value: formatResources(total),
+    says: say`${subject(self)} has ${formatResources(total)} and is running ${formatNumberOfTasks(taskCount)}`,
+    sends: say`registers with the master`,
+  }),
+  reportSent: ({ taskCount }, self) => ({
+    line: 'report.send',
+    value: formatNumberOfTasks(taskCount),
+    says: say`${subject(self)} is running ${formatNumberOfTasks(taskCount)}`,
+    sends: say`sends its periodic report to the master`,
+  }),
+  taskStarted({ launch, isNewExecutor }, self) {
+    const { framework, task, job } = launch
+    const runs = say`${changedValueInSentence(`runs ${formatTaskWithJob(formatMesosTask(task), job)}`)} with ${formatResources(launch)}`
+    return [
+      { line: 'run.executor', value: 'no executor', outcome: isNewExecutor },
+      {
+        line: 'run.start',
+        value: `${framework}, ${task}`,
+        says: isNewExecutor
+          ? say`${subject(self)} starts an executor for ${nodeInSentence(framework)}, which ${runs}`
+          : say`${subject(self)} ${runs} in ${nodeInSentence(framework)}’s existing executor`,
+        sends: say`sends a status update to the master`,
+      },
+    ]
+  },
+  oldLaunchIgnored: ({ launch: { framework, task } }, self) => ({
+    says: say`${subject(self)} ignores a duplicate or outdated request to run ${nodeInSentence(framework)}’s ${messageInSentence(task)}`,
+  }),
+  taskFinished: ({ launch }, self) => ({
+    line: 'ends.send',
+    value: `${launch.task} finished`,
+    says: say`${subject(self)} ${changedValueInSentence(`finishes ${launch.framework}’s ${formatTaskWithJob(launch.task, launch.job)}`)}, which used ${formatResources(launch)}`,
+    sends: say`sends a status update to the master`,
+  }),
+  statusAcknowledged: ({ update: { framework, task, state } }, self) => ({
+    line: 'report.send',
+    says: say`${subject(self)} learns that ${nodeInSentence(framework)} received the status update for ${formatMesosTask(task)} (${state}), so the agent need not resend it`,
+  }),
+  executorStopped: ({ framework, killed }, self) => ({
+    line: 'shutdown.kill',
+    value: formatShortList(killed),
+    says: say`${subject(self)} stops ${nodeInSentence(framework)}’s executor and ${changedValueInSentence(`kills ${formatNumberOfTasks(killed.length)}`)}`,
+    ...(killed.length > 0 && { sends: say`sends status updates to the master` }),
+  }),
+  agentShutDown: ({ taskCount }, self) => ({
+    line: 'shutdown.kill',
+    says: say`${subject(self)} was removed from the cluster by the master, so it ${changedValueInSentence(`kills ${formatNumberOfTasks(taskCount)}`)}`,
+  }),
+  oldShutdownIgnored: (_, self) => ({
+    says: say`${subject(self)} ignores an outdated shutdown message, because it has registered again since then`,
+  }),
+}

@@ -1,0 +1,181 @@
+import {
+  type Address,
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../engine/kernel/role.ts'
+import type { MesosFrameworkFact } from '../../protocols/mesos/facts.ts'
+import { formatAgentList, formatShortList } from '../../protocols/mesos/messages.ts'
+import type { AgentResources } from '../../protocols/mesos/resources.ts'
+import { MAX_LAUNCH_ATTEMPTS } from '../../protocols/mesos/state.ts'
+import type { FactSentences } from '../narrateFacts.ts'
+import {
+  formatMesosTask,
+  formatNumberOfTasks,
+  formatTaskLaunches,
+  formatTaskWithJob,
+  formatTotalResources,
+} from './phrases.ts'
+
+const subject = (self: Address) => say`Framework ${nodeInSentence(self)}`
+const replyWithDecline = (parts: readonly AgentResources[]) =>
+  say`replies with ${messageInSentence(`decline(${formatAgentList(parts)})`)}`
+const putsBack = (tasks: readonly string[]) =>
+  changedValueInSentence(`puts ${formatShortList(tasks)} back in its queue`)
+
+export const mesosFrameworkSentences: FactSentences<MesosFrameworkFact> = {
+  frameworkRegistering: ({ taskCount }, self) => ({
+    line: 'register.framework',
+    says: say`${subject(self)} has ${formatNumberOfTasks(taskCount)} waiting to run`,
+    sends: say`registers with the master`,
+  }),
+  configured: ({ refuse_us, suppresses }, self) => ({
+    says: say`${subject(self)} now ${changedValueInSentence(`blocks new offers of declined resources for ${refuse_us / 1e6} s`)} and ${suppresses ? 'wants no offers while idle' : 'receives offers even while idle'}`,
+  }),
+  tasksSubmitted: ({ tasks }, self) => ({
+    line: 'submit.queue',
+    value: formatShortList(tasks),
+    says: say`${subject(self)} adds ${changedValueInSentence(tasks.length === 0 ? 'no new tasks' : formatShortList(tasks))} to its queue`,
+  }),
+  schedulerStopped: (_, self) => ({
+    says: say`${subject(self)} has been removed from the cluster, so its scheduler stops`,
+  }),
+
+  duplicateOfferIgnored: (_, self) => ({ says: say`${subject(self)} ignores a duplicate of an earlier offer` }),
+  offerLeftToUser: ({ parts }, self) => ({
+    line: 'offer.pick',
+    value: 'you decide',
+    says: say`${subject(self)} is offered ${changedValueInSentence(formatTotalResources(parts))} on ${formatAgentList(parts)}. You are its scheduler, so you decide how to answer`,
+  }),
+  decisionStarted: ({ parts, think_us }, self) => ({
+    line: 'offer.think',
+    value: `${think_us / 1e6} s`,
+    says: say`${subject(self)} sees ${formatTotalResources(parts)} available on ${formatAgentList(parts)} and ${changedValueInSentence(`needs ${think_us / 1e6} s to decide`)}`,
+  }),
+  tasksPlaced({ launches, willSuppress, scheduler }, self) {
+    const list =
+      launches.length > 2
+        ? `${launches.length} tasks on ${formatShortList([...new Set(launches.map(({ agent }) => agent))])}`
+        : launches.map(({ task, agent }) => `${formatMesosTask(task)} on ${agent}`).join(' and ')
+    const value = formatTaskLaunches(launches)
+    const tasks = launches.length === 1 ? 'the task' : 'the tasks'
+    const accepts = willSuppress
+      ? say`accepts these resources, declines the rest`
+      : say`accepts these resources and declines the rest of the offer`
+    const commits =
+      scheduler === 'sharedState' ? say`tries to commit ${tasks} to the shared state` : say`launches ${tasks}`
+    return [
+      { line: 'offer.pick', value },
+      {
+        line: 'offer.reply',
+        value,
+        says: say`${subject(self)} places ${changedValueInSentence(list)}`,
+        sends: scheduler === undefined ? accepts : commits,
+      },
+    ]
+  },
+  declinedForLocality: ({ parts, task, prefers }, self) => ({
+    line: 'offer.pick',
+    value: 'no preferred agent',
+    says: say`${subject(self)} waits for agent ${prefers.join(' or ')}, where the input of ${task} is stored`,
+    sends: replyWithDecline(parts),
+  }),
+  declinedAsUnusable: ({ parts, hasWaitingTasks }, self) => ({
+    line: 'offer.pick',
+    value: 'no task fits',
+    says: say`${subject(self)} has no ${hasWaitingTasks ? `task that fits the offer of ${formatTotalResources(parts)} on ${formatAgentList(parts)}` : 'waiting tasks'}`,
+    sends: replyWithDecline(parts),
+  }),
+  declinedByUser: ({ agents }, self) => ({
+    line: 'offer.reply',
+    says: say`${subject(self)} declines ${changedValueInSentence(agents === null ? 'the offer' : `the resources on ${formatShortList(agents)}`)} at your request`,
+    sends: say`sends ${messageInSentence(agents === null ? 'decline' : `decline(${formatShortList(agents)})`)} to the master`,
+  }),
+  noTasksChosen: (_, self) => ({
+    line: 'offer.reply',
+    says: say`You chose no tasks, so framework ${nodeInSentence(self)} launches nothing`,
+    sends: say`declines the offer`,
+  }),
+  noOfferToAnswer: (_, self) => ({ says: say`${subject(self)} has no open offer to answer` }),
+  offerDiscarded({ requeued, abandoned }, self) {
+    const discards =
+      requeued.length === 0
+        ? 'the offer, because the master has withdrawn it'
+        : say`the withdrawn offer and ${putsBack(requeued)}`
+    const abandons =
+      abandoned.length === 0
+        ? []
+        : say`. It abandons ${changedValueInSentence(formatShortList(abandoned))}, because ${MAX_LAUNCH_ATTEMPTS} attempts to launch used offers that were no longer open`
+    return { line: 'offer.rescinded', says: say`${subject(self)} discards ${discards}${abandons}` }
+  },
+  conflictReceived: ({ requeued }, self) => ({
+    says:
+      requeued.length > 0
+        ? say`${subject(self)} chose resources that were already taken, so it ${putsBack(requeued)}`
+        : say`${subject(self)} has already handled this conflict and ignores the message`,
+  }),
+  localityWaitEnded: ({ tasks, wait_us }, self) => ({
+    says:
+      tasks.length > 0
+        ? say`${subject(self)} has waited ${wait_us / 1e6} s for data locality and now lets ${formatShortList(tasks)} run ${changedValueInSentence('on any agent')}`
+        : say`${subject(self)} stops waiting for data locality, because all tasks of the job are already placed`,
+  }),
+
+  offersToggledByUser: ({ wantsOffers }, self) => ({
+    says: say`${subject(self)} ${wantsOffers ? 'wants offers again, including resources that it declined earlier' : 'does not need resources for now'}`,
+  }),
+  suppressSent: ({ scheduler }) => ({
+    line: 'offer.suppress',
+    sends:
+      scheduler === undefined
+        ? say`asks the master to stop sending offers`
+        : say`tells the master that its queue is empty`,
+  }),
+  reviveSent: ({ scheduler }) => ({
+    line: 'submit.revive',
+    sends:
+      scheduler === undefined
+        ? say`asks the master for offers (revive)`
+        : say`tells the master that it has waiting tasks`,
+  }),
+  heartbeatAnswered({ hasLostReplies, hasMissedOffers }, self) {
+    const missed = {
+      says: say`${subject(self)} learns from a heartbeat about ${changedValueInSentence('an offer that it had missed')}`,
+    }
+    if (!hasLostReplies)
+      return hasMissedOffers ? missed : { says: say`${subject(self)} answers the master’s heartbeat` }
+    const resent = {
+      line: 'offer.reply',
+      says: say`${subject(self)} learns from a heartbeat that the master has not received its reply to an offer`,
+      sends: say`${changedValueInSentence('resends the reply')}`,
+    }
+    return hasMissedOffers ? [resent, missed] : resent
+  },
+
+  statusRecorded: ({ update: { task, state }, agent, job }, self) =>
+    state === 'running'
+      ? {
+          line: 'update.state',
+          value: state,
+          says: say`${subject(self)} learns that ${changedValueInSentence(`${formatMesosTask(task)} has started`)} on agent ${nodeInSentence(agent)}`,
+        }
+      : {
+          line: 'update.state',
+          value: state,
+          says: say`${subject(self)} learns that ${formatTaskWithJob(formatMesosTask(task), job)} on agent ${nodeInSentence(agent)} ${state === 'finished' ? 'has' : 'was'} ${changedValueInSentence(state)}`,
+          sends: say`acknowledges the status update`,
+        },
+  oldStatusIgnored: ({ update: { task, state }, agent }, self) => ({
+    says: say`${subject(self)} ignores a duplicate or outdated status update for ${formatMesosTask(task)} on agent ${nodeInSentence(agent)} (${state})`,
+  }),
+  taskRequeued: ({ task, agent }, self) => ({
+    line: 'update.requeue',
+    value: task,
+    says: say`${subject(self)} learns that ${formatMesosTask(task)} was lost on agent ${nodeInSentence(agent)}, so it ${changedValueInSentence('queues the task again')}`,
+  }),
+  taskAbandoned: ({ task }, self) => ({
+    line: 'update.requeue',
+    says: say`${subject(self)} abandons ${changedValueInSentence(formatMesosTask(task))} after ${MAX_LAUNCH_ATTEMPTS} failed attempts`,
+  }),
+}

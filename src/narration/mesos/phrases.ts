@@ -1,0 +1,38 @@
+import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { formatShortList } from '../../protocols/mesos/messages.ts'
+import { formatResources, type Resources, sumResources } from '../../protocols/mesos/resources.ts'
+import type { MesosTaskPlacement } from '../../protocols/mesos/state.ts'
+
+/** Returns a master's name as the subject of a sentence: "The master", or "Master 2" for the node `master 2`. */
+export function masterAsSentenceSubject(address: Address): Sentence {
+  const number = / (\d+)$/.exec(String(address))?.[1]
+  return number === undefined ? say`The ${nodeInSentence(address)}` : say`Master ${number}`
+}
+
+/** Formats launches briefly enough to fit beside a line of pseudocode: "task 1 on S1, task 2 on S2", or "7 tasks". */
+export function formatTaskLaunches(launches: readonly MesosTaskPlacement[]): string {
+  return launches.length > 2
+    ? `${launches.length} tasks`
+    : launches.map(({ task, agent }) => `${task} on ${agent}`).join(', ')
+}
+
+/** Formats a task with its job: "task 3 (job 1)". */
+export function formatTaskWithJob(task: string, job: string | null): string {
+  return job === null ? task : `${task} (${job})`
+}
+
+/**
+ * Formats a task name for use in a sentence, adding a noun or an article if needed: "task 1", "the large task", "task
+ * m0".
+ */
+export function formatMesosTask(name: string): string {
+  if (/^task\b|^\p{L}+ \d/iu.test(name)) return name
+  return /\btask\b/i.test(name) ? `the ${name}` : `task ${name}`
+}
+
+export const formatTotalResources = (parts: readonly Resources[]): string => formatResources(sumResources(parts))
+
+export const formatPlacedTaskNames = (launches: readonly MesosTaskPlacement[]): string =>
+  formatShortList(launches.map(({ task }) => task))
+
+export const formatNumberOfTasks = (count: number): string => (count === 1 ? '1 task' : `${count || 'no'} tasks`)
