@@ -1,4 +1,38 @@
+import { nodeInSentence, say } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import { lostSparkExecutors } from '../../protocols/spark/driver/role.ts'
+import type { SparkFact } from '../../protocols/spark/facts.ts'
+import { isWaitingForExecutors } from '../../protocols/spark/progress.ts'
 import { loadSparkProtocol } from '../../protocols/spark/protocol.ts'
-import { withNarration } from '../narrateFacts.ts'
+import { SPARK_DRIVER, type SparkState, sparkDriverOf } from '../../protocols/spark/state.ts'
+import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { sparkDriverSentences } from './driverSentences.ts'
+import { sparkExecutorSentences } from './executorSentences.ts'
+import { outlineSparkRun, sparkMarks } from './milestones.ts'
 
-export const loadNarratedSparkProtocol = async () => withNarration(await loadSparkProtocol(), {})
+export const loadNarratedSparkProtocol = async () =>
+  withNarration(await loadSparkProtocol(), {
+    facts: narrateFacts<SparkFact>({ ...sparkDriverSentences, ...sparkExecutorSentences }, sparkMarks),
+    stuck: findStuckWork,
+    isLossRoutine: ({ kind }) => kind === 'restartExecutor',
+    outline: outlineSparkRun,
+  })
+
+function findStuckWork(world: World<SparkState>): StuckWork[] {
+  const driver = sparkDriverOf(world)
+  if (driver.failure !== null) {
+    const recovery = world.status(SPARK_DRIVER) === 'up' ? [] : [{ do: 'recover', node: SPARK_DRIVER }]
+    const heal = world.networkPartition === undefined ? [] : [{ do: 'heal' }]
+    const remedy = { label: 'Run the program again', actions: [...recovery, ...heal, { do: 'submit' }] }
+    return [{ says: say`The program failed, because ${driver.failure}`, remedy }]
+  }
+  if (!isWaitingForExecutors(world)) return []
+  const says = say`The job cannot continue, because the ${nodeInSentence(SPARK_DRIVER)} has lost every executor`
+  if (world.networkPartition !== undefined)
+    return [{ says, remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }]
+  const node = lostSparkExecutors(driver).find((name) => world.status(name) === 'crashed')
+  return [
+    node === undefined ? { says } : { says, remedy: { label: `Recover ${node}`, actions: [{ do: 'recover', node }] } },
+  ]
+}

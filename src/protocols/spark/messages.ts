@@ -1,5 +1,6 @@
-import type { HandlerContext } from '../../engine/kernel/role.ts'
+import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import type { SparkFact } from './facts.ts'
 import type { SparkRecords } from './program/types.ts'
 import type { SparkTask, TaskOutcome } from './state.ts'
 
@@ -22,7 +23,8 @@ export type SparkTimer =
 
 export type SparkCommand = { readonly do: 'submit' }
 
-export type SparkHandlerContext = HandlerContext<SparkMessage, SparkTimer>
+export type SparkHandlerContext = HandlerContext<SparkMessage, SparkTimer, SparkFact>
+export type SparkRole<S> = Role<S, SparkMessage, SparkTimer, SparkCommand, SparkFact>
 
 export function formatSparkMessageLabel(message: SparkMessage): string {
   switch (message.kind) {

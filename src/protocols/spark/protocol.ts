@@ -1,5 +1,4 @@
 import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
-import type { Role } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -10,8 +9,13 @@ import { type SparkConfig, sparkExecutorNames, withoutCacheCalls } from './confi
 import { createSparkDriverRole, createSparkDriverState } from './driver/role.ts'
 import { createSparkExecutorRole, createSparkExecutorState } from './executor/role.ts'
 import { sparkScenarioFormat } from './format.ts'
-import { formatSparkMessageLabel, type SparkCommand, type SparkMessage, type SparkTimer } from './messages.ts'
-import { outlineSparkRun } from './milestones.ts'
+import {
+  formatSparkMessageLabel,
+  type SparkCommand,
+  type SparkMessage,
+  type SparkRole,
+  type SparkTimer,
+} from './messages.ts'
 import { SPARK_MODEL_CHECK_SPEC } from './modelCheckSpec.ts'
 import { createSparkUserCodeRunner } from './precompute.ts'
 import { loadSparkSandbox } from './program/programSandbox.ts'
@@ -22,7 +26,6 @@ import { sparkProgramOf, sparkSettingsOf } from './settings.ts'
 import { SPARK_DRIVER, type SparkState, sparkDriverOf } from './state.ts'
 
 type SparkProtocol = LabProtocol<SparkState, SparkMessage, SparkTimer, SparkCommand>
-type SparkRole = Role<SparkState, SparkMessage, SparkTimer, SparkCommand>
 
 const configOf = ({ config }: Scenario) => config as unknown as SparkConfig
 
@@ -40,8 +43,11 @@ const sparkProtocol: SparkProtocol = {
   suite: sparkProperties,
   behavior(scenario) {
     const settings = sparkSettingsOf(scenario)
-    const driver: SparkRole = createSparkDriverRole(settings)
-    const executor: SparkRole = createSparkExecutorRole(sparkProgramOf(configOf(scenario), scenario.files), settings)
+    const driver: SparkRole<SparkState> = createSparkDriverRole(settings)
+    const executor: SparkRole<SparkState> = createSparkExecutorRole(
+      sparkProgramOf(configOf(scenario), scenario.files),
+      settings,
+    )
     return {
       role: (address) => (address === SPARK_DRIVER ? driver : executor),
       spawn: () => undefined,
@@ -62,7 +68,6 @@ const sparkProtocol: SparkProtocol = {
   script: { checkPreconditions },
   progress: sparkProgress,
   checking: { modelCheckSpec: () => SPARK_MODEL_CHECK_SPEC },
-  narration: { isLossRoutine: ({ kind }) => kind === 'restartExecutor', outline: outlineSparkRun },
   display: {
     editableCode: (scenario) => configOf(scenario).program,
     nameCodeChange: (edited, original) =>

@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { formatStoredData } from '../../../narration/spark/phrases.ts'
 import { sparkDataStatusOf } from '../../../protocols/spark/partitionStatus.ts'
-import { formatStoredData } from '../../../protocols/spark/phrases.ts'
 import type { SparkState } from '../../../protocols/spark/state.ts'
 
 /** Says which data a run computed more than once, and why. Returns undefined if it repeated no work. */

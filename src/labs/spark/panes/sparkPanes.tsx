@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { sparkProgramLineId } from '../../../protocols/spark/phrases.ts'
+import { sparkProgramLineId } from '../../../narration/spark/phrases.ts'
 import { type SparkState, sparkDriverOf } from '../../../protocols/spark/state.ts'
 import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'

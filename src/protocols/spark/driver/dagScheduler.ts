@@ -1,5 +1,4 @@
 // The names of the functions follow DAGScheduler.scala in Spark.
-import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { SparkHandlerContext } from '../messages.ts'
 import { type SparkSettings, sparkTaskDuration } from '../settings.ts'
 import {
@@ -14,7 +13,6 @@ import {
   type TaskOutcome,
   type TrackedExecutor,
 } from '../state.ts'
-import { explainExecutorLoss, explainLaunches, explainSparkFailure, explainTaskSuccess } from './narration.ts'
 import { findMissingPartitions, getMissingParentStages, stagesOfSparkJob } from './stages.ts'
 import { blocksCachedByTask, planSparkTask, type SparkTaskPlan } from './taskPlan.ts'
 
@@ -97,7 +95,7 @@ export function submitStages(
 
   state.queuedStages = []
   for (const id of stageIds) submitStage(state.stages[id] as SparkStage)
-  if (ctx.explain) explainLaunches(state, launched, ctx)
+  if (launched.length > 0) ctx.note?.({ kind: 'tasksLaunched', tasks: launched, lineage: state.rdds })
 }
 
 /** Returns the stages that may launch a task after a task of `stage` has succeeded. */
@@ -109,9 +107,7 @@ export function findRunnableStages({ stages, queuedStages }: SparkDriverState, s
 export function handleTaskCompletion(state: SparkDriverState, outcome: TaskOutcome, ctx: SparkHandlerContext): void {
   if (outcome.kind === 'fetchFailed') {
     const { task, source } = outcome
-    ctx.explain?.({
-      says: say`Executor ${nodeInSentence(task.executor)} reports that it could not fetch its input from executor ${nodeInSentence(source.executor)}`,
-    })
+    ctx.note?.({ kind: 'fetchFailureReported', task, source: source.executor })
     handleExecutorLost(state, source, ctx)
     if (state.status === 'running') handleTaskFailure(state, task, 'fetchFailed', ctx)
     return
@@ -128,9 +124,9 @@ export function handleTaskCompletion(state: SparkDriverState, outcome: TaskOutco
     state.blockHistory[file] = 'computed'
   }
   const stage = state.stages[task.stage] as SparkStage
-  const missing = findMissingPartitions(state, stage).length
-  if (missing === 0) stage.status = 'done'
-  explainTaskSuccess(task, stage, missing, ctx)
+  const missingTasks = findMissingPartitions(state, stage).length
+  if (missingTasks === 0) stage.status = 'done'
+  ctx.note?.({ kind: 'taskSucceeded', task, missingTasks, stageAttempts: stage.attempts })
 }
 
 /** Forgets the executor's cached partitions and shuffle files. `submitStage` then finds that they are missing. */
@@ -150,7 +146,9 @@ export function handleExecutorLost(
     }
     return lost.length
   }
-  explainExecutorLoss(executor, unregister(state.cacheLocations), unregister(state.mapOutputs), ctx)
+  const cachedPartitions = unregister(state.cacheLocations)
+  const shuffleFiles = unregister(state.mapOutputs)
+  ctx.note?.({ kind: 'executorLost', executor, cachedPartitions, shuffleFiles })
   if (tracked.task !== null) handleTaskFailure(state, tracked.task, 'lost', ctx)
 }
 
@@ -164,9 +162,8 @@ function handleTaskFailure(
   const { failures } = state.stages[task.stage] as SparkStage
   failures[task.partition] = (failures[task.partition] ?? 0) + 1
   if (failures[task.partition] !== MAX_TASK_FAILURES) return
-  const reason = `task ${task.partition} of stage ${task.stage} failed ${MAX_TASK_FAILURES} times`
-  failSparkProgram(state, reason, ctx)
-  explainSparkFailure(reason, ctx)
+  failSparkProgram(state, `task ${task.partition} of stage ${task.stage} failed ${MAX_TASK_FAILURES} times`, ctx)
+  ctx.note?.({ kind: 'jobAborted', task, failures: MAX_TASK_FAILURES })
 }
 
 /** A crashed driver has no timers to cancel, so it passes no `ctx`. */

@@ -8,8 +8,7 @@ import { chargeSparkWork, SPARK_SIMULATION_WORK } from '../program/workBudget.ts
 import { type SparkSettings, sparkRunBudgetOf } from '../settings.ts'
 import { addSparkWarnings, type SparkDriverState, type SparkStage, type SparkTask } from '../state.ts'
 import { findRunnableStages, runningSparkTasks, submitStages } from './dagScheduler.ts'
-import { explainActionResult, explainJobEnd, explainJobStart, explainNewRdds, explainProgramEnd } from './narration.ts'
-import { createJobStages, stagesOfSparkJob } from './stages.ts'
+import { countNeededStages, createJobStages, stagesOfSparkJob } from './stages.ts'
 
 /** The time between two steps of the program. It only keeps the steps apart on the timeline. */
 const PROGRAM_STEP_us = fromMilliseconds(100)
@@ -35,7 +34,7 @@ function scheduleNextStep(state: SparkDriverState, ctx: SparkHandlerContext): vo
   if (action !== null || state.definedRdds < rdds.length)
     return ctx.replaceTimer({ kind: 'runProgram' }, PROGRAM_STEP_us)
   state.status = 'done'
-  explainProgramEnd(state, ctx)
+  ctx.note?.({ kind: 'programEnded', actionCount: state.results.length })
 }
 
 /** Runs the next line of transformations, or else starts the next job. */
@@ -49,7 +48,7 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
     )
     const defined: readonly Rdd[] = end < 0 ? pending : pending.slice(0, end)
     state.definedRdds += defined.length
-    explainNewRdds(defined, ctx)
+    ctx.note?.({ kind: 'rddsDefined', rdds: defined })
     return scheduleNextStep(state, ctx)
   }
   const partitions = nextJobPartitions(state)
@@ -59,7 +58,7 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
   chargeSparkWork(sparkRunBudgetOf(settings, ctx), stageWork, job.action.line)
   state.jobs.push(job)
   state.activeJob = job
-  explainJobStart(state, job, ctx)
+  ctx.note?.({ kind: 'jobStarted', job, neededStages: countNeededStages(state, job) })
   submitStages(state, [job.finalStage], settings, ctx)
 }
 
@@ -85,7 +84,7 @@ export function continueSparkJob(
   for (const stage of stagesOfSparkJob(state, job)) stage.status = stage.attempts > 0 ? 'done' : 'skipped'
   state.activeJob = null
   const needsAnotherJob = nextJobPartitions(state).length > 0
-  explainJobEnd(job, needsAnotherJob, ctx)
+  ctx.note?.({ kind: 'jobEnded', job, needsAnotherJob })
   if (needsAnotherJob) scheduleNextStep(state, ctx)
   else finishAction(state, settings, ctx)
 }
@@ -104,6 +103,6 @@ function finishAction(state: SparkDriverState, settings: SparkSettings, ctx: Spa
   addSparkWarnings(state, warnings)
   state.results = Object.freeze([...results, ...outputs])
   state.taskResults = {}
-  explainActionResult(action, outputs[0], ctx)
+  ctx.note?.({ kind: 'actionReturned', action, result: outputs[0] })
   resumeSparkProgram(state, settings, ctx)
 }

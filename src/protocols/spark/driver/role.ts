@@ -1,7 +1,5 @@
-import { nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { SparkCommand, SparkHandlerContext, SparkMessage, SparkTimer } from '../messages.ts'
-import { executorInSentence, formatSparkTask, THE_DRIVER } from '../phrases.ts'
+import type { SparkHandlerContext, SparkRole } from '../messages.ts'
 import type { SparkProgram } from '../program/types.ts'
 import type { SparkSettings } from '../settings.ts'
 import type { SparkDriverState, SparkTask, TrackedExecutor } from '../state.ts'
@@ -46,9 +44,7 @@ export const lostSparkExecutors = ({ executors }: SparkDriverState): string[] =>
  * Spark's executors send heartbeats all the time. Here the driver asks only when a task is late, so that a run without
  * failures has no background messages.
  */
-export function createSparkDriverRole(
-  settings: SparkSettings,
-): Role<SparkDriverState, SparkMessage, SparkTimer, SparkCommand> {
+export function createSparkDriverRole(settings: SparkSettings): SparkRole<SparkDriverState> {
   function reschedule(state: SparkDriverState, ctx: SparkHandlerContext, finished?: SparkTask): void {
     continueSparkJob(state, finished, settings, ctx)
     if (state.status !== 'running' || state.isProbingLostExecutors || lostSparkExecutors(state).length === 0) return
@@ -62,12 +58,10 @@ export function createSparkDriverRole(
     if (++tracked.timeouts < settings.maxRequests) {
       ctx.send(executor, { kind: 'launchTask', task })
       ctx.replaceTimer({ kind: 'taskTimeout', executor }, settings.timeout_us)
-      ctx.explain?.({
-        says: say`${THE_DRIVER} has no result of ${formatSparkTask(task)} yet. A message may be lost, so it sends the task to executor ${nodeInSentence(executor)} again`,
-      })
+      ctx.note?.({ kind: 'taskResent', task })
       return
     }
-    ctx.explain?.({ says: say`${executorInSentence(executor)} does not reply, so the driver marks it lost` })
+    ctx.note?.({ kind: 'executorTimedOut', executor })
     handleExecutorLost(state, task, ctx)
     reschedule(state, ctx)
   }
@@ -79,10 +73,8 @@ export function createSparkDriverRole(
     ctx: SparkHandlerContext,
   ): void {
     const tracked = state.executors[executor] as TrackedExecutor
-    if (incarnation <= tracked.incarnation) return ignoreOutdatedMessage(ctx)
-    ctx.explain?.({
-      says: say`${executorInSentence(executor)} has restarted without its data, and can run tasks again`,
-    })
+    if (incarnation <= tracked.incarnation) return ctx.note?.({ kind: 'driverIgnoredMessage' })
+    ctx.note?.({ kind: 'executorRegistered', executor })
     handleExecutorLost(state, { executor, incarnation: tracked.incarnation }, ctx)
     Object.assign(tracked, { incarnation, isAlive: true })
     reschedule(state, ctx)
@@ -92,12 +84,7 @@ export function createSparkDriverRole(
     onCommand(state, _submit, ctx) {
       if (state.status === 'running') return
       Object.assign(state, createApplicationState(), { application: state.application + 1, status: 'running' })
-      ctx.explain?.({
-        says:
-          state.application === 1
-            ? say`${THE_DRIVER} starts the program. The executors are idle until the program calls an action`
-            : say`${THE_DRIVER} starts the program again. A new application cannot use the earlier cache or shuffle files`,
-      })
+      ctx.note?.({ kind: 'programStarted', application: state.application })
       resumeSparkProgram(state, settings, ctx)
       reschedule(state, ctx)
     },
@@ -107,13 +94,10 @@ export function createSparkDriverRole(
       if (message.kind === 'registerExecutor') return handleRegistration(state, executor, message.incarnation, ctx)
       if (message.kind !== 'stillRunning' && message.kind !== 'taskFinished' && message.kind !== 'fetchFailed') return
       const { task } = message.kind === 'taskFinished' ? message.report : message
-      if (tracked.task?.sequence !== task.sequence) return ignoreOutdatedMessage(ctx)
+      if (tracked.task?.sequence !== task.sequence) return ctx.note?.({ kind: 'driverIgnoredMessage' })
       if (message.kind === 'stillRunning') {
         tracked.timeouts = 0
-        ctx.announce?.({
-          routine: true,
-          says: say`${executorInSentence(executor)} is alive, so the driver keeps waiting`,
-        })
+        ctx.note?.({ kind: 'taskStillRunning', task })
         return
       }
       handleTaskCompletion(state, message, ctx)
@@ -127,21 +111,16 @@ export function createSparkDriverRole(
         ctx.send(name, { kind: 'restartExecutor', incarnation: (state.executors[name] as TrackedExecutor).incarnation })
       state.isProbingLostExecutors = lost.length > 0
       if (lost.length > 0) ctx.setTimer(timer, PROBE_INTERVAL_us, 'background')
-      const action = lost.length > 0 ? 'asks each lost executor to restart' : 'needs no executor to restart'
-      ctx.announce?.({ routine: true, says: say`${THE_DRIVER} ${action}` })
+      ctx.note?.({ kind: 'lostExecutorsProbed', count: lost.length })
     },
     onCrash(state, ctx) {
       state.isProbingLostExecutors = false
       if (state.status !== 'running') return
       failSparkProgram(state, 'the driver crashed')
-      ctx.explain?.({ says: say`${THE_DRIVER} crashes. Only the driver knows the lineage, so the program fails` })
+      ctx.note?.({ kind: 'driverCrashed' })
     },
     onRecover(_state, ctx) {
-      ctx.explain?.({ says: say`${THE_DRIVER} restarts. It can run the program again, but only from the beginning` })
+      ctx.note?.({ kind: 'driverRecovered' })
     },
   }
-}
-
-function ignoreOutdatedMessage(ctx: SparkHandlerContext): void {
-  ctx.announce?.({ routine: true, says: say`${THE_DRIVER} ignores a duplicated or outdated message` })
 }

@@ -72,6 +72,14 @@ export function getMissingParentStages(state: SparkDriverState, stage: SparkStag
     .sort((a, b) => a.id - b.id)
 }
 
+/** Counts the final stage and the stages whose missing output it needs, directly or indirectly. */
+export function countNeededStages(state: SparkDriverState, { finalStage }: SparkJob): number {
+  // A set also visits the items that are added during the loop.
+  const needed = new Set([state.stages[finalStage] as SparkStage])
+  for (const stage of needed) for (const parent of getMissingParentStages(state, stage)) needed.add(parent)
+  return needed.size
+}
+
 /** A parent is usually just before its child, so the search goes backward. */
 function findParentStage({ stages }: SparkDriverState, child: SparkStage, shuffle: number): SparkStage {
   let id = child.id - 1

@@ -1,7 +1,7 @@
-import { type Address, errorInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import type { SparkCommand, SparkHandlerContext, SparkMessage, SparkTimer } from '../messages.ts'
-import { executorInSentence, formatSparkTask } from '../phrases.ts'
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { FetchFailureCause } from '../facts.ts'
+import type { SparkHandlerContext, SparkRole } from '../messages.ts'
+import { describePausedSparkProgram } from '../program/resultCache.ts'
 import type { SparkProgram, SparkRecords } from '../program/types.ts'
 import { type SparkSettings, sparkRunBudgetOf, sparkTaskDuration } from '../settings.ts'
 import {
@@ -13,7 +13,6 @@ import {
   type TaskOutcome,
 } from '../state.ts'
 import { computeSparkTask } from './computeTask.ts'
-import { describeExecutorData, explainTaskReport, explainTaskStart } from './narration.ts'
 
 const createEmptyMemory = () => ({
   running: null,
@@ -26,24 +25,18 @@ export function createSparkExecutorState(): SparkExecutorState {
   return { role: 'executor', incarnation: 0, application: 0, sequence: 0, ...createEmptyMemory(), history: {} }
 }
 
-export function createSparkExecutorRole(
-  program: SparkProgram,
-  settings: SparkSettings,
-): Role<SparkExecutorState, SparkMessage, SparkTimer, SparkCommand> {
+export function createSparkExecutorRole(program: SparkProgram, settings: SparkSettings): SparkRole<SparkExecutorState> {
+  const lineageOf = ({ results }: SparkTask) => describePausedSparkProgram(program, results).rdds
+
   function handleLaunch(state: SparkExecutorState, task: SparkTask, ctx: SparkHandlerContext): void {
-    const self = executorInSentence(ctx.self)
     if (task.incarnation !== state.incarnation) {
-      ctx.explain?.({ says: say`${self} refuses a task that was planned before its restart, and registers again` })
+      ctx.note?.({ kind: 'outdatedTaskRefused' })
       return register(state, ctx)
     }
-    if (task.sequence < state.sequence) return ignoreOutdatedMessage(ctx)
+    if (task.sequence < state.sequence) return ctx.note?.({ kind: 'executorIgnoredMessage' })
     if (task.sequence === state.sequence) {
       ctx.send(SPARK_DRIVER, state.outcome ?? { kind: 'stillRunning', task })
-      const reply = state.outcome === null ? 'that the task is still running' : 'with the same outcome again'
-      return ctx.announce?.({
-        routine: true,
-        says: say`${self} already has ${formatSparkTask(task)}, so it replies ${reply}`,
-      })
+      return ctx.note?.({ kind: 'duplicateTaskAnswered', task, isRunning: state.outcome === null })
     }
     if (task.application !== state.application)
       Object.assign(state, createEmptyMemory(), { application: task.application, history: {} })
@@ -51,7 +44,7 @@ export function createSparkExecutorRole(
     const fetched = task.inputs.map((input) => (input.executor === ctx.self ? (readBlock(state, input) ?? null) : null))
     const running: RunningSparkTask = { task, phase: 'fetching', fetched, timeouts: 0 }
     Object.assign(state, { sequence: task.sequence, running, outcome: null })
-    if (ctx.explain) explainTaskStart(task, program, ctx)
+    ctx.noteDetail?.({ kind: 'taskStarted', task, lineage: lineageOf(task) })
     fetchOrCompute(running, ctx)
   }
 
@@ -73,19 +66,17 @@ export function createSparkExecutorRole(
     ctx: SparkHandlerContext,
   ): void {
     const { running } = state
-    if (running?.task.sequence !== task.sequence) return ignoreOutdatedMessage(ctx)
+    if (running?.task.sequence !== task.sequence) return ctx.note?.({ kind: 'executorIgnoredMessage' })
     const source = missingInputs(running).find(({ executor }) => executor === from)
-    if (source === undefined) return ignoreOutdatedMessage(ctx)
-    if (blocks === null) return reportFetchFailure(state, task, source, 'has lost the data', ctx)
+    if (source === undefined) return ctx.note?.({ kind: 'executorIgnoredMessage' })
+    if (blocks === null) return reportFetchFailure(state, task, source, 'dataLost', ctx)
     let next = 0
     running.fetched = task.inputs.map(
       ({ executor }, i) => (executor === from ? blocks[next++] : running.fetched[i]) ?? null,
     )
     const isComplete = missingInputs(running).length === 0
     if (isComplete) fetchOrCompute(running, ctx)
-    ctx.explain?.({
-      says: say`${executorInSentence(ctx.self)} receives ${formatCount(blocks.flat().length, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'The task has all its input now, so it starts to compute' : 'The task waits for the rest of its input'}`,
-    })
+    ctx.noteDetail?.({ kind: 'blocksReceived', from, records: blocks.flat().length, isComplete })
   }
 
   return {
@@ -101,26 +92,26 @@ export function createSparkExecutorRole(
       if (timer.kind === 'taskComputed') {
         const report = computeSparkTask(state, running, program, sparkRunBudgetOf(settings, ctx))
         state.history[report.task.id] = report
-        if (ctx.announce) explainTaskReport(report, program, ctx)
+        ctx.note?.({ kind: 'taskComputed', report, lineage: lineageOf(report.task) })
         return reportOutcome(state, { kind: 'taskFinished', report }, ctx)
       }
       const source = missingInputs(running)[0] as TaskInput
       if (++running.timeouts >= settings.maxRequests)
-        return reportFetchFailure(state, running.task, source, 'does not reply', ctx)
+        return reportFetchFailure(state, running.task, source, 'timeout', ctx)
       fetchOrCompute(running, ctx)
-      ctx.explain?.({
-        says: say`${executorInSentence(ctx.self)} has no reply from executor ${nodeInSentence(source.executor)}, so it sends its fetch request again`,
-      })
+      ctx.note?.({ kind: 'fetchRetried', source: source.executor })
     },
     onCrash(state, ctx) {
-      ctx.explain?.({ says: say`${executorInSentence(ctx.self)} crashes${describeExecutorData(state)}` })
+      ctx.note?.({
+        kind: 'executorCrashed',
+        cachedPartitions: Object.keys(state.cache).length,
+        shuffleFiles: Object.keys(state.shuffleFiles).length,
+      })
       restart(state)
     },
     onRecover(state, ctx) {
       register(state, ctx)
-      ctx.explain?.({
-        says: say`${executorInSentence(ctx.self)} restarts with no cache and no shuffle files, and registers with the driver`,
-      })
+      ctx.note?.({ kind: 'executorRecovered' })
     },
   }
 }
@@ -138,25 +129,13 @@ function serveBlocks(state: SparkExecutorState, task: SparkTask, ctx: SparkHandl
   const found = inputs.map((input) => readBlock(state, input))
   const blocks = found.every((records) => records !== undefined) ? found : null
   ctx.send(task.executor, { kind: 'blocks', task, blocks })
-  if (!ctx.explain) return
-  const [self, reader] = [executorInSentence(ctx.self), nodeInSentence(task.executor)]
   const { block } = inputs[0] as TaskInput
-  const origin = block === null ? 'its cache' : `the shuffle block for partition ${block}`
-  ctx.explain({
-    says:
-      blocks === null
-        ? say`${self} has restarted, so it no longer has the data that executor ${reader} requests`
-        : blocks.flat().length === 0
-          ? say`${self} has no records for the task of executor ${reader}, so it sends an empty block`
-          : say`${self} sends ${formatCount(blocks.flat().length, 'record')} to executor ${reader}, from ${origin}`,
-  })
+  ctx.noteDetail?.({ kind: 'blocksServed', reader: task.executor, block, records: blocks?.flat().length })
 }
 
 /** The driver has already given the tasks of a lost executor to others, so the executor must start empty. */
 function handleRestartRequest(state: SparkExecutorState, incarnation: number, ctx: SparkHandlerContext): void {
-  ctx.explain?.({
-    says: say`${executorInSentence(ctx.self)} learns that the driver marked it lost, so it registers as a new, empty executor`,
-  })
+  ctx.note?.({ kind: 'restartRequested' })
   if (incarnation === state.incarnation) {
     restart(state)
     cancelTimers(ctx)
@@ -176,14 +155,12 @@ function reportFetchFailure(
   state: SparkExecutorState,
   task: SparkTask,
   { executor, incarnation }: TaskInput,
-  problem: string,
+  cause: FetchFailureCause,
   ctx: SparkHandlerContext,
 ): void {
   cancelTimers(ctx)
   reportOutcome(state, { kind: 'fetchFailed', task, source: { executor, incarnation } }, ctx)
-  ctx.explain?.({
-    says: say`${executorInSentence(executor)} ${problem}, so ${errorInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(ctx.self)}`,
-  })
+  ctx.note?.({ kind: 'fetchFailed', task, source: executor, cause })
 }
 
 function reportOutcome(state: SparkExecutorState, outcome: TaskOutcome, ctx: SparkHandlerContext): void {
@@ -194,8 +171,4 @@ function reportOutcome(state: SparkExecutorState, outcome: TaskOutcome, ctx: Spa
 function cancelTimers(ctx: SparkHandlerContext): void {
   ctx.replaceTimer({ kind: 'fetchTimeout' }, undefined)
   ctx.replaceTimer({ kind: 'taskComputed' }, undefined)
-}
-
-function ignoreOutdatedMessage(ctx: SparkHandlerContext): void {
-  ctx.announce?.({ routine: true, says: say`${executorInSentence(ctx.self)} ignores a duplicated or outdated message` })
 }

@@ -1,7 +1,7 @@
 import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import type { Rdd } from './program/types.ts'
-import { SPARK_DRIVER, type SparkTask } from './state.ts'
+import type { Rdd } from '../../protocols/spark/program/types.ts'
+import { SPARK_DRIVER, type SparkTask } from '../../protocols/spark/state.ts'
 
 /** Returns the id in the listing of a line of the program. The first line is line 1. */
 export const sparkProgramLineId = (line: number): string => `program.${line}`
@@ -17,10 +17,6 @@ export const formatRddName = ({ name, operation }: Rdd): string =>
 
 export const formatRddPartition = (rdd: Rdd, partition: number): string =>
   `partition ${partition} of ${formatRddName(rdd)}`
-
-/** Joins items as "a, b and c". */
-export const joinSentences = (items: readonly Sentence[]): Sentence =>
-  items.flatMap((item, i) => (i === 0 ? item : [i === items.length - 1 ? ' and ' : ', ', ...item]))
 
 /** Returns "1 cached partition and 2 shuffle files", or an empty string if there is no data. */
 export function formatStoredData(cached: number, files: number): string {

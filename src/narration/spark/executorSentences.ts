@@ -1,0 +1,131 @@
+import {
+  changedValueInSentence,
+  errorInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../engine/kernel/role.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import type { SparkExecutorFact } from '../../protocols/spark/facts.ts'
+import type { Rdd } from '../../protocols/spark/program/types.ts'
+import type { PlannedPartition, SparkTask } from '../../protocols/spark/state.ts'
+import { joinSentences } from '../joinSentences.ts'
+import type { FactSentences } from '../narrateFacts.ts'
+import {
+  executorInSentence,
+  formatRddPartition,
+  formatSparkTask,
+  formatStoredData,
+  sparkProgramLineId,
+} from './phrases.ts'
+
+type RddPartition = Pick<PlannedPartition, 'rdd' | 'partition'>
+
+function lookUpIn(lineage: readonly Rdd[]) {
+  const rddOf = ({ rdd }: RddPartition) => lineage[rdd] as Rdd
+  return { rddOf, nameOf: (item: RddPartition) => formatRddPartition(rddOf(item), item.partition) }
+}
+
+/** Returns the last partition that a task computes again because it was lost, and the last because it was not cached. */
+export function findRecomputedPartitions({ computes }: SparkTask) {
+  const cached = computes.findLast(({ isCached }) => isCached)
+  return {
+    lost: cached?.recomputed === 'lost' ? cached : computes.findLast(({ recomputed }) => recomputed === 'lost'),
+    uncached: computes.findLast(({ recomputed }) => recomputed === 'notCached'),
+  }
+}
+
+export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
+  taskStarted({ task, lineage }, self) {
+    const { rddOf, nameOf } = lookUpIn(lineage)
+    const cached = task.inputs.find(({ block }) => block === null)
+    const source = task.computes.find((item) => rddOf(item).dependencies.length === 0)
+    const blocks = task.inputs.filter(({ block }) => block !== null).length
+    const reads: Sentence[] = []
+    if (source !== undefined)
+      reads.push([
+        rddOf(source).operation === 'textFile' ? 'reads its part of the input file' : 'has its records from the driver',
+      ])
+    if (cached !== undefined)
+      reads.push([
+        cached.executor === self
+          ? `finds ${nameOf(cached)} in its cache`
+          : `fetches ${nameOf(cached)} from another cache`,
+      ])
+    if (blocks > 0)
+      reads.push([
+        blocks === 1 ? 'needs a block from 1 shuffle file' : `needs one block from each of ${blocks} shuffle files`,
+      ])
+    return {
+      line: sparkProgramLineId(rddOf(task.computes[0] ?? task).line),
+      says: say`${executorInSentence(self)} starts ${formatSparkTask(task)}. It ${joinSentences(reads)}`,
+    }
+  },
+  blocksServed: ({ reader, block, records }, self) => ({
+    says:
+      records === undefined
+        ? say`${executorInSentence(self)} has restarted, so it no longer has the data that executor ${nodeInSentence(reader)} requests`
+        : records === 0
+          ? say`${executorInSentence(self)} has no records for the task of executor ${nodeInSentence(reader)}, so it sends an empty block`
+          : say`${executorInSentence(self)} sends ${formatCount(records, 'record')} to executor ${nodeInSentence(reader)}, from ${block === null ? 'its cache' : `the shuffle block for partition ${block}`}`,
+  }),
+  blocksReceived: ({ from, records, isComplete }, self) => ({
+    says: say`${executorInSentence(self)} receives ${formatCount(records, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'The task has all its input now, so it starts to compute' : 'The task waits for the rest of its input'}`,
+  }),
+  taskComputed({ report: { task, written }, lineage }, self) {
+    const { rddOf, nameOf } = lookUpIn(lineage)
+    const { computes } = task
+    const { lost, uncached } = findRecomputedPartitions(task)
+    const cached = computes.findLast(({ isCached }) => isCached)
+    let work = say`computes ${changedValueInSentence(nameOf(task))}`
+    if (lost !== undefined)
+      work = say`follows the lineage and ${changedValueInSentence(`recomputes ${nameOf(lost)}`)}, which was lost${lost.isCached ? ', and caches it again' : ''}`
+    else if (uncached !== undefined)
+      work = say`${changedValueInSentence(`computes ${nameOf(uncached)} again`)}, because it was not cached`
+    else if (cached !== undefined)
+      work = say`computes ${changedValueInSentence(nameOf(cached))} and keeps it in its cache`
+    else if (computes.length === 0) work = say`computes no partition, because ${nameOf(task)} is cached`
+    else if (computes.length > 1) work = say`${work} in one pass through ${computes.length} RDDs`
+    const records = formatCount(
+      written.reduce((sum, { count }) => sum + count, 0),
+      'record',
+    )
+    const output =
+      task.shuffle === null ? 'sends the task’s result to the driver' : `writes ${records} to a shuffle file`
+    return [
+      ...[...computes, lost ?? task].map((item) => ({ line: sparkProgramLineId(rddOf(item).line) })),
+      { says: say`${executorInSentence(self)} ${work}. It ${output}` },
+    ]
+  },
+
+  outdatedTaskRefused: (_, self) => ({
+    says: say`${executorInSentence(self)} refuses a task that was planned before its restart, and registers again`,
+  }),
+  duplicateTaskAnswered: ({ task, isRunning }, self) => ({
+    says: say`${executorInSentence(self)} already has ${formatSparkTask(task)}, so it replies ${isRunning ? 'that the task is still running' : 'with the same outcome again'}`,
+  }),
+  fetchRetried: ({ source }, self) => ({
+    says: say`${executorInSentence(self)} has no reply from executor ${nodeInSentence(source)}, so it sends its fetch request again`,
+  }),
+  fetchFailed: ({ task, source, cause }, self) => ({
+    says: say`${executorInSentence(source)} ${cause === 'timeout' ? 'does not reply' : 'has lost the data'}, so ${errorInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(self)}`,
+  }),
+  restartRequested: (_, self) => ({
+    says: say`${executorInSentence(self)} learns that the driver marked it lost, so it registers as a new, empty executor`,
+  }),
+  executorIgnoredMessage: (_, self) => ({
+    says: say`${executorInSentence(self)} ignores a duplicated or outdated message`,
+  }),
+  executorCrashed({ cachedPartitions, shuffleFiles }, self) {
+    const data = formatStoredData(cachedPartitions, shuffleFiles)
+    return {
+      says:
+        data === ''
+          ? say`${executorInSentence(self)} crashes. It held no cached partitions or shuffle files`
+          : say`${executorInSentence(self)} crashes and loses ${errorInSentence(data)}. The driver does not know this yet`,
+    }
+  },
+  executorRecovered: (_, self) => ({
+    says: say`${executorInSentence(self)} restarts with no cache and no shuffle files, and registers with the driver`,
+  }),
+}

@@ -1,0 +1,49 @@
+import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Rdd, RddAction, SparkRecord } from './program/types.ts'
+import type { SparkJob, SparkTask, TaskReport } from './state.ts'
+
+export type SparkDriverFact = FactOf<{
+  programStarted: { application: number }
+  rddsDefined: { rdds: readonly Rdd[] }
+  /** The job needs only `neededStages` of its stages, because the output of the others already exists. */
+  jobStarted: { job: SparkJob; neededStages: number }
+  tasksLaunched: { tasks: readonly SparkTask[]; lineage: readonly Rdd[] }
+  taskSucceeded: { task: SparkTask; missingTasks: number; stageAttempts: number }
+  jobEnded: { job: SparkJob; needsAnotherJob: boolean }
+  actionReturned: { action: RddAction; result: SparkRecord }
+  programEnded: { actionCount: number }
+
+  taskResent: { task: SparkTask }
+  taskStillRunning: { task: SparkTask }
+  fetchFailureReported: { task: SparkTask; source: string }
+  executorTimedOut: { executor: string }
+  executorLost: { executor: string; cachedPartitions: number; shuffleFiles: number }
+  lostExecutorsProbed: { count: number }
+  executorRegistered: { executor: string }
+  jobAborted: { task: SparkTask; failures: number }
+  driverIgnoredMessage: NoFields
+  driverCrashed: NoFields
+  driverRecovered: NoFields
+}>
+
+export type SparkExecutorFact = FactOf<{
+  taskStarted: { task: SparkTask; lineage: readonly Rdd[] }
+  /** `block` is null for a cached partition. `records` is undefined if a restart has lost the data. */
+  blocksServed: { reader: string; block: number | null; records: number | undefined }
+  blocksReceived: { from: Address; records: number; isComplete: boolean }
+  taskComputed: { report: TaskReport; lineage: readonly Rdd[] }
+
+  outdatedTaskRefused: NoFields
+  duplicateTaskAnswered: { task: SparkTask; isRunning: boolean }
+  fetchRetried: { source: string }
+  fetchFailed: { task: SparkTask; source: string; cause: FetchFailureCause }
+  restartRequested: NoFields
+  executorIgnoredMessage: NoFields
+  executorCrashed: { cachedPartitions: number; shuffleFiles: number }
+  executorRecovered: NoFields
+}>
+
+export type FetchFailureCause = 'dataLost' | 'timeout'
+
+export type SparkFact = SparkDriverFact | SparkExecutorFact
