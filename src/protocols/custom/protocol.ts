@@ -4,7 +4,6 @@ import { customScenarioFormat } from './format.ts'
 import { createCustomListing } from './listing.ts'
 import { formatCustomMessageLabel } from './messages.ts'
 import { customModelChecking } from './modelCheckSpec.ts'
-import { describeCustomEvent } from './narration.ts'
 import { createCustomRunLimit, customProgress } from './progress.ts'
 import { customPropertySuite } from './properties.ts'
 import { createCustomRole } from './role.ts'
@@ -60,7 +59,6 @@ const customProtocol: CustomProtocol = {
   progress: customProgress,
   display: { editableCode: ({ config }) => (config as CustomConfig).source },
   checking: customModelChecking,
-  narration: { describeEvent: describeCustomEvent },
 }
 
 /** Fields that a handler added come last in a state. Sorting makes the result independent of that history. */

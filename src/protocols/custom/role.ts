@@ -1,13 +1,14 @@
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { isSameData } from '../../engine/record/difference.ts'
+import { forReading } from '../../engine/record/draft.ts'
+import type { CustomFact } from './facts.ts'
 import { wrapCustomMessage } from './messages.ts'
-import { explainCustomCrash, explainCustomHandler } from './narration.ts'
 import { runProtocolHandler } from './runtime/protocolSandbox.ts'
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolModule } from './runtime/types.ts'
 import type { CustomCommand, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
 
-type Context = HandlerContext<CustomMessage, CustomTimer>
+type Context = HandlerContext<CustomMessage, CustomTimer, CustomFact>
 
 /**
  * Returns the role of every node. It runs the user's handlers in the sandbox and applies their effects.
@@ -17,26 +18,31 @@ type Context = HandlerContext<CustomMessage, CustomTimer>
 export function createCustomRole(
   module: ProtocolModule,
   onWork: (work: number) => void,
-): Role<CustomNodeState, CustomMessage, CustomTimer, CustomCommand> {
+): Role<CustomNodeState, CustomMessage, CustomTimer, CustomCommand, CustomFact> {
   function handle(state: CustomNodeState, input: ProtocolHandlerInput, ctx: Context): void {
-    const node = String(ctx.self)
-    const before = { ...state }
+    const before = snapshotOf(state)
     const {
       state: after,
       effects,
       work,
     } = runProtocolHandler(module, {
-      node,
+      node: String(ctx.self),
       state: before,
       input,
       choose: (options) => ctx.choose(options.length),
     })
     onWork(work)
     const isChanged = overwriteState(state, after)
+    ctx.noteDetail?.({
+      kind: 'handlerRan',
+      input,
+      sourceLine: linesOfHandler(module, input)?.from,
+      before,
+      after,
+      effects,
+    })
     for (const effect of effects) applyEffect(effect, ctx)
-    if (input.handler === 'onStart' && !isChanged && effects.length === 0) ctx.announce?.({ routine: true })
-    if (ctx.explain === undefined) return
-    for (const note of explainCustomHandler(module, { node, input, before, after, effects })) ctx.explain(note)
+    if (input.handler === 'onStart' && !isChanged && effects.length === 0) ctx.note?.({ kind: 'startedWithoutEffect' })
   }
 
   return {
@@ -47,19 +53,31 @@ export function createCustomRole(
       handle(state, handler === 'onStart' ? { handler } : { handler, name }, ctx),
     onRecover: (state, ctx) => handle(state, { handler: 'onRecover' }, ctx),
     onCrash(state, ctx) {
-      const node = String(ctx.self)
-      const before = { ...state }
-      const after = stateAfterCrash(module, node, before)
+      const before = snapshotOf(state)
+      const after = stateAfterCrash(module, String(ctx.self), before)
       overwriteState(state, after)
-      ctx.explain?.(explainCustomCrash(node, before, after))
+      ctx.note?.({ kind: 'crashed', before, after })
     },
   }
 }
+
+/** Nested values are never modified, so a fact can share them with the state. */
+const snapshotOf = (state: CustomNodeState): CustomNodeState =>
+  Object.fromEntries(
+    Object.entries(state).map(([field, value]) => [
+      field,
+      typeof value === 'object' && value !== null ? forReading(value) : value,
+    ]),
+  )
+
+const linesOfHandler = ({ commands, handlers }: ProtocolModule, input: ProtocolHandlerInput) =>
+  input.handler === 'command' ? commands.find(({ name }) => name === input.name)?.lines : handlers[input.handler]
 
 function applyEffect(effect: ProtocolEffect, ctx: Context): void {
   if (effect.kind === 'send') ctx.send(effect.to, wrapCustomMessage(effect.message))
   else if (effect.kind === 'setTimer') ctx.replaceTimer({ kind: effect.name }, fromMilliseconds(effect.ms))
   else if (effect.kind === 'clearTimer') ctx.replaceTimer({ kind: effect.name }, undefined)
+  else if (effect.kind === 'say') ctx.note?.({ kind: 'textSaid', text: effect.text })
 }
 
 /** The durable fields keep their values. All other fields return to the result of `init`. */

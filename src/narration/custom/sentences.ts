@@ -1,5 +1,6 @@
 import type { StepEvent } from '../../engine/kernel/observer.ts'
 import {
+  type Address,
   changedValueInSentence,
   messageInSentence,
   nodeInSentence,
@@ -11,41 +12,49 @@ import { isSameData } from '../../engine/record/difference.ts'
 import { nodeNounPhrase } from '../../engine/record/narrate.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { formatProtocolValue } from './formatValue.ts'
-import { customSourceLineId } from './listing.ts'
-import { formatCustomMessageLabel, listCustomMessageFields, shortenWithEllipsis } from './messages.ts'
-import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJson, ProtocolModule } from './runtime/types.ts'
-import type { CustomCommand, CustomNodeState, CustomTimer } from './state.ts'
+import type { CustomFact, CustomHandlerRun } from '../../protocols/custom/facts.ts'
+import { formatProtocolValue } from '../../protocols/custom/formatValue.ts'
+import { customSourceLineId } from '../../protocols/custom/listing.ts'
+import {
+  formatCustomMessageLabel,
+  listCustomMessageFields,
+  shortenWithEllipsis,
+} from '../../protocols/custom/messages.ts'
+import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJson } from '../../protocols/custom/runtime/types.ts'
+import type { CustomCommand, CustomNodeState, CustomTimer } from '../../protocols/custom/state.ts'
+import { joinSentences } from '../joinSentences.ts'
+import type { FactSentences } from '../narrateFacts.ts'
 
 /** A sentence names at most this many fields, messages, receivers or timers. It only counts the others. */
 const MAX_NAMED_ITEMS = 3
 const MAX_VALUE_CHARACTERS = 40
 const MAX_MESSAGE_FIELD_CHARACTERS = 60
 
-/** One call of a user's handler, with its outcome. */
-interface HandlerCall {
-  readonly node: string
-  readonly input: ProtocolHandlerInput
-  readonly before: CustomNodeState
-  readonly after: CustomNodeState
-  readonly effects: readonly ProtocolEffect[]
+export const customSentences: FactSentences<CustomFact> = {
+  handlerRan(run, self) {
+    const { sourceLine, effects } = run
+    const lines = new Set([sourceLine, ...effects.map(({ line }) => line)])
+    const hasOwnText = effects.some((effect) => effect.kind === 'say' && toClause(effect.text) !== '')
+    return [
+      ...[...lines].flatMap((line) => (typeof line === 'number' ? explainLine(line, effects) : [])),
+      ...(hasOwnText ? [] : [generateNarration(run, self)]),
+    ]
+  },
+  textSaid: ({ text }) => (toClause(text) === '' ? [] : { says: [toClause(text)] }),
+  startedWithoutEffect: () => [],
+  crashed({ before, after }, self) {
+    const lost = changedFields(before, after).map((field) => [changedValueInSentence(field)])
+    const crashes = say`${nodeNounPhrase(self, true)} crashes`
+    if (lost.length === 0) return { says: say`${crashes} and stops responding` }
+    const fields = joinSentences(limitItems(lost, (count) => formatCount(count, 'other field')))
+    return {
+      says: say`${crashes}. It loses ${lost.length === 1 ? 'the value' : 'the values'} of ${fields}, because only durable fields survive a crash`,
+    }
+  },
 }
 
-/** Returns the lines that a handler ran, followed by its `ctx.say` texts or, without those, a generated narration. */
-export function explainCustomHandler(module: ProtocolModule, call: HandlerCall): StepExplanation[] {
-  const { input, effects } = call
-  const handlerLines =
-    input.handler === 'command'
-      ? module.commands.find(({ name }) => name === input.name)?.lines
-      : module.handlers[input.handler]
-  const lines = new Set([handlerLines?.from, ...effects.map(({ line }) => line)])
-  // The engine adds the period at the end of each sentence.
-  const texts = effects.flatMap((effect) => (effect.kind === 'say' && effect.text.trim().replace(/\.$/, '')) || [])
-  return [
-    ...[...lines].flatMap((line) => (typeof line === 'number' ? explainLine(line, effects) : [])),
-    ...(texts.length > 0 ? texts.map((text) => ({ says: [text] })) : [generateNarration(call)]),
-  ]
-}
+/** Removes the final period of a user's text, because the step's narration adds one. */
+const toClause = (text: string): string => text.trim().replace(/\.$/, '')
 
 /** The text beside a line shows the values that the code does not: the messages sent and the results of choices. */
 function explainLine(line: number, effects: readonly ProtocolEffect[]): StepExplanation {
@@ -59,16 +68,6 @@ function explainLine(line: number, effects: readonly ProtocolEffect[]): StepExpl
   return { line: customSourceLineId(line), ...(value && { value }) }
 }
 
-export function explainCustomCrash(node: string, before: CustomNodeState, after: CustomNodeState): StepExplanation {
-  const lost = changedFields(before, after).map((field) => [changedValueInSentence(field)])
-  const crashes = say`${nodeNounPhrase(node, true)} crashes`
-  if (lost.length === 0) return { says: say`${crashes} and stops responding` }
-  const fields = joinAsList(limitItems(lost, (count) => formatCount(count, 'other field')))
-  return {
-    says: say`${crashes}. It loses ${lost.length === 1 ? 'the value' : 'the values'} of ${fields}, because only durable fields survive a crash`,
-  }
-}
-
 /** Describes the events that have a name from the user's module, for the timeline. */
 export function describeCustomEvent({ kind, node, input }: StepEvent): string | undefined {
   if (kind === 'timer') return `the timer “${(input as CustomTimer).kind}” fires at ${node}`
@@ -76,7 +75,7 @@ export function describeCustomEvent({ kind, node, input }: StepEvent): string | 
   return kind === 'command' && command.handler === 'command' ? `${node} runs the command “${command.do}”` : undefined
 }
 
-function generateNarration({ node, input, before, after, effects }: HandlerCall): StepExplanation {
+function generateNarration({ input, before, after, effects }: CustomHandlerRun, node: Address): StepExplanation {
   const choices = effects.flatMap((effect) =>
     effect.kind === 'choose' ? [formatValue(effect.options[effect.index] as ProtocolJson)] : [],
   )
@@ -85,7 +84,7 @@ function generateNarration({ node, input, before, after, effects }: HandlerCall)
     (count) => formatCount(count, 'other value'),
   )
   const decisions = [
-    ...(chosen.length > 0 ? [say`chooses ${joinAsList(chosen)}`] : []),
+    ...(chosen.length > 0 ? [say`chooses ${joinSentences(chosen)}`] : []),
     ...limitItems(describeChanges(before, after), (count) => `changes ${formatCount(count, 'other field')}`),
   ]
   const actions = [...describeSends(effects), ...describeTimers(effects)]
@@ -93,8 +92,8 @@ function generateNarration({ node, input, before, after, effects }: HandlerCall)
   if (decisions.length + actions.length === 0)
     return { says: say`${subject} ${describeInput(input)}. Its state does not change` }
   return {
-    says: say`${subject} ${joinAsList([describeInput(input), ...decisions])}`,
-    ...(actions.length > 0 && { sends: joinAsList(actions) }),
+    says: say`${subject} ${joinSentences([describeInput(input), ...decisions])}`,
+    ...(actions.length > 0 && { sends: joinSentences(actions) }),
   }
 }
 
@@ -150,7 +149,7 @@ function describeSends(effects: readonly ProtocolEffect[]): readonly Sentence[] 
 function describeReceivers(nodes: readonly string[]): Sentence {
   if (nodes.length === 1) return nodeNounPhrase(nodes[0] as string)
   if (nodes.length > MAX_NAMED_ITEMS) return [formatCount(nodes.length, 'node')]
-  return say`nodes ${joinAsList(nodes.map((node) => [nodeInSentence(node)]))}`
+  return say`nodes ${joinSentences(nodes.map((node) => [nodeInSentence(node)]))}`
 }
 
 /** Only the last call for each timer counts, because it replaces the earlier calls. */
@@ -177,9 +176,4 @@ const formatValue = (value: ProtocolJson): string =>
 function limitItems(items: readonly Sentence[], describeRest: (count: number) => string): readonly Sentence[] {
   if (items.length <= MAX_NAMED_ITEMS) return items
   return [...items.slice(0, MAX_NAMED_ITEMS - 1), [describeRest(items.length - MAX_NAMED_ITEMS + 1)]]
-}
-
-/** Joins items as in "a, b and c". */
-function joinAsList(items: readonly Sentence[]): Sentence {
-  return items.flatMap((item, i) => (i === 0 ? item : [i === items.length - 1 ? ' and ' : ', ', ...item]))
 }
