@@ -1,6 +1,5 @@
 import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
-import { formatThreadsOutcome } from '../../src/protocols/threads/outcomeText.ts'
-import { outcomeCodeForCounterValue, THREAD_VIOLATION_CODES } from '../../src/protocols/threads/releasedCodes.ts'
+import { formatThreadsOutcome } from '../../src/narration/threads/outcomeText.ts'
 import { common } from './locators/common.ts'
 import { threads as ui } from './locators/threads.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -24,7 +23,7 @@ const lastLineOf = ({ recording, protocol }) => narrateStepAsText(recording.step
 
 /** Matches the heading of a result: its symbol, the counter's final value, and its number of interleavings. */
 const heading = (sign: string, value: number, count: number) =>
-  new RegExp(`^${sign} ${formatThreadsOutcome(outcomeCodeForCounterValue(value))}\\D+${count}\\b`)
+  new RegExp(`^${sign} ${formatThreadsOutcome({ kind: 'counter', count: value })}\\D+${count}\\b`)
 
 test('K8: a student schedules two threads manually, opens a listed interleaving, and adds the lock', async ({
   page,
@@ -37,7 +36,7 @@ test('K8: a student schedules two threads manually, opens a listed interleaving,
   await expect(page.locator('[data-shared="counter"] text').first()).toHaveText('2')
   await ui.interleaving(page, ['B read', 'A read', 'A add', 'A write', 'B add', 'B write']).click()
   await page.keyboard.press('End')
-  await expect(common.narration(page)).toContainText(formatThreadsOutcome(THREAD_VIOLATION_CODES.lostUpdate))
+  await expect(common.narration(page)).toContainText(formatThreadsOutcome({ kind: 'lostUpdate' }))
   await changeSettings(page, () => ui.variant(page).selectOption('lock'))
   await expect(headings).toHaveText([heading('✓', 2, 10)])
 })

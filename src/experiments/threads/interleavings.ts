@@ -1,10 +1,11 @@
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
+import { formatThreadsOutcome } from '../../narration/threads/outcomeText.ts'
 import { THREAD_PROGRAMS } from '../../protocols/threads/code.ts'
 import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from '../../protocols/threads/config.ts'
 import { formatThreadRange, threadsScenarioFormat } from '../../protocols/threads/format.ts'
 import { threadInterleavingsOf } from '../../protocols/threads/interleavings.ts'
-import { formatThreadsOutcome } from '../../protocols/threads/outcomeText.ts'
+import { parseThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterValues } from '../experiment.ts'
 import { unmetRequirementError } from '../parameterErrors.ts'
@@ -89,7 +90,8 @@ export const interleavingsExperiment = defineExperiment({
       wrongByChance: wrong.reduce((sum, one) => sum + Number(one.chance), 0),
     }
     const results = all.results.map(
-      (result) => `${formatThreadsOutcome(result.words)} (${result.count?.toLocaleString('en') ?? 'infinitely many'})`,
+      (result) =>
+        `${formatThreadsOutcome(parseThreadsOutcome(result.words))} (${result.count?.toLocaleString('en') ?? 'infinitely many'})`,
     )
     return {
       summary: { states: all.states, results: all.results.length, ...counted },

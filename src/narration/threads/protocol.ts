@@ -1,4 +1,15 @@
+import { nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { threadsProtocol } from '../../protocols/threads/protocol.ts'
-import { withNarration } from '../narrateFacts.ts'
+import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
+import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { threadsMarks } from './milestones.ts'
+import { threadsSentences } from './sentences.ts'
+import { findStuckThreads } from './stuck.ts'
 
-export const narratedThreadsProtocol = withNarration(threadsProtocol, {})
+export const narratedThreadsProtocol = withNarration(threadsProtocol, {
+  facts: narrateFacts(threadsSentences, threadsMarks),
+  stuck: findStuckThreads,
+  explainCrash: (name) => say`Thread ${nodeInSentence(name)} is killed. Any locks that it holds are never released`,
+  describeEvent: ({ kind, node: name, from }) =>
+    kind === 'timer' || (kind === 'message' && from === SHARED_MEMORY_ADDRESS) ? `${name} runs a line` : undefined,
+})

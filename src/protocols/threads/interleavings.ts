@@ -2,6 +2,7 @@ import { createModelCheckQuery } from '../../engine/checker/createQuery.ts'
 import { InterleavingCounter } from '../../engine/checker/interleavings.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { threadsProtocol } from './protocol.ts'
+import { encodeThreadsOutcome } from './releasedCodes.ts'
 import { ThreadsSnapshot } from './snapshot.ts'
 import type { ThreadsCommand, ThreadsMessage, ThreadsNodeState, ThreadsTimer } from './state.ts'
 
@@ -11,9 +12,8 @@ export function threadInterleavingsOf(
 ): InterleavingCounter<ThreadsNodeState, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
   const question = createModelCheckQuery(threadsProtocol, { ...scenario, actions: [], may: [] }, 0, { settles: true })
   return new InterleavingCounter(question, (world) => {
-    const { code, isWrong } = new ThreadsSnapshot(world).outcome as NonNullable<ThreadsSnapshot['outcome']>
-    // `words` is the text by which results are grouped and sorted. Here it is the outcome code, so use
-    // `formatThreadsOutcome` to display it.
-    return { words: code, isWrong }
+    const outcome = new ThreadsSnapshot(world).outcome as NonNullable<ThreadsSnapshot['outcome']>
+    // Results are grouped and sorted by `words`, so it is the released code and not the text on the page.
+    return { words: encodeThreadsOutcome(outcome), isWrong: outcome.isWrong }
   })
 }

@@ -1,7 +1,6 @@
-import { messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { ThreadProgramCode } from './code.ts'
-import type { MemoryAccess, MemoryAccessResult, SharedMemoryState, SharedObjectState, ThreadsRole } from './state.ts'
-import { formatThreadsMessage } from './text.ts'
+import type { ThreadsRole } from './facts.ts'
+import type { MemoryAccess, MemoryAccessResult, SharedMemoryState, SharedObjectState } from './state.ts'
 
 /** Creates the role of shared memory. It performs one access at a time and keeps the queues of blocked threads. */
 export function createSharedMemoryRole(code: ThreadProgramCode): ThreadsRole<SharedMemoryState> {
@@ -14,20 +13,14 @@ export function createSharedMemoryRole(code: ThreadProgramCode): ThreadsRole<Sha
       for (const name of answer.woken)
         if (findObjectBlockingThread(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
       ctx.send(from, answer)
-      ctx.announce?.({
-        routine: true,
-        says: say`Shared memory performs ${messageInSentence(formatThreadsMessage(access))} for thread ${nodeInSentence(from)}`,
-      })
+      ctx.note?.({ kind: 'accessPerformed', access, thread: from })
     },
     onTimer() {},
     onCommand(memory, command, ctx) {
       if (command.do !== 'schedule') return
       memory.scheduler = command.by
       memory.isTakenOver = true
-      ctx.announce?.({
-        routine: true,
-        says: say`${command.by === 'hand' ? 'From now on, you choose which thread runs next' : 'From now on, the scheduler picks the next thread at random'}`,
-      })
+      ctx.note?.({ kind: 'schedulerChanged', by: command.by })
     },
   }
 }

@@ -1,7 +1,7 @@
 import type { Property } from '../../engine/checker/property.ts'
-import type { Sentence } from '../../engine/kernel/role.ts'
-import type { ThreadViolation } from './releasedCodes.ts'
-import type { MemoryAccess, SharedObjectState, ThreadProgramSetup, ThreadState } from './state.ts'
+import type { ThreadProgramFact } from './facts.ts'
+import type { ThreadsOutcome, ThreadViolation } from './releasedCodes.ts'
+import type { MemoryAccess, SharedObjectState, ThreadProgramSetup } from './state.ts'
 
 /** The thread's own data that a line can read. */
 export interface ThreadLocalContext {
@@ -36,8 +36,8 @@ export interface ProgramLine {
   readonly goto?: string
   /** Returns the safety violation that this line has just caused, if any. */
   readonly violation?: (local: ThreadLocalContext, received: ReceivedValue) => ThreadViolation | false
-  /** Returns narration that replaces the default description of the access. It omits the thread's name. */
-  readonly says?: (local: ThreadLocalContext, received: ReceivedValue) => Sentence
+  /** Returns the fact to report in place of the plain access, such as a haircut in place of an increment. */
+  readonly fact?: (local: ThreadLocalContext, received: ReceivedValue) => ThreadProgramFact
   /** Whether the user can disable the line. */
   readonly canDisable?: true
   /**
@@ -93,12 +93,12 @@ export interface ThreadProgram {
   shared(setup: ThreadProgramSetup): Readonly<Record<string, SharedObjectSpec>>
   routines(setup: ThreadProgramSetup): readonly ThreadRoutine[]
   /**
-   * Returns an outcome code if the threads have stopped but some work is left undone, such as a customer who was never
+   * Returns an outcome if the threads have stopped but some work is left undone, such as a customer who was never
    * served. Otherwise returns false.
    */
-  leftoverWork?(cells: Readonly<Record<string, SharedObjectState>>): string | false
-  /** Returns the outcome code of a run in which all threads finish. */
-  outcome(cells: Readonly<Record<string, SharedObjectState>>, wrong: ThreadState['wrong']): string
+  leftoverWork?(cells: Readonly<Record<string, SharedObjectState>>): ThreadsOutcome | false
+  /** Returns the outcome of a run in which all threads finish. */
+  outcome(cells: Readonly<Record<string, SharedObjectState>>, violation: ThreadViolation | undefined): ThreadsOutcome
 }
 
 /** Returns a line that makes one call on a shared object, such as `lock(m)`. */

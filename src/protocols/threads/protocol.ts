@@ -1,5 +1,4 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -7,9 +6,11 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import { codeLinesOfRoutine, programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
+import type { ThreadsRole } from './facts.ts'
 import { threadsScenarioFormat } from './format.ts'
 import { createSharedMemoryRole } from './memory.ts'
 import { threadsProperties } from './properties.ts'
+import { encodeThreadsOutcome } from './releasedCodes.ts'
 import { ThreadsSnapshot } from './snapshot.ts'
 import {
   SHARED_MEMORY_ADDRESS,
@@ -18,10 +19,8 @@ import {
   type ThreadsCommand,
   type ThreadsMessage,
   type ThreadsNodeState,
-  type ThreadsRole,
   type ThreadsTimer,
 } from './state.ts'
-import { findStuckThreads } from './stuck.ts'
 import { formatThreadsMessage } from './text.ts'
 import { createThreadRole, MEAN_SCHEDULING_DELAY_us } from './thread.ts'
 
@@ -89,7 +88,6 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
       const { memory, ready } = new ThreadsSnapshot(world)
       return memory.scheduler === 'chance' && ready.length > 0 && world.now_us < MAX_RUN_TIME_us
     },
-    stuck: findStuckThreads,
   },
   checking: {
     modelCheckSpec: () => ({
@@ -103,11 +101,6 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
         'The model checker ignores the order of threads in the scenario: any thread that is not blocked may run next.',
       ],
     }),
-  },
-  narration: {
-    explainCrash: (name) => say`Thread ${nodeInSentence(name)} is killed. Any locks that it holds are never released`,
-    describeEvent: ({ kind, node: name, from }) =>
-      kind === 'timer' || (kind === 'message' && from === SHARED_MEMORY_ADDRESS) ? `${name} runs a line` : undefined,
   },
   display: {
     bookkeeping: ['setup', 'gaveWay', 'scheduler', 'isTakenOver'],
@@ -175,7 +168,7 @@ function result(world: World<ThreadsNodeState>): Record<string, unknown> {
     })),
     deadlocked: snapshot.deadlocked,
     ...(snapshot.killed.length > 0 && { blockedByKilled: snapshot.blockedByKilled }),
-    outcome: snapshot.outcome?.code ?? null,
+    outcome: snapshot.outcome ? encodeThreadsOutcome(snapshot.outcome) : null,
   }
 }
 

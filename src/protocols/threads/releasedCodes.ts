@@ -1,8 +1,7 @@
 import { formatCount } from '../../engine/text/plural.ts'
 
-// These strings look like English, but they are codes, and must never be reworded. They are stored in thread states, so
-// they are included in the hash that identifies a run. Scenario files also use them as expected outcomes. The page
-// shows `formatThreadsOutcome(code)` instead.
+// These strings look like English, but they are codes, and must never be reworded. Results, expected outcomes in scenario
+// files and the hash of a run contain them. Everywhere else, an outcome is a `ThreadsOutcome`.
 
 /** The codes of the safety violations that a line can cause. */
 export const THREAD_VIOLATION_CODES = {
@@ -38,19 +37,19 @@ export const THREADS_OUTCOME_CODES = {
 
 export type ThreadsOutcomeWithoutCount = keyof typeof THREADS_OUTCOME_CODES
 
-export const outcomeCodeForCounterValue = (count: number): string => `counter is ${count}`
-
-export const outcomeCodeForHaircutCount = (count: number): string => formatCount(count, 'haircut')
-
 export type ThreadsOutcome =
   | { readonly kind: ThreadsOutcomeWithoutCount }
   | { readonly kind: 'counter' | 'haircuts'; readonly count: number }
+
+export function encodeThreadsOutcome(outcome: ThreadsOutcome): string {
+  if (!('count' in outcome)) return THREADS_OUTCOME_CODES[outcome.kind]
+  return outcome.kind === 'counter' ? `counter is ${outcome.count}` : formatCount(outcome.count, 'haircut')
+}
 
 export function parseThreadsOutcome(code: string): ThreadsOutcome {
   const kind = (Object.keys(THREADS_OUTCOME_CODES) as ThreadsOutcomeWithoutCount[]).find(
     (item) => THREADS_OUTCOME_CODES[item] === code,
   )
   if (kind !== undefined) return { kind }
-  const count = Number(/\d+/.exec(code)?.[0])
-  return { kind: code === outcomeCodeForCounterValue(count) ? 'counter' : 'haircuts', count }
+  return { kind: code.startsWith('counter') ? 'counter' : 'haircuts', count: Number(/\d+/.exec(code)?.[0]) }
 }

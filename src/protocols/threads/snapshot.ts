@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { ThreadProgramCode } from './code.ts'
 import { findObjectBlockingThread, isInDeadlockCycle } from './memory.ts'
-import { THREADS_OUTCOME_CODES } from './releasedCodes.ts'
+import { parseThreadsOutcome, type ThreadsOutcome, type ThreadViolation } from './releasedCodes.ts'
 import { SHARED_MEMORY_ADDRESS, type SharedMemoryState, type ThreadState, type ThreadsNodeState } from './state.ts'
 
 /** A thread's status, derived from its own state and from shared memory. */
@@ -59,9 +59,10 @@ export class ThreadsSnapshot {
     return this.#names(({ state }) => state.wrong !== null)
   }
 
-  /** The code of a safety violation that any thread has caused, or null. */
-  get violationCode(): string | null {
-    return this.threads.find(({ state }) => state.wrong !== null)?.state.wrong ?? null
+  /** A safety violation that any thread has caused. */
+  get violation(): ThreadViolation | undefined {
+    const code = this.threads.find(({ state }) => state.wrong !== null)?.state.wrong
+    return code ? (parseThreadsOutcome(code).kind as ThreadViolation) : undefined
   }
 
   /**
@@ -139,13 +140,13 @@ export class ThreadsSnapshot {
   }
 
   /** The outcome of the run. Undefined while the run is still in progress. */
-  get outcome(): { readonly code: string; readonly isWrong: boolean } | undefined {
-    if (this.deadlocked.length > 0) return { code: THREADS_OUTCOME_CODES.deadlock, isWrong: true }
+  get outcome(): (ThreadsOutcome & { readonly isWrong: boolean }) | undefined {
+    if (this.deadlocked.length > 0) return { kind: 'deadlock', isWrong: true }
     if (this.busy.length > 0 && this.blockedForever.length === 0) return undefined
-    if (this.killed.length > 0) return { code: THREADS_OUTCOME_CODES.threadKilled, isWrong: true }
-    const { program } = this.code
-    const code = program.outcome(this.memory.cells, this.violationCode)
-    const leftoverWork = program.leftoverWork?.(this.memory.cells)
-    return leftoverWork ? { code: leftoverWork, isWrong: true } : { code, isWrong: this.violationCode !== null }
+    if (this.killed.length > 0) return { kind: 'threadKilled', isWrong: true }
+    const { code, memory, violation } = this
+    const leftoverWork = code.program.leftoverWork?.(memory.cells)
+    if (leftoverWork) return { ...leftoverWork, isWrong: true }
+    return { ...code.program.outcome(memory.cells, violation), isWrong: violation !== undefined }
   }
 }

@@ -1,4 +1,3 @@
-import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { ThreadsConfig } from './config.ts'
 
 export const SHARED_MEMORY_ADDRESS = 'memory'
@@ -58,9 +57,6 @@ export type ThreadsCommand =
   | { readonly do: 'start' }
   | { readonly do: 'schedule'; readonly by: ThreadsConfig['scheduler'] }
 
-export type ThreadsContext = HandlerContext<ThreadsMessage, ThreadsTimer>
-export type ThreadsRole<S> = Role<S, ThreadsMessage, ThreadsTimer, ThreadsCommand>
-
 interface ThreadInboxMessage {
   readonly from: string
   readonly value: number
@@ -76,7 +72,7 @@ export interface ThreadState {
   round: number
   locals: Record<string, number>
   inbox: ThreadInboxMessage[]
-  /** The code of the thread's latest safety violation, from `THREAD_VIOLATION_CODES`. Null if there was none. */
+  /** The released code of the thread's latest safety violation, because a run's hash covers this field. Null if none. */
   wrong: string | null
 }
 

@@ -1,19 +1,8 @@
-import { errorInSentence, messageInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { ThreadProgramCode } from './code.ts'
-import { threadsMilestones } from './milestones.ts'
-import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
+import type { ThreadsContext, ThreadsFact, ThreadsRole } from './facts.ts'
 import type { ProgramLine, ReceivedValue } from './program.ts'
 import { THREAD_VIOLATION_CODES } from './releasedCodes.ts'
-import {
-  type MemoryAccess,
-  type MemoryAccessResult,
-  SHARED_MEMORY_ADDRESS,
-  THREAD_SCHEDULING_TIMER,
-  type ThreadState,
-  type ThreadsContext,
-  type ThreadsRole,
-} from './state.ts'
-import { describeMemoryAccess, formatThreadsMessage } from './text.ts'
+import { type MemoryAccessResult, SHARED_MEMORY_ADDRESS, THREAD_SCHEDULING_TIMER, type ThreadState } from './state.ts'
 
 /**
  * The mean delay before a ready thread runs. Delays are exponentially distributed, so every ready thread is equally
@@ -34,7 +23,7 @@ export function createThreadRole(code: ThreadProgramCode): ThreadsRole<ThreadSta
   return {
     onCommand(thread, _start, ctx) {
       scheduleTurn(thread, ctx)
-      ctx.announce?.({ routine: true, says: say`Thread ${nodeInSentence(ctx.self)} is ready to run` })
+      ctx.note?.({ kind: 'threadStarted' })
     },
     onRecover(thread, ctx) {
       if (thread.phase === 'ready') scheduleTurn(thread, ctx)
@@ -43,15 +32,11 @@ export function createThreadRole(code: ThreadProgramCode): ThreadsRole<ThreadSta
     onMessage(thread, message, from, ctx) {
       if (message.kind === 'answer' && thread.phase === 'running') onAccessResult(code, thread, message, ctx)
       else if (message.kind === 'wake' && thread.phase === 'waiting') {
-        ctx.announce?.({ routine: true })
-        finishLine(code, thread, NO_VALUE, say`is unblocked and can run again`, ctx)
+        finishLine(code, thread, NO_VALUE, { kind: 'threadWoken' }, ctx)
       } else if (message.kind === 'mail') {
         thread.inbox.push({ from: from as string, value: message.value })
         if (thread.phase === 'waiting') receive(code, thread, ctx)
-        else
-          ctx.explain?.({
-            says: say`Thread ${nodeInSentence(ctx.self)} is not receiving yet, so the message ${messageInSentence(formatThreadsMessage(message))} waits in its inbox`,
-          })
+        else ctx.note?.({ kind: 'mailQueued', mail: message })
       }
     },
   }
@@ -74,34 +59,21 @@ function takeTurn(code: ThreadProgramCode, thread: ThreadState, ctx: ThreadsCont
     const access = { kind: 'access', ...line.access(local) } as const
     thread.phase = 'running'
     ctx.send(SHARED_MEMORY_ADDRESS, access)
-    ctx.announce?.({
-      routine: true,
-      says: say`Thread ${nodeInSentence(ctx.self)} is scheduled and starts ${messageInSentence(formatThreadsMessage(access))} on shared memory`,
-    })
+    ctx.note?.({ kind: 'accessStarted', access })
   } else if (line.send) {
     const { to, ...content } = line.send(local)
     const mail = { kind: 'mail', ...content } as const
     ctx.send(to, mail)
-    ctx.explain?.({
-      says: say`Thread ${nodeInSentence(ctx.self)} calls send()`,
-      sends: say`sends the message ${messageInSentence(formatThreadsMessage(mail))} to ${nodeInSentence(to)}`,
-    })
-    finishLine(code, thread, NO_VALUE, [], ctx)
+    ctx.note?.({ kind: 'mailSent', mail, to })
+    finishLine(code, thread, NO_VALUE, undefined, ctx)
   } else if (line.receives) receive(code, thread, ctx)
-  else finishLine(code, thread, NO_VALUE, [], ctx)
+  else finishLine(code, thread, NO_VALUE, undefined, ctx)
 }
 
 function receive(code: ThreadProgramCode, thread: ThreadState, ctx: ThreadsContext): void {
   const message = thread.inbox.shift()
-  if (message === undefined) block(thread, say`calls receive() and blocks, because its inbox is empty`, ctx)
-  else
-    finishLine(
-      code,
-      thread,
-      { ...NO_VALUE, ...message },
-      say`receives the value ${message.value} from ${nodeInSentence(message.from)}`,
-      ctx,
-    )
+  if (message === undefined) block(thread, { kind: 'inboxEmpty' }, ctx)
+  else finishLine(code, thread, { ...NO_VALUE, ...message }, { kind: 'mailReceived', ...message }, ctx)
 }
 
 function onAccessResult(
@@ -110,29 +82,30 @@ function onAccessResult(
   answer: MemoryAccessResult,
   ctx: ThreadsContext,
 ): void {
-  const name = ctx.self as string
-  const description = ctx.explain
-    ? describeMemoryAccess(code, name, code.accessOf(name, thread) as MemoryAccess, answer)
-    : []
-  if (answer.waits) block(thread, description, ctx)
-  else finishLine(code, thread, answer, description, ctx)
+  const access = ctx.note && code.accessOf(ctx.self as string, thread)
+  const fact: ThreadsFact | undefined = access && {
+    kind: 'accessAnswered',
+    access,
+    answer,
+    guard: code.shared[access.on]?.lock,
+    lockNoun: code.program.lockNoun,
+  }
+  if (answer.waits) block(thread, fact, ctx)
+  else finishLine(code, thread, answer, fact, ctx)
 }
 
-function block(thread: ThreadState, description: Sentence, ctx: ThreadsContext): void {
+function block(thread: ThreadState, fact: ThreadsFact | undefined, ctx: ThreadsContext): void {
   thread.phase = 'waiting'
-  ctx.announce?.({
-    line: thread.line as string,
-    value: 'blocked',
-    says: say`Thread ${nodeInSentence(ctx.self)} ${description}`,
-    milestone: threadsMilestones.block(ctx.self),
-  })
+  if (fact) ctx.note?.(fact)
+  ctx.note?.({ kind: 'threadBlocked', line: thread.line as string })
 }
 
+/** @param fact The action of the line. The program's own fact for the line replaces it. */
 function finishLine(
   code: ThreadProgramCode,
   thread: ThreadState,
   received: ReceivedValue,
-  description: Sentence,
+  fact: ThreadsFact | undefined,
   ctx: ThreadsContext,
 ): void {
   const name = ctx.self as string
@@ -142,17 +115,12 @@ function finishLine(
   const local = code.localContextOf(name, thread)
   const outcome = line.test?.holds(local, received)
   const violation = line.violation?.(local, received)
-  ctx.explain?.({
-    line: thread.line as string,
-    ...(set && { value: Object.values(set).join(', ') }),
-    ...(outcome !== undefined && { value: outcome ? 'yes' : 'no' }),
-    ...(!line.send && {
-      says: say`Thread ${nodeInSentence(name)} ${line.says?.(local, received) ?? description}${violation ? say`. Error: ${errorInSentence(THREADS_OUTCOME_TEXTS[violation])}` : ''}`,
-    }),
-  })
+  const action = ctx.note && (line.fact?.(local, received) ?? fact)
+  if (action) ctx.note?.(action)
+  ctx.note?.({ kind: 'lineFinished', line: thread.line as string, assigned: set, condition: outcome })
   if (violation) {
     thread.wrong = THREAD_VIOLATION_CODES[violation]
-    ctx.announce?.({ milestone: threadsMilestones.violation(violation) })
+    ctx.note?.({ kind: 'violationCaused', violation })
   }
   advanceLine(code, name, thread, outcome === false ? line.test?.otherwise : line.goto)
   if (thread.line === null) thread.phase = 'done'

@@ -3,7 +3,7 @@ import { raftLessons } from '../../../src/labs/raft/lessons.ts'
 import { stackLessons } from '../../../src/labs/stack/lessons.ts'
 import { threadsLessons } from '../../../src/labs/threads/lessons.ts'
 import { tiersLessons } from '../../../src/labs/tiers/lessons.ts'
-import { outcomeCodeForCounterValue } from '../../../src/protocols/threads/releasedCodes.ts'
+import { encodeThreadsOutcome } from '../../../src/protocols/threads/releasedCodes.ts'
 import { factsAfterSuggestion } from '../../support/lessons.ts'
 
 const LESSONS = { raft: raftLessons, threads: threadsLessons, tiers: tiersLessons, stack: stackLessons }
@@ -22,8 +22,8 @@ const ANSWERS: Record<string, Record<string, unknown>> = {
   'raft-snapshot': { 'servers.S3.snapshotIndex': 0, 'servers.S3.terms.length': 4 },
   'raft-pre-vote': { 'servers.S1.term': expect.toSatisfy((term: number) => term > 1) },
   'raft-read-index': { 'operations.2.value': '1', 'properties.Linearizable': 'violated' },
-  'threads-counter': { outcome: outcomeCodeForCounterValue(2) },
-  'threads-counter-lock': { outcome: outcomeCodeForCounterValue(3) },
+  'threads-counter': { outcome: encodeThreadsOutcome({ kind: 'counter', count: 2 }) },
+  'threads-counter-lock': { outcome: encodeThreadsOutcome({ kind: 'counter', count: 3 }) },
   'threads-semaphore': { 'properties.AtMostTwoInside': 'violated' },
   'threads-condition': { 'properties.TakesWhatIsThere': 'holds', 'properties.AllFinish': 'holds' },
   'threads-barrier': { 'properties.SameRound': 'violated' },

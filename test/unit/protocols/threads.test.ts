@@ -7,13 +7,12 @@ import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { interleavingsExperiment } from '../../../src/experiments/threads/interleavings.ts'
+import { formatThreadsOutcome } from '../../../src/narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../src/narration/threads/protocol.ts'
 import { THREAD_PROGRAMS } from '../../../src/protocols/threads/code.ts'
 import { threadInterleavingsOf } from '../../../src/protocols/threads/interleavings.ts'
-import { formatThreadsOutcome } from '../../../src/protocols/threads/outcomeText.ts'
 import {
-  outcomeCodeForCounterValue,
-  outcomeCodeForHaircutCount,
+  encodeThreadsOutcome,
   parseThreadsOutcome,
   THREADS_OUTCOME_CODES,
 } from '../../../src/protocols/threads/releasedCodes.ts'
@@ -297,13 +296,19 @@ test('the line that loses an update is a milestone, and the narration names the 
 
 test('every outcome code can be parsed and formatted', () => {
   for (const [kind, code] of Object.entries(THREADS_OUTCOME_CODES)) expect(parseThreadsOutcome(code)).toEqual({ kind })
-  const counted = [outcomeCodeForCounterValue(12), outcomeCodeForHaircutCount(1), outcomeCodeForHaircutCount(3)]
+  const counted = [
+    encodeThreadsOutcome({ kind: 'counter', count: 12 }),
+    encodeThreadsOutcome({ kind: 'haircuts', count: 1 }),
+    encodeThreadsOutcome({ kind: 'haircuts', count: 3 }),
+  ]
   expect(counted.map(parseThreadsOutcome)).toEqual([
     { kind: 'counter', count: 12 },
     { kind: 'haircuts', count: 1 },
     { kind: 'haircuts', count: 3 },
   ])
-  expect([THREADS_OUTCOME_CODES.deadlock, ...counted].map(formatThreadsOutcome)).toMatchInlineSnapshot(`
+  expect(
+    [THREADS_OUTCOME_CODES.deadlock, ...counted].map(parseThreadsOutcome).map(formatThreadsOutcome),
+  ).toMatchInlineSnapshot(`
     [
       "deadlock",
       "counter is 12",

@@ -1,4 +1,4 @@
-import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
+import { formatThreadsOutcome } from '../../../narration/threads/outcomeText.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { type DiningTableLayout, PHILOSOPHER_RADIUS, pointAtDiningSeat } from '../layout/threadsLayout.ts'
@@ -135,7 +135,7 @@ function TableStatus({ survey, table: { x, y }, isSmall }: TableStatusProps) {
       {!isSmall && (
         <text className={styles.text} x={x} y={y + 18}>
           {survey.busy.length === 0
-            ? survey.outcome && formatThreadsOutcome(survey.outcome.code)
+            ? survey.outcome && formatThreadsOutcome(survey.outcome)
             : `${waiting} blocked, ${survey.ready.length} ready`}
         </text>
       )}

@@ -3,9 +3,10 @@ import type { InterleavingGroup, InterleavingSummary } from '../../../engine/che
 import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { formatThreadsOutcome } from '../../../narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../narration/threads/protocol.ts'
 import { programSetupOf, ThreadProgramCode } from '../../../protocols/threads/code.ts'
-import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
+import { parseThreadsOutcome } from '../../../protocols/threads/releasedCodes.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
@@ -105,7 +106,7 @@ interface ResultHeaderProps {
 }
 
 function ResultHeader({ result: { words: code, isWrong, count, chance = 0, orders }, isListed }: ResultHeaderProps) {
-  const outcome = formatThreadsOutcome(code)
+  const outcome = formatThreadsOutcome(parseThreadsOutcome(code))
   return (
     <div className={styles.head}>
       <p className={isListed ? '' : styles.stacked}>

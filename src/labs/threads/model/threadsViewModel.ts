@@ -1,6 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../../engine/record/step.ts'
+import { describeWhatThreadWaitsFor } from '../../../narration/threads/stuck.ts'
 import { type ThreadStatus, ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type {
   MemoryAccess,
@@ -8,7 +9,6 @@ import type {
   ThreadState,
   ThreadsNodeState,
 } from '../../../protocols/threads/state.ts'
-import { describeWhatThreadWaitsFor } from '../../../protocols/threads/stuck.ts'
 
 /** The view model of one frame in the threads lab. */
 export interface ThreadsViewModel {

@@ -1,4 +1,3 @@
-import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
 import {
   createAtomicAddAccess,
   createMemoryReadAccess,
@@ -6,7 +5,6 @@ import {
   numberedThreadNames,
   type ThreadProgram,
 } from '../program.ts'
-import { outcomeCodeForHaircutCount, THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const CHAIRS = 2
 
@@ -54,8 +52,7 @@ export const sleepingBarberProgram: ThreadProgram = {
           cut: {
             text: 'cut hair',
             access: createAtomicAddAccess('cuts', 1),
-            says: (_, { value }) =>
-              say`cuts a customer’s hair and completes ${changedValueInSentence(`haircut ${value}`)}`,
+            fact: (_, { value }) => ({ kind: 'hairCut', count: value }),
           },
         },
       },
@@ -72,7 +69,7 @@ export const sleepingBarberProgram: ThreadProgram = {
             test: { holds: (_, { value }) => value >= CHAIRS, otherwise: 'sit' },
           },
           leave: hasBell
-            ? { text: '  leave', says: () => say`finds no free chair and leaves`, goto: 'end' }
+            ? { text: '  leave', fact: () => ({ kind: 'customerLeft' }), goto: 'end' }
             : { text: '  unlock(m); leave', access: () => ({ op: 'unlock', on: 'm' }), goto: 'end' },
           sit: {
             text: 'seated = seated + 1',
@@ -88,6 +85,6 @@ export const sleepingBarberProgram: ThreadProgram = {
       },
     ]
   },
-  leftoverWork: ({ seated }) => seated?.value !== 0 && THREADS_OUTCOME_CODES.unservedCustomer,
-  outcome: ({ cuts }, wrong) => wrong ?? outcomeCodeForHaircutCount(cuts?.value ?? 0),
+  leftoverWork: ({ seated }) => seated?.value !== 0 && { kind: 'unservedCustomer' },
+  outcome: ({ cuts }, violation) => (violation ? { kind: violation } : { kind: 'haircuts', count: cuts?.value ?? 0 }),
 }

@@ -1,5 +1,4 @@
 import { createSynchronizationCallLine, numberedThreadNames, type ThreadProgram } from '../program.ts'
-import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /** A computation in phases: each thread needs the value that its neighbor wrote in the same round. */
 export const barrierProgram: ThreadProgram = {
@@ -40,5 +39,5 @@ export const barrierProgram: ThreadProgram = {
       },
     ]
   },
-  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.allPartsRead,
+  outcome: (_, violation) => ({ kind: violation ?? 'allPartsRead' }),
 }

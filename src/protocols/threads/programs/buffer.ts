@@ -1,11 +1,9 @@
-import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
 import {
   createAtomicAddAccess,
   createSynchronizationCallLine,
   numberedThreadNames,
   type ThreadProgram,
 } from '../program.ts'
-import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const SLOTS = 2
 
@@ -42,8 +40,7 @@ export const boundedBufferProgram: ThreadProgram = {
           put: {
             text: 'add an item to buffer',
             access: createAtomicAddAccess('buffer', 1),
-            says: (_, { value }) =>
-              say`adds an item to the buffer, so ${changedValueInSentence(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
+            fact: (_, { value }) => ({ kind: 'bufferChanged', isAdded: true, count: value, capacity: SLOTS }),
             violation: (_, { value }) => value > SLOTS && 'bufferOverflow',
           },
           unlock: createSynchronizationCallLine('unlock', 'm'),
@@ -60,8 +57,7 @@ export const boundedBufferProgram: ThreadProgram = {
           take: {
             text: 'take an item from buffer',
             access: createAtomicAddAccess('buffer', -1),
-            says: (_, { value }) =>
-              say`takes an item from the buffer, so ${changedValueInSentence(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
+            fact: (_, { value }) => ({ kind: 'bufferChanged', isAdded: false, count: value, capacity: SLOTS }),
             violation: (_, { value }) => value < 0 && 'bufferUnderflow',
           },
           unlock: createSynchronizationCallLine('unlock', 'm'),
@@ -70,5 +66,5 @@ export const boundedBufferProgram: ThreadProgram = {
       },
     ]
   },
-  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.allItemsConsumed,
+  outcome: (_, violation) => ({ kind: violation ?? 'allItemsConsumed' }),
 }

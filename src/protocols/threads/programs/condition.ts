@@ -5,7 +5,6 @@ import {
   numberedThreadNames,
   type ThreadProgram,
 } from '../program.ts'
-import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /**
  * Consumers wait on a condition variable for items. As in pthreads, a notified consumer must first get the lock again.
@@ -64,5 +63,5 @@ export const conditionVariableProgram: ThreadProgram = {
       },
     },
   ],
-  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.allItemsTaken,
+  outcome: (_, violation) => ({ kind: violation ?? 'allItemsTaken' }),
 }

@@ -1,11 +1,9 @@
-import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
 import {
   alphabeticThreadNames,
   createMemoryReadAccess,
   createSynchronizationCallLine,
   type ThreadProgram,
 } from '../program.ts'
-import { outcomeCodeForCounterValue } from '../releasedCodes.ts'
 
 /** Threads increment a shared counter. Without a lock, an update can be lost. */
 export const sharedCounterProgram: ThreadProgram = {
@@ -34,8 +32,7 @@ export const sharedCounterProgram: ThreadProgram = {
         add: {
           text: 'r = r + 1',
           sets: ({ locals: { r = 0 } }) => ({ r: r + 1 }),
-          says: ({ locals: { r } }) =>
-            say`increments its local variable: ${changedValueInSentence(`r = ${r}`)}. Other threads cannot see this change`,
+          fact: ({ locals: { r = 0 } }) => ({ kind: 'localIncremented', value: r }),
         },
         write: {
           text: 'counter = r',
@@ -46,5 +43,5 @@ export const sharedCounterProgram: ThreadProgram = {
       },
     },
   ],
-  outcome: (cells) => outcomeCodeForCounterValue(cells.counter?.value ?? 0),
+  outcome: (cells) => ({ kind: 'counter', count: cells.counter?.value ?? 0 }),
 }

@@ -1,6 +1,4 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { numberedThreadNames, type ProgramLine, type ReceivedValue, type ThreadProgram } from '../program.ts'
-import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /**
  * Message passing: no memory is shared, but the order of messages still matters. Worker i computes the square of i + 1.
@@ -27,8 +25,12 @@ export const masterWorkerProgram: ThreadProgram = {
         text: `r[${variant === 'arrival' ? i : 'sender'}] = receive()`,
         receives: true,
         sets: (_, received) => ({ [`r${slotOf(received)}`]: received.value }),
-        says: (_, received) =>
-          say`receives the result ${received.value} from ${nodeInSentence(received.from as string)} and ${changedValueInSentence(`stores it in r${slotOf(received)}`)}`,
+        fact: (_, received) => ({
+          kind: 'resultStored',
+          from: received.from as string,
+          value: received.value,
+          slot: slotOf(received),
+        }),
         violation: (_, received) => received.value !== (slotOf(received) + 1) ** 2 && 'misplacedResult',
       }
     }
@@ -59,5 +61,5 @@ export const masterWorkerProgram: ThreadProgram = {
       },
     ]
   },
-  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.resultsInPlace,
+  outcome: (_, violation) => ({ kind: violation ?? 'resultsInPlace' }),
 }

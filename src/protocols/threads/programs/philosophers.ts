@@ -1,6 +1,4 @@
-import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
 import { numberedThreadNames, type ThreadLocalContext, type ThreadProgram, type ThreadRoutine } from '../program.ts'
-import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /** Dijkstra's dining philosophers. Fork i is to the left of philosopher i. */
 export const philosophersProgram: ThreadProgram = {
@@ -30,7 +28,7 @@ export const philosophersProgram: ThreadProgram = {
         access: using('unlock', first),
         goto: 'first',
       },
-      eat: { text: 'eat', says: () => say`holds both forks and ${changedValueInSentence('eats')}` },
+      eat: { text: 'eat', fact: () => ({ kind: 'philosopherAte' }) },
       putSecond: { text: `unlock(${second.text})`, access: using('unlock', second), canDisable: true },
       putFirst: { text: `unlock(${first.text})`, access: using('unlock', first), canDisable: true },
     })
@@ -49,5 +47,5 @@ export const philosophersProgram: ThreadProgram = {
       },
     ]
   },
-  outcome: () => THREADS_OUTCOME_CODES.allAte,
+  outcome: () => ({ kind: 'allAte' }),
 }

@@ -1,4 +1,3 @@
-import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
 import {
   alphabeticThreadNames,
   createAtomicAddAccess,
@@ -6,7 +5,6 @@ import {
   createSynchronizationCallLine,
   type ThreadProgram,
 } from '../program.ts'
-import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const CAPACITY = 2
 
@@ -44,15 +42,13 @@ export const semaphoreProgram: ThreadProgram = {
           enter: {
             text: 'enter critical section',
             access: createAtomicAddAccess('inside', 1),
-            says: (_, { value }) =>
-              say`enters the critical section, which now contains ${changedValueInSentence(value === 1 ? '1 thread' : `${value} threads`)}`,
+            fact: (_, { value }) => ({ kind: 'criticalSectionCrossed', isEntry: true, count: value }),
             violation: (_, { value }) => value > CAPACITY && 'tooManyInside',
           },
           leave: {
             text: 'leave critical section',
             access: createAtomicAddAccess('inside', -1),
-            says: (_, { value }) =>
-              say`leaves the critical section, which now contains ${changedValueInSentence(value === 1 ? '1 thread' : `${value} threads`)}`,
+            fact: (_, { value }) => ({ kind: 'criticalSectionCrossed', isEntry: false, count: value }),
           },
           give: isPlain && { text: 'free = free + 1', access: createAtomicAddAccess('free', 1) },
           up: !isPlain && createSynchronizationCallLine('up', 'free'),
@@ -60,5 +56,5 @@ export const semaphoreProgram: ThreadProgram = {
       },
     ]
   },
-  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.withinCapacity,
+  outcome: (_, violation) => ({ kind: violation ?? 'withinCapacity' }),
 }

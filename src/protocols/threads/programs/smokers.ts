@@ -1,4 +1,3 @@
-import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
 import {
   createMemoryReadAccess,
   createSynchronizationCallLine,
@@ -7,7 +6,6 @@ import {
   type ThreadProgram,
   type ThreadRoutine,
 } from '../program.ts'
-import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const INGREDIENTS = ['tobacco', 'paper', 'matches'] as const
 
@@ -15,12 +13,13 @@ const INGREDIENTS = ['tobacco', 'paper', 'matches'] as const
  * Returns the first or second ingredient that smoker `i` lacks. Smoker 1 has tobacco, so it lacks paper and matches.
  */
 const missingIngredient = (i: number, which: 0 | 1) => INGREDIENTS[(i + which) % 3] as string
+const missingPair = (i: number) => [missingIngredient(i, 0), missingIngredient(i, 1)]
 /** The agent serves the smokers in round-robin order. */
 const smokerInRound = (round: number) => (round % 3) + 1
 
 const smoke: ProgramLine = {
   text: 'smoke',
-  says: () => say`has all three ingredients and ${changedValueInSentence('smokes')}`,
+  fact: () => ({ kind: 'smoked' }),
 }
 
 const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', ThreadRoutine['lines']>> = {
@@ -53,8 +52,7 @@ const BOTH: typeof ONE_BY_ONE = {
     lay: {
       text: 'table = next pair',
       access: ({ round }) => ({ op: 'write', on: 'table', value: smokerInRound(round) }),
-      says: (_, { value }) =>
-        say`puts ${changedValueInSentence(`${missingIngredient(value, 0)} and ${missingIngredient(value, 1)}`)} (pair ${value}) on the table`,
+      fact: (_, { value }) => ({ kind: 'ingredientsLaid', pair: value, ingredients: missingPair(value) }),
     },
     call: createSynchronizationCallLine('broadcast', 'laid'),
     unlock: createSynchronizationCallLine('unlock', 'm'),
@@ -71,8 +69,7 @@ const BOTH: typeof ONE_BY_ONE = {
     take: {
       text: 'table = 0',
       access: () => ({ op: 'write', on: 'table', value: 0 }),
-      says: ({ i }) =>
-        say`takes ${changedValueInSentence(`${missingIngredient(i, 0)} and ${missingIngredient(i, 1)}`)} in one atomic step`,
+      fact: ({ i }) => ({ kind: 'ingredientsTaken', ingredients: missingPair(i) }),
     },
     unlock: createSynchronizationCallLine('unlock', 'm'),
     smoke,
@@ -105,5 +102,5 @@ export const cigaretteSmokersProgram: ThreadProgram = {
       { name: 'smoker', signature: 'smoker(i)', threads: numberedThreadNames('S', 3), rounds, lines: smoker },
     ]
   },
-  outcome: () => THREADS_OUTCOME_CODES.allSmoked,
+  outcome: () => ({ kind: 'allSmoked' }),
 }

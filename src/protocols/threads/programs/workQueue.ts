@@ -1,11 +1,9 @@
-import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
 import {
   createMemoryReadAccess,
   createSynchronizationCallLine,
   numberedThreadNames,
   type ThreadProgram,
 } from '../program.ts'
-import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const JOBS = 3
 
@@ -38,17 +36,16 @@ export const workQueueProgram: ThreadProgram = {
           text: `if j > ${JOBS}: stop`,
           test: { holds: ({ locals: { j = 0 } }) => j > JOBS, otherwise: 'job' },
           goto: 'exit',
-          says: ({ locals: { j = 0 } }) =>
-            j > JOBS ? say`finds that the queue is empty and stops` : say`finds that job ${j} exists, so it continues`,
+          fact: ({ locals: { j = 0 } }) => ({ kind: 'jobQueueChecked', job: j, isEmpty: j > JOBS }),
         },
         job: {
           text: 'do job j; repeat',
           access: ({ locals: { j } }) => ({ op: 'add', on: `job ${j}`, value: 1 }),
-          says: ({ locals: { j } }) => say`${changedValueInSentence(`does job ${j}`)}`,
+          fact: ({ locals: { j = 0 } }) => ({ kind: 'jobDone', job: j }),
           violation: (_, { value }) => value > 1 && 'duplicateJob',
         },
       },
     },
   ],
-  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.eachJobOnce,
+  outcome: (_, violation) => ({ kind: violation ?? 'eachJobOnce' }),
 }

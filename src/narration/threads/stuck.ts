@@ -1,9 +1,9 @@
 import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
-import { type ThreadStatus, ThreadsSnapshot } from './snapshot.ts'
-import type { ThreadsNodeState } from './state.ts'
-import { formatThreadList } from './text.ts'
+import { type ThreadStatus, ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
+import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
+import { formatThreadList } from './memoryAccessText.ts'
 
 /** Describes the object or message that a thread is waiting for: "fork 2 (held by P2)". */
 export function describeWhatThreadWaitsFor({ memory }: ThreadsSnapshot, { waitsAt }: ThreadStatus): string {

@@ -1,5 +1,5 @@
 import { formatCount } from '../../engine/text/plural.ts'
-import { parseThreadsOutcome, type ThreadsOutcomeWithoutCount } from './releasedCodes.ts'
+import type { ThreadsOutcome, ThreadsOutcomeWithoutCount } from '../../protocols/threads/releasedCodes.ts'
 
 export const THREADS_OUTCOME_TEXTS: Readonly<Record<ThreadsOutcomeWithoutCount, string>> = {
   lostUpdate: 'an update is lost',
@@ -25,9 +25,7 @@ export const THREADS_OUTCOME_TEXTS: Readonly<Record<ThreadsOutcomeWithoutCount, 
   eachJobOnce: 'every job is done once',
 }
 
-/** Returns the text that the page shows for an outcome code. */
-export function formatThreadsOutcome(code: string): string {
-  const outcome = parseThreadsOutcome(code)
+export function formatThreadsOutcome(outcome: ThreadsOutcome): string {
   switch (outcome.kind) {
     case 'counter':
       return `counter is ${outcome.count}`

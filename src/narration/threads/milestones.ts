@@ -1,0 +1,24 @@
+import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { ThreadsFact } from '../../protocols/threads/facts.ts'
+import type { ThreadViolation } from '../../protocols/threads/releasedCodes.ts'
+import type { FactMarks } from '../narrateFacts.ts'
+import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
+
+const threadsMilestones = defineMilestones({
+  block: (thread: Address) => `${thread} blocks`,
+  violation: (violation: ThreadViolation) =>
+    THREADS_OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
+})
+
+const routine = () => 'routine' as const
+
+export const threadsMarks: FactMarks<ThreadsFact> = {
+  threadBlocked: (_, self) => threadsMilestones.block(self),
+  violationCaused: ({ violation }) => threadsMilestones.violation(violation),
+  threadStarted: routine,
+  threadWoken: routine,
+  accessStarted: routine,
+  accessPerformed: routine,
+  schedulerChanged: routine,
+}

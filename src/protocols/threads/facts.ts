@@ -1,0 +1,56 @@
+import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
+import type { ThreadsConfig } from './config.ts'
+import type { ThreadViolation } from './releasedCodes.ts'
+import type { MemoryAccess, MemoryAccessResult, ThreadsCommand, ThreadsMessage, ThreadsTimer } from './state.ts'
+
+/** The meaning of a line in the terms of its program. */
+export type ThreadProgramFact = FactOf<{
+  localIncremented: { value: number }
+  /** `count` is the number of threads in the critical section afterward. */
+  criticalSectionCrossed: { isEntry: boolean; count: number }
+  bufferChanged: { isAdded: boolean; count: number; capacity: number }
+  philosopherAte: NoFields
+  hairCut: { count: number }
+  customerLeft: NoFields
+  ingredientsLaid: { pair: number; ingredients: readonly string[] }
+  ingredientsTaken: { ingredients: readonly string[] }
+  smoked: NoFields
+  resultStored: { from: string; value: number; slot: number }
+  jobQueueChecked: { job: number; isEmpty: boolean }
+  jobDone: { job: number }
+}>
+
+export type ThreadsFact =
+  | ThreadProgramFact
+  | FactOf<{
+      threadStarted: NoFields
+      threadWoken: NoFields
+      /** `line` is the thread's program counter, as in `ThreadState`. */
+      threadBlocked: { line: string }
+      lineFinished: {
+        line: string
+        assigned: Readonly<Record<string, number>> | undefined
+        condition: boolean | undefined
+      }
+      violationCaused: { violation: ThreadViolation }
+
+      accessStarted: { access: ThreadsMessage }
+      accessPerformed: { access: ThreadsMessage; thread: Address }
+      /** `guard` is the lock of a condition variable. `lockNoun` is that of the program. */
+      accessAnswered: {
+        access: MemoryAccess
+        answer: MemoryAccessResult
+        guard: string | undefined
+        lockNoun: string | undefined
+      }
+      schedulerChanged: { by: ThreadsConfig['scheduler'] }
+
+      mailSent: { mail: ThreadsMessage; to: string }
+      mailQueued: { mail: ThreadsMessage }
+      mailReceived: { from: string; value: number }
+      inboxEmpty: NoFields
+    }>
+
+export type ThreadsContext = HandlerContext<ThreadsMessage, ThreadsTimer, ThreadsFact>
+export type ThreadsRole<S> = Role<S, ThreadsMessage, ThreadsTimer, ThreadsCommand, ThreadsFact>
