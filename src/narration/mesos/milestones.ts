@@ -3,7 +3,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { MesosFact } from '../../protocols/mesos/facts.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
-export const mesosMilestones = defineMilestones({
+const mesosMilestones = defineMilestones({
   offer: (framework: Address) => `Offer to ${framework}`,
   rescindOffer: (framework: Address) => `Offer to ${framework} withdrawn`,
   awaitUser: (framework: Address) => `${framework} awaits your answer`,

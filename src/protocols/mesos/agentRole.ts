@@ -1,5 +1,5 @@
 import type { MesosContext, MesosRole } from './facts.ts'
-import type { MesosMessage, TaskStatusUpdate } from './messages.ts'
+import type { MesosMessageOf, TaskStatusUpdate } from './messages.ts'
 import { copyResources } from './resources.ts'
 import {
   type AgentState,
@@ -131,11 +131,7 @@ function sendReport(a: AgentState, ctx: MesosContext): void {
  * `agent.runTask(task)`: runs a task in its framework's executor. The framework's first task starts the executor (slide
  * 49).
  */
-function runTask(
-  a: AgentState,
-  { launch, session, info }: Extract<MesosMessage, { kind: 'runTask' }>,
-  ctx: MesosContext,
-): void {
+function runTask(a: AgentState, { launch, session, info }: MesosMessageOf<'runTask'>, ctx: MesosContext): void {
   const { framework, task, job, attempt, duration_us } = launch
   if (session !== a.session || (a.started[framework]?.[task] ?? 0) >= attempt)
     return ctx.note?.({ kind: 'oldLaunchIgnored', launch })
@@ -200,11 +196,7 @@ function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext):
  * Kills all tasks, because the master has dropped this agent and no longer tracks them. The agent then registers again
  * or stops.
  */
-function shutdown(
-  a: AgentState,
-  { session, stop }: Extract<MesosMessage, { kind: 'shutdownAgent' }>,
-  ctx: MesosContext,
-): void {
+function shutdown(a: AgentState, { session, stop }: MesosMessageOf<'shutdownAgent'>, ctx: MesosContext): void {
   if (session !== a.session) return ctx.note?.({ kind: 'oldShutdownIgnored' })
   ctx.note?.({ kind: 'agentShutDown', taskCount: a.tasks.length })
   if (!stop && a.session < MAX_AGENT_SESSIONS) return beginSession(a, ctx, true)

@@ -135,6 +135,8 @@ export type MesosMessage =
   /** The leader's heartbeat to the standby masters. It carries the registry, which every master stores. */
   | { readonly kind: 'registry'; readonly epoch: number; readonly registry: MasterRegistry }
 
+export type MesosMessageOf<Kind extends MesosMessage['kind']> = Extract<MesosMessage, { kind: Kind }>
+
 export type MesosTimer =
   /** `epoch` lets a master ignore timers left over from an earlier period as the leader. */
   | { readonly kind: 'allocate' | 'watch' | 'registrationTimeout'; readonly epoch: number }

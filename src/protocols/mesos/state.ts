@@ -422,3 +422,6 @@ export function pushAndDropOldest<T>(list: T[], item: T, length: number): void {
   list.push(item)
   if (list.length > length) list.splice(0, list.length - length)
 }
+
+/** Copies a list of flat objects, because a message must not share objects with a node's state. */
+export const copyEach = <T extends object>(items: readonly T[]): T[] => items.map((item) => ({ ...item }))

@@ -1,8 +1,9 @@
 import { forReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
 import type { MesosContext } from '../facts.ts'
-import type { MesosMessage, OfferPayload, TaskAssumedActive } from '../messages.ts'
+import type { MesosMessageOf, OfferPayload, TaskAssumedActive } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
+import { copyEach } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { onResourceOffer } from './offers.ts'
 import { submitToGlobalScheduler } from './queue.ts'
@@ -14,7 +15,7 @@ import { copyOfferReply } from './replies.ts'
  */
 export function onMasterHeartbeat(
   f: FrameworkState,
-  { offers, latest }: Extract<MesosMessage, { kind: 'heartbeat' }>,
+  { offers, latest }: MesosMessageOf<'heartbeat'>,
   ctx: MesosContext,
 ): void {
   const isOpen = (id: number) => offers.some(({ offer }) => offer === id)
@@ -38,7 +39,7 @@ const copyOffer = ({ offer, parts, tasks, again }: OfferPayload): OfferPayload =
   offer,
   again,
   tasks: tasks?.map((task) => ({ ...task })),
-  parts: parts.map((part) => ({ ...part })),
+  parts: copyEach(parts),
 })
 
 /** Returns the tasks that the framework considers staging or running. */

@@ -1,6 +1,7 @@
 import type { MesosContext } from '../facts.ts'
 import type { OfferPayload } from '../messages.ts'
 import {
+  copyEach,
   type FrameworkState,
   MAX_REMEMBERED_OFFERS,
   type MesosTaskPlacement,
@@ -22,12 +23,12 @@ export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: M
   pushAndDropOldest(f.seen, offer, MAX_REMEMBERED_OFFERS)
   if (tasks !== undefined) return launchAssignedTasks(f, offer, tasks, ctx)
   if (f.policy === 'manual') {
-    f.offers.push({ id: offer, parts: parts.map((part) => ({ ...part })) })
+    f.offers.push({ id: offer, parts: copyEach(parts) })
     return ctx.note?.({ kind: 'offerLeftToUser', parts })
   }
   const think_us = decisionTimeForOffer(f, parts)
   if (think_us === 0 && f.offers.length === 0) return answerOffer(f, offered, ctx)
-  f.offers.push({ id: offer, parts: parts.map((part) => ({ ...part })) })
+  f.offers.push({ id: offer, parts: copyEach(parts) })
   ctx.note?.({ kind: 'decisionStarted', parts, think_us })
   if (f.offers.length === 1) startOfferDecision(f, ctx)
 }
@@ -35,7 +36,7 @@ export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: M
 /** Answers the oldest offer after its decision time has elapsed, then starts deciding on the next offer. */
 export function onOfferDecided(f: FrameworkState, offer: number, ctx: MesosContext): void {
   const held = f.offers.find(({ id }) => id === offer) as ReceivedOffer
-  const parts = held.parts.map((part) => ({ ...part }))
+  const parts = copyEach(held.parts)
   f.offers = f.offers.filter(({ id }) => id !== offer)
   markJobsPlanned(f, parts)
   answerOffer(f, { offer, parts, again: false }, ctx)

@@ -1,6 +1,6 @@
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MesosContext, MesosRole } from '../facts.ts'
-import type { MesosCommand, MesosMessage } from '../messages.ts'
+import type { MesosCommand, MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { createFrameworkTask, type MesosTaskSpec } from '../scenario/specs.ts'
 import { copyFrameworkInfo, type FrameworkState, type FrameworkTask, MAX_MESOS_SEND_ATTEMPTS } from '../state.ts'
@@ -183,7 +183,7 @@ function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
  */
 function onSharedStateConflict(
   f: FrameworkState,
-  { offer, tasks }: Extract<MesosMessage, { kind: 'conflict' }>,
+  { offer, tasks }: MesosMessageOf<'conflict'>,
   ctx: MesosContext,
 ): void {
   const requeued = tasks.filter((name) => f.tasks[name]?.state === 'staging' && f.tasks[name]?.offer === offer)

@@ -1,9 +1,9 @@
 import type { MesosContext } from '../facts.ts'
-import type { MesosMessage } from '../messages.ts'
+import type { MesosMessageOf } from '../messages.ts'
 import type { FrameworkState, FrameworkTask } from '../state.ts'
 import { removeTaskFromQueue, requeueTask, reviveOffersIfSuppressed } from './queue.ts'
 
-type StatusUpdate = Extract<MesosMessage, { kind: 'statusUpdate' }>
+type StatusUpdate = MesosMessageOf<'statusUpdate'>
 
 /** `f.statusUpdate(task)`: updates the framework's record of a task that it launched. */
 export function onStatusUpdateAtFramework(

@@ -1,6 +1,6 @@
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MesosContext } from '../facts.ts'
-import type { MesosMessage, TaskStatusUpdate } from '../messages.ts'
+import type { MesosMessageOf, TaskStatusUpdate } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { addResources, copyResources, NO_RESOURCES } from '../resources.ts'
 import {
@@ -22,8 +22,6 @@ import {
 import { addRecoveringFramework, sendFrameworkHeartbeats, sendStatusFromMaster } from './frameworks.ts'
 import { announceNewMaster, emptyAgentEntry } from './leadership.ts'
 
-type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
-
 /**
  * Number of missed reports after which the master marks an agent dead. At one report every 15 s, that is 75 s, as in
  * Apache Mesos.
@@ -39,7 +37,7 @@ const REREGISTER_TIMEOUT_us = fromSeconds(600)
 export function registerAgent(
   m: MesosMasterState,
   agent: string,
-  message: MessageOfKind<'registerAgent'>,
+  message: MesosMessageOf<'registerAgent'>,
   { countsTwice }: MesosMutationFlags,
   ctx: MesosContext,
 ): void {
@@ -97,7 +95,7 @@ function rejectAgent(m: MesosMasterState, agent: string, session: number, ctx: M
 export function onAgentReport(
   m: MesosMasterState,
   agent: string,
-  message: MessageOfKind<'report'>,
+  message: MesosMessageOf<'report'>,
   flags: MesosMutationFlags,
   ctx: MesosContext,
 ): void {
@@ -136,7 +134,7 @@ export function sendTaskLaunch(m: MesosMasterState, launch: TaskLaunch, ctx: Mes
 function resendLostLaunches(
   m: MesosMasterState,
   agent: string,
-  message: MessageOfKind<'report'>,
+  message: MesosMessageOf<'report'>,
   ctx: MesosContext,
 ): boolean {
   let hasRepeated = false

@@ -6,6 +6,7 @@ import { type AgentResources, addResources, copyResources, isLargeEnoughToOffer,
 import { runAlternativeScheduler } from '../schedulers/allocate.ts'
 import {
   type AllocationOrderReason,
+  copyEach,
   type FrameworkTrackedByMaster,
   MAX_REMEMBERED_ALLOCATIONS,
   type MesosMasterState,
@@ -140,7 +141,7 @@ function makeOffer(
   const decision = {
     offer: id,
     picked: framework,
-    parts: parts.map((part) => ({ ...part })),
+    parts: copyEach(parts),
     standings,
     passed,
     reason: precedence === undefined ? null : reasonOf(precedence),

@@ -1,7 +1,8 @@
 import type { MesosContext } from '../facts.ts'
-import type { MesosMessage, TaskAssumedActive } from '../messages.ts'
+import type { MesosMessage, MesosMessageOf, TaskAssumedActive } from '../messages.ts'
 import { NO_RESOURCES, sumResources } from '../resources.ts'
 import {
+  copyEach,
   copyFrameworkInfo,
   type FrameworkInfo,
   type FrameworkTrackedByMaster,
@@ -13,8 +14,6 @@ import {
 import { allocateResources, onClusterChanged, withdrawOffer } from './allocation.ts'
 import { activeAgents, isFrameworkRemoved } from './allocationState.ts'
 import { awaitedFrameworks } from './registrationWait.ts'
-
-type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 
 /** Number of unanswered heartbeats after which the master marks a framework as disconnected. */
 export const MAX_UNANSWERED_HEARTBEATS = 3
@@ -41,7 +40,7 @@ export function onMessageFromRemovedFramework(
 export function registerFramework(
   m: MesosMasterState,
   framework: string,
-  message: MessageOfKind<'registerFramework'>,
+  message: MesosMessageOf<'registerFramework'>,
   ctx: MesosContext,
 ): void {
   const known = m.frameworks[framework]
@@ -145,7 +144,7 @@ export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosContext):
       offers: open.map(({ id, parts, tasks, again }) => ({
         offer: id,
         again,
-        parts: parts.map((part) => ({ ...part })),
+        parts: copyEach(parts),
         tasks: tasks?.map((task) => ({ ...task })),
       })),
     })
@@ -172,7 +171,7 @@ function disconnect(m: MesosMasterState, framework: string, entry: FrameworkTrac
 export function onFrameworkHeartbeatReply(
   m: MesosMasterState,
   framework: string,
-  message: MessageOfKind<'alive'>,
+  message: MesosMessageOf<'alive'>,
   ctx: MesosContext,
 ): void {
   const entry = m.frameworks[framework]

@@ -1,6 +1,6 @@
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MesosContext } from '../facts.ts'
-import type { MesosMessage } from '../messages.ts'
+import type { MesosMessageOf } from '../messages.ts'
 import { NO_RESOURCES } from '../resources.ts'
 import { resetSchedulerQueue } from '../schedulers/initialState.ts'
 import { type AgentTrackedByMaster, MAX_MASTER_EPOCH, type MasterRegistry, type MesosMasterState } from '../state.ts'
@@ -114,7 +114,7 @@ export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosContext): 
 export function onRegistryFromLeader(
   m: MesosMasterState,
   from: string,
-  { epoch, registry }: Extract<MesosMessage, { kind: 'registry' }>,
+  { epoch, registry }: MesosMessageOf<'registry'>,
   ctx: MesosContext,
 ): void {
   if (epoch < m.epoch) {

@@ -1,6 +1,7 @@
 import type { MesosContext } from '../facts.ts'
 import { type AgentResources, copyResources, isLargeEnoughToOffer, resourcesFit } from '../resources.ts'
 import type { FrameworkTrackedByMaster, MesosMasterState, MesosTaskPlacement } from '../state.ts'
+import { copyEach } from '../state.ts'
 import { activeAgents, frameworksWantingOffers, markResourcesOffered } from './allocationState.ts'
 
 /**
@@ -26,11 +27,10 @@ export function sendResourceOffer(
     m.offerTimeout_us === null
       ? null
       : ctx.setTimer({ kind: 'offerTimeout', offer: id }, m.offerTimeout_us, 'background')
-  const copyParts = () => parts.map((part) => ({ ...part }))
   const again = wereTooManyOffersUnused(m)
-  m.offers.push({ id, framework, operation, parts: copyParts(), timer, tasks, again })
+  m.offers.push({ id, framework, operation, parts: copyEach(parts), timer, tasks, again })
   const placements = tasks?.map((task) => ({ ...task }))
-  ctx.send(framework, { kind: 'offer', offer: id, parts: copyParts(), tasks: placements, again })
+  ctx.send(framework, { kind: 'offer', offer: id, parts: copyEach(parts), tasks: placements, again })
   return id
 }
 

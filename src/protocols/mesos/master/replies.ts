@@ -1,5 +1,5 @@
 import type { MesosContext } from '../facts.ts'
-import type { MesosMessage } from '../messages.ts'
+import type { MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import {
   type AgentResources,
@@ -13,6 +13,7 @@ import {
 } from '../resources.ts'
 import { doesTaskStillFitOnAgent, reportSharedStateConflicts } from '../schedulers/sharedState.ts'
 import {
+  copyEach,
   MAX_REMEMBERED_OFFERS,
   type MesosMasterState,
   pushAndDropOldest,
@@ -37,8 +38,6 @@ import {
 import { exceedsFairShare, findEqualShares } from './fairness.ts'
 import { applySuppressOrRevive, sendStatusFromMaster } from './frameworks.ts'
 
-type ReplyOfKind<K extends 'accept' | 'decline'> = Extract<MesosMessage, { kind: K }>
-
 /**
  * `master.accept(f, tasks)`: allocates resources to the tasks and treats the rest of the offer as declined (NSDI 2011,
  * section 3.1).
@@ -46,7 +45,7 @@ type ReplyOfKind<K extends 'accept' | 'decline'> = Extract<MesosMessage, { kind:
 export function onOfferAccepted(
   m: MesosMasterState,
   framework: string,
-  answer: ReplyOfKind<'accept'>,
+  answer: MesosMessageOf<'accept'>,
   { recordsAllocations }: MesosMutationFlags,
   ctx: MesosContext,
 ): void {
@@ -138,7 +137,7 @@ function tryLaunch(
 function rejectLateAccept(
   m: MesosMasterState,
   framework: string,
-  { offers, launches }: ReplyOfKind<'accept'>,
+  { offers, launches }: MesosMessageOf<'accept'>,
   ctx: MesosContext,
 ): void {
   if (!isFrameworkActive(m, framework) || offers.every((id) => m.accepted.includes(id)))
@@ -166,14 +165,14 @@ function refuseLaunches(
 export function onOfferDeclined(
   m: MesosMasterState,
   framework: string,
-  answer: ReplyOfKind<'decline'>,
+  answer: MesosMessageOf<'decline'>,
   { freesDeclined }: MesosMutationFlags,
   ctx: MesosContext,
 ): void {
   const refused: AgentResources[] = []
   for (const offer of openOffers(m, framework, answer.offers)) {
     const isRefused = ({ agent }: AgentResources) => answer.agents === null || answer.agents.includes(agent)
-    refused.push(...offer.parts.filter(isRefused).map((part) => ({ ...part })))
+    refused.push(...copyEach(offer.parts.filter(isRefused)))
     offer.parts = offer.parts.filter((part) => !isRefused(part))
     if (offer.parts.length === 0) closeOffer(m, offer, 'declined', ctx)
   }
@@ -189,7 +188,7 @@ export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosContex
   const offer = m.offers.find((offer) => offer.id === id)
   if (offer === undefined) return
   const { framework } = offer
-  const parts = offer.parts.map((part) => ({ ...part }))
+  const parts = copyEach(offer.parts)
   withdrawOffer(m, offer, ctx)
   // Skip the unresponsive framework for one round. Otherwise it would get the same offer forever, and the other
   // frameworks would starve.
