@@ -134,11 +134,14 @@ export interface StandInForRefusedCode {
 }
 
 /** The components and settings that a lab provides for showing a run. */
-export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLaneProvider {
+export interface LabViews<State = unknown, Config = unknown>
+  extends LabExplanations<State, Config>,
+    LabQuizQuestions<Config>,
+    TimelineLaneProvider<State, Config> {
   /** The figure with its actions and layer switches, shown below the narration. */
   readonly Stage: ComponentType
   /** Lists the layers of the figure that a key step's `show` can switch on or off. */
-  listLayers?(scenario: Scenario): readonly ToggleableFigureLayer[]
+  listLayers?(scenario: Scenario<Config>): readonly ToggleableFigureLayer[]
   /** The content of the header's Settings menu. On a narrow screen it is a pane. */
   readonly Parameters: ComponentType
   /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */
@@ -150,21 +153,21 @@ export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLan
   }
   /** The one or two parameters that the lesson invites users to change. They appear above the sidebar's tabs. */
   readonly QuickSettings?: ComponentType
-  readonly lessons?: LabLessons
+  readonly lessons?: LabLessons<LoadedRun<State, Config>>
   /**
    * Whether it is normal for operations to be unfinished at the end of a run, such as a Mesos task that is still
    * running. If so, the run's summary does not report on operations.
    */
   readonly hasOpenEndedOperations?: true
-  readonly tryIt?: TryItTabOptions
+  readonly tryIt?: TryItTabOptions<LoadedRun<State, Config>>
   /**
    * Returns a button that fixes a stuck run by changing the scenario's settings. If it returns one, this button is
    * shown instead of the fix that the protocol suggests.
    */
-  readonly remedy?: (opened: LoadedRun) => StuckRunFix | undefined
+  readonly remedy?: (opened: LoadedRun<State, Config>) => StuckRunFix | undefined
   /** A screen that replaces the stage, the sidebar and the timeline at step 0 of some runs. */
   readonly intro?: {
-    isFor(opened: LoadedRun): boolean
+    isFor(opened: LoadedRun<State, Config>): boolean
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
   /** A code editor beside the figure. Presenter mode shows neither part. */
@@ -177,28 +180,34 @@ export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLan
   /** Lets a file or link open in the lab's editor if all its validation errors are in the code, at `path`. */
   readonly refusedCode?: {
     readonly path: string
-    prepare(refused: Scenario): Promise<StandInForRefusedCode | undefined>
+    prepare(refused: Scenario<Config>): Promise<StandInForRefusedCode | undefined>
   }
   /**
    * Returns a short explanation of why a property is violated, which appears below the narration. Define it if the
    * lab's figure does not make the violation visible.
    */
-  readonly describeViolation?: (property: string, frame: Frame<unknown>) => string | undefined
+  readonly describeViolation?: (property: string, frame: Frame<State>) => string | undefined
   /** Returns true while an editor shows code that has not run. The notice below the narration then gives no verdict. */
   readonly useHidesVerdicts?: () => boolean
   /** The sidebar's panes from top to bottom. On a narrow screen they become tabs. */
-  readonly panes: readonly SidebarPane[]
+  readonly panes: readonly SidebarPane<Config>[]
   /**
    * Creates a scenario that uses the user's text as its input.
    * @param current the open scenario, if it belongs to this lab. Everything except its input is kept.
    * @param isBuiltIn whether `current` is an unedited built-in scenario.
    */
-  createTextScenario?(name: string, text: string, current: Scenario | undefined, isBuiltIn: boolean): Scenario
+  createTextScenario?(name: string, text: string, current: Scenario<Config> | undefined, isBuiltIn: boolean): Scenario
   /** The legend entries for the shapes that only this lab draws. The help dialog shows them. */
   readonly legend: readonly LegendEntry[]
   /** Extra commands for the command palette, in display order. */
   readonly commands?: readonly LabCommand[]
 }
+
+/**
+ * Checks a lab's views against the lab's own types, and returns them in the form that the page uses for every lab. The
+ * page passes them only runs of that lab.
+ */
+export const defineLabViews = <State, Config>(views: LabViews<State, Config>) => views as LabViews
 
 /** A shape in the figure and its meaning. */
 export interface LegendEntry {

@@ -28,16 +28,16 @@ export interface Lesson {
   readonly next: LessonLink
 }
 
-export interface LabLessons {
+export interface LabLessons<Run = LoadedRun> {
   /** The lessons by built-in scenario name. */
   readonly byScenario: Readonly<Record<string, Lesson>>
   /** Returns the lesson for an edited scenario, if the lab can confirm that the lesson is still true of that run. */
-  readonly forEdited?: (opened: LoadedRun) => Lesson | undefined
+  readonly forEdited?: (opened: Run) => Lesson | undefined
   /**
    * Returns a different `fallback` for some runs, or undefined to use the normal one. A lab with two topics needs this,
    * such as MapReduce and HDFS.
    */
-  readonly fallbackFor?: (opened: LoadedRun) => LabLessons['fallback'] | undefined
+  readonly fallbackFor?: (opened: Run) => LabLessons['fallback'] | undefined
   /**
    * The suggestion and the next link for runs that have no lesson: the user's own scenarios, edited scenarios and
    * branches. An edited scenario or a branch still uses the `next` link of the scenario that it came from.

@@ -6,7 +6,7 @@ import { editScenario } from '../store/session/editScenario.ts'
 export const LAST_STEP = Number.MAX_SAFE_INTEGER
 
 /** Runs the changed scenario and shows its last step. `setting` names the change in error messages and in Undo. */
-export function editAndShowOutcome(setting: string, change: (scenario: Scenario) => Scenario): void {
+export function editAndShowOutcome<Config>(setting: string, change: (scenario: Scenario<Config>) => Scenario): void {
   editScenario(setting, change, LAST_STEP)
 }
 

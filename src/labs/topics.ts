@@ -63,12 +63,13 @@ export function findTopic(lab: string, scenarioName = ''): Topic | undefined {
 
 /** Returns the topic of a run. A user's own scenario in the MapReduce lab teaches HDFS if it has no job. */
 export function findTopicOfScenario(
-  { lab, config, beats }: Pick<Scenario, 'lab' | 'config' | 'beats'>,
+  scenario: Pick<Scenario, 'lab' | 'config' | 'beats'>,
   builtInName: string | undefined,
 ): Topic | undefined {
+  const { lab, config, beats } = scenario as Scenario<{ readonly input?: unknown }>
   // The run of a practice problem is not built in, but all its key steps show the logical time diagram.
   if (lab === 'custom' && builtInName === undefined && beats?.length && beats.every((beat) => beat.logical_time))
     return TOPICS.find(({ id }) => id === 'logical-clocks')
-  const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !(config as { input?: unknown }).input
+  const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !config.input
   return isOwnHdfsRun ? TOPICS.find(({ id }) => id === 'hdfs') : findTopic(lab, builtInName)
 }

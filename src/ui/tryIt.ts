@@ -2,7 +2,7 @@ import type { LucideIcon } from 'lucide-react'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 /** Adapts the Try it tab to a lab. */
-export interface TryItTabOptions {
+export interface TryItTabOptions<Run = LoadedRun> {
   /** The menu item that crashes a node, if it is not called "Crash". */
   readonly crashLabel?: string
   /**
@@ -16,7 +16,7 @@ export interface TryItTabOptions {
    */
   readonly examples?: Readonly<Partial<Record<'disable', string>>>
   /** Plans the entry that opens the lab's editor for a job. */
-  planJobEditor?(opened: LoadedRun): TryItActionOrWhyNot
+  planJobEditor?(opened: Run): TryItActionOrWhyNot
 }
 
 /** The current run and the parts of its lab that the entries of the Try it tab read. */

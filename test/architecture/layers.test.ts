@@ -75,6 +75,13 @@ describe('the files in src', () => {
     expect(sources.flatMap(({ path, escapes }) => escapes.map((bypass) => `${path}: ${bypass}`))).toEqual([])
   })
 
+  test('no lab casts a config or a frame, because its typedRun.ts provides them with their types', () => {
+    const casts = sources
+      .filter(({ path }) => layerOf(path) === 'labs')
+      .flatMap(({ path, castNames }) => castNames.map((name) => `${path}: ${name}`))
+    expect(casts.filter((cast) => /: (config|frame)$/.test(cast))).toEqual([])
+  })
+
   test('no file subscribes to a store when it is imported', () => {
     expect(sources.filter(({ subscribesOnImport }) => subscribesOnImport).map(({ path }) => path)).toEqual([])
   })
@@ -193,6 +200,11 @@ describe('the rules themselves', () => {
       'requestAnimationFrame',
       'setTimeout',
     ])
+  })
+
+  test('casts of variables and fields are detected, but not `as const` or words in comments', () => {
+    const text = `f(config as A, run?.frame as B, (a.b.config) as C, [config] as const) // state as D`
+    expect(readSource('src/labs/a.ts', text).castNames).toEqual(['config', 'frame', 'config'])
   })
 
   test('bypasses of the type checker are detected', () => {

@@ -22,6 +22,8 @@ export interface Source {
   impurities: string[]
   /** Bypasses of the type checker, such as `any` and ignore directives. */
   escapes: string[]
+  /** The variables and fields that are cast with `as`, such as `config` in `scenario.config as ChordConfig`. */
+  castNames: string[]
   onlyReExports: boolean
   /** The names that the file declares and exports, without its default export and its re-exports. */
   exportedNames: string[]
@@ -48,6 +50,11 @@ function* nodesIn(value: unknown, isOpaque?: (node: Node) => boolean): Generator
 }
 
 const nameOf = (node: unknown) => (isNode(node) && node.type === 'Identifier' ? String(node.name) : undefined)
+
+/** Returns the name at the end of an expression such as `a` or `(a?.b)`. */
+function lastNameIn(node: unknown): string | undefined {
+  return isNode(node) ? (nameOf(node) ?? lastNameIn(node.property ?? node.expression)) : undefined
+}
 
 const literalOf = (node: unknown) =>
   isNode(node) && node.type === 'Literal' && typeof node.value === 'string' ? node.value : undefined
@@ -138,6 +145,7 @@ export function readSource(path: string, text: string): Source {
     imports: [],
     impurities: [],
     escapes: [],
+    castNames: [],
     onlyReExports: false,
     exportedNames: exportedNamesIn(body),
     subscribesOnImport: [...nodesIn(body, isFunction)].some(isSubscription),
@@ -154,6 +162,8 @@ export function readSource(path: string, text: string): Source {
     const impurity = impurityIn(node)
     if (impurity) source.impurities.push(impurity)
     if (node.type === 'TSAnyKeyword') source.escapes.push('any')
+    const castName = node.type === 'TSAsExpression' && lastNameIn(node.expression)
+    if (castName) source.castNames.push(castName)
   }
   for (const { value } of comments) {
     const directive = /^\s*(@ts-(?:ignore|expect-error|nocheck))/.exec(value)?.[1]

@@ -102,7 +102,7 @@ export interface AllowedChallengeAction {
 }
 
 /** A validated scenario. It contains everything that a run needs. */
-export interface Scenario {
+export interface Scenario<Config = unknown> {
   readonly schema: typeof SCENARIO_SCHEMA_VERSION
   readonly lab: string
   readonly title: string
@@ -112,7 +112,7 @@ export interface Scenario {
   readonly seed: number
   readonly network: NetworkConfig
   /** The lab-specific configuration, validated by the lab's schema. */
-  readonly config: unknown
+  readonly config: Config
   readonly actions: readonly ScenarioAction[]
   /** The ids of the disabled pseudocode lines. */
   readonly without?: readonly string[]

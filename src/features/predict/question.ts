@@ -40,18 +40,21 @@ export interface QuizQuestion extends QuizQuestionDraft {
 }
 
 /** The run data from which Predict questions are generated. */
-export interface QuizContext {
+export interface QuizContext<Config = unknown> {
   readonly recording: Recording<unknown>
   readonly names: NarrationLabels & { readonly display?: { readonly fieldLabels?: FieldLabels } }
   readonly listing: readonly PseudocodeProcedure[]
-  readonly config: unknown
+  readonly config: Config
 }
 
 /** A step that runs on a node. */
 export type StepOnNode = Step<unknown> & { readonly node: Address }
 
 /** Generates one kind of question about a step. Returns undefined if that kind does not apply to the step. */
-export type QuestionGenerator = (step: StepOnNode, context: QuizContext) => QuizQuestionDraft | undefined
+export type QuestionGenerator<Config = unknown> = (
+  step: StepOnNode,
+  context: QuizContext<Config>,
+) => QuizQuestionDraft | undefined
 
 export function createQuizChoiceForNode(address: Address, isRight: boolean): QuizChoice {
   const label = String(address)
@@ -97,7 +100,7 @@ export function limitQuizChoices(choices: readonly QuizChoice[], max: number, st
 }
 
 /** The lab-specific part of Predict. */
-export interface LabQuizQuestions {
+export interface LabQuizQuestions<Config = unknown> {
   /** Loads the lab's own questions, which take precedence over the generic questions. */
-  readonly loadQuestions?: () => Promise<{ default: readonly QuestionGenerator[] }>
+  readonly loadQuestions?: () => Promise<{ default: readonly QuestionGenerator<Config>[] }>
 }

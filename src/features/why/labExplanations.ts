@@ -5,15 +5,15 @@ import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle
 import type { CausalChainEntry } from './causalChain.ts'
 
 /** The lab-specific content of the "Why?" panel. */
-export interface LabExplanations {
+export interface LabExplanations<State = unknown, Config = unknown> {
   readonly glossary: Glossary
   /**
    * Only for labs that can trace input data. `listWords` returns the words that the user can ask about. `traceWord`
    * returns the steps up to `until` that processed a word, latest first.
    */
   readonly wordTracing?: {
-    listWords(opened: LoadedRun): readonly string[]
-    traceWord(opened: LoadedRun, word: string, until: number): readonly CausalChainEntry[]
+    listWords(opened: LoadedRun<State, Config>): readonly string[]
+    traceWord(opened: LoadedRun<State, Config>, word: string, until: number): readonly CausalChainEntry[]
   }
 }
 

@@ -1,4 +1,5 @@
 import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { ChordState } from '../../protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
@@ -15,7 +16,7 @@ const ZOOM = 0.55
 const MAX_NODES = 64
 
 /** A small drawing of the ring without text. */
-function RingThumbnail({ frame, config, width, height }: LabThumbnailProps<unknown, ChordConfig>) {
+function RingThumbnail({ frame, config, width, height }: LabThumbnailProps<ChordState, ChordConfig>) {
   const layout = {
     centre: { x: width / 2 + 6, y: height / 2 + 4 },
     radius: Math.min(width, height) / 2 - 26,
@@ -42,4 +43,4 @@ function RingThumbnail({ frame, config, width, height }: LabThumbnailProps<unkno
   )
 }
 
-export default { lab: 'chord', Drawing: RingThumbnail } satisfies LabThumbnail<unknown, ChordConfig>
+export default { lab: 'chord', Drawing: RingThumbnail } satisfies LabThumbnail<ChordState, ChordConfig>

@@ -1,10 +1,10 @@
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { editScenario } from '../../store/session/editScenario.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
 import { editConfigAndShowOutcome } from '../showOutcome.ts'
+import { editChordScenario } from './typedRun.ts'
 
 const scenario = (title: string, name: string): LessonLink => ({ title, path: `/chord/chord-${name}` })
 const FINGER_TABLES = scenario('Finger tables', 'fingers-80')
@@ -177,11 +177,7 @@ export const chordLessons: LabLessons = {
         // Restart at step 0. At the end of the run, the lesson's summary would appear and push the "Keys per machine"
         // chart out of the sidebar.
         run: () =>
-          editScenario(
-            'virtual nodes',
-            (old) => ({ ...old, config: { ...(old.config as ChordConfig), virtualNodes: 16 } }),
-            0,
-          ),
+          editChordScenario('virtual nodes', (old) => ({ ...old, config: { ...old.config, virtualNodes: 16 } }), 0),
       },
       next: MESOS,
     },

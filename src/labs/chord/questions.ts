@@ -11,7 +11,7 @@ const POINTERS = ['successor', 'predecessor'] as const
  */
 const POINTER_UPDATE_LINES = /^(?:join|stabilize|notify|rectify)\./
 
-const askPointer: QuestionGenerator = (step, trace) => {
+const askPointer: QuestionGenerator<ChordConfig> = (step, trace) => {
   if (step.kind !== 'message' || !step.notes.some(({ line = '' }) => POINTER_UPDATE_LINES.test(line))) return undefined
   const stateOf = (id: number, cursor: number) => trace.recording.stateAt(id, cursor) as ChordState | undefined
   const stateBefore = step.before as ChordState | undefined
@@ -43,10 +43,10 @@ const askPointer: QuestionGenerator = (step, trace) => {
 }
 
 /** The user needs the finger table to predict the next hop, so the question lists the fingers. */
-const askHop: QuestionGenerator = (step, trace) => {
+const askHop: QuestionGenerator<ChordConfig> = (step, trace) => {
   const stateBefore = step.before as ChordState | undefined
   if (step.kind !== 'message' || stateBefore === undefined) return undefined
-  if ((trace.config as ChordConfig).routing === 'successor') return undefined
+  if (trace.config.routing === 'successor') return undefined
   const fingers = [...new Set(stateBefore.fingers)].filter((id) => id !== null)
   if (fingers.length < 2 || !step.notes.some(({ line }) => /^(?:find|lookup)\./.test(line ?? ''))) return undefined
   const draft = generateWhoReceivesQuestion(step, trace)

@@ -5,12 +5,12 @@ import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainSession } from '../../store/session/session.ts'
 import type { StuckRunFix } from '../lab.ts'
 import { editConfigAndShowOutcome } from '../showOutcome.ts'
 import { listJoinedChordNodes } from './model/contacts.ts'
+import type { ChordRun } from './typedRun.ts'
 
 /** The fix is not offered for a ring with more nodes, because running the scenario again would take too long. */
 const MAX_NODES = 64
@@ -19,8 +19,8 @@ const MAX_NODES = 64
  * A node with only one successor pointer cannot route past a crashed successor. This fix runs the scenario again with
  * successor lists, then lets the ring repair itself while the crashed nodes stay down.
  */
-export function suggestSuccessorListFix({ frame, scenario }: LoadedRun): StuckRunFix | undefined {
-  const { successors } = scenario.config as ChordConfig
+export function suggestSuccessorListFix({ frame, scenario }: ChordRun): StuckRunFix | undefined {
+  const { successors } = scenario.config
   if (successors > 1 || scenario.goal !== undefined || frame.addresses.length > MAX_NODES) return undefined
   const isCutOff = (id: DhtId) => pointsToCrashed(frame, id, 'successor')
   if (frame.networkPartition !== undefined || !listJoinedChordNodes(frame).some(isCutOff)) return undefined
@@ -33,11 +33,11 @@ function repair(successors: number): void {
   editConfigAndShowOutcome<ChordConfig>('the successor list', { successors })
   const edited = mainSession.getState().opened?.tree
   if (edited === before) return
-  void whenRunIsFullyRecorded((opened) => opened.tree === edited && stabilizeAtEnd(opened))
+  void whenRunIsFullyRecorded((opened) => opened.tree === edited && stabilizeAtEnd(opened as ChordRun))
 }
 
-function stabilizeAtEnd({ recording, length, scenario }: LoadedRun): void {
-  const actions = repairActions(recording.frame(length), scenario.config as ChordConfig)
+function stabilizeAtEnd({ recording, length, scenario }: ChordRun): void {
+  const actions = repairActions(recording.frame(length), scenario.config)
   if (performAction(actions)) usePlayer.getState().play()
 }
 
@@ -46,7 +46,7 @@ function stabilizeAtEnd({ recording, length, scenario }: LoadedRun): void {
  * crashed node's predecessor. It goes counterclockwise, because each node builds its successor list from its
  * successor's list, which must be repaired first.
  */
-function repairActions(frame: Frame<unknown>, { variant }: ChordConfig): ScenarioAction[] {
+function repairActions(frame: Frame<ChordState>, { variant }: ChordConfig): ScenarioAction[] {
   const nodes = listJoinedChordNodes(frame).toReversed()
   const first = nodes.findIndex((node) => pointsToCrashed(frame, node, 'successor'))
   const inOrder = [...nodes.slice(first), ...nodes.slice(0, first)]
@@ -62,7 +62,7 @@ function repairActions(frame: Frame<unknown>, { variant }: ChordConfig): Scenari
 
 type Pointer = 'successor' | 'predecessor'
 
-function pointsToCrashed(frame: Frame<unknown>, node: DhtId, pointer: Pointer): boolean {
+function pointsToCrashed(frame: Frame<ChordState>, node: DhtId, pointer: Pointer): boolean {
   const target = (frame.state(node) as ChordState)[pointer]
   return target !== null && frame.status(target) === 'crashed'
 }

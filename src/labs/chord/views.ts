@@ -1,6 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { chordGlossaryTerms } from '../../scene/glossary/chord.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
@@ -8,7 +9,7 @@ import { dhtGlossaryTerms } from '../../scene/glossary/dht.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'
-import type { LabViews } from '../lab.ts'
+import { defineLabViews } from '../lab.ts'
 import {
   createCodePane,
   createFilteredInvariantList,
@@ -30,9 +31,9 @@ import { suggestSuccessorListFix } from './successorListRemedy.ts'
 const chordGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, ...chordGlossaryTerms }
 
 /** The components and hooks that the Chord lab provides to the run page. */
-export const chordViews: LabViews = {
+export const chordViews = defineLabViews<ChordState, ChordConfig>({
   Stage: ChordStage,
-  listLayers: ({ config }) => getChordLayerOptions(config as ChordConfig),
+  listLayers: ({ config }) => getChordLayerOptions(config),
   Parameters: ChordParameters,
   QuickSettings: RingSettings,
   lessons: chordLessons,
@@ -49,9 +50,9 @@ export const chordViews: LabViews = {
   commands: createDhtCommands('chord', 'Run stabilization on all nodes'),
   lanes: dhtTimelineLanes,
   hiddenProperties: inapplicableChordProperties,
-  laneState(frame: Frame<unknown>, address: Address) {
+  laneState(frame: Frame<ChordState>, address: Address) {
     if (frame.status(address) === undefined) return 'absent'
     const status = getRingNodeStatus(frame, address as DhtId)
     return status === 'left' ? 'absent' : status
   },
-}
+})

@@ -39,7 +39,7 @@ function confirmUnlessKnown(text: string, bits: number): ClarifyingQuestion | un
   const { opened } = mainSession.getState()
   const scenario = opened && scenarioOfCurrentBranch(opened)
   if (scenario !== undefined && listNamedIdentifiers(scenario).some(({ name }) => name === text)) return undefined
-  return createIdentifierQuestion(text, { ...(scenario?.config as object | undefined), bits })
+  return createIdentifierQuestion(text, { ...(scenario as Scenario<object> | undefined)?.config, bits })
 }
 
 /** Parses the text of an identifier field as a number, or else returns it as a name. */

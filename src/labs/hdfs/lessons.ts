@@ -1,11 +1,11 @@
-import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
+import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
 import {
   createMapReduceSuggestion,
   createRerunButtonWithConfig,
   mapReduceScenarioLink,
 } from '../mapreduce/text/lessonLinks.ts'
+import type { MapReduceRun } from '../mapreduce/typedRun.ts'
 import { findTopic } from '../topics.ts'
 
 const LECTURE = 'Lecture 2'
@@ -20,10 +20,9 @@ const LOSE_A_BLOCK = createMapReduceSuggestion(
  * Returns the suggestions to show after an HDFS run that has no lesson of its own. Returns undefined if the run is
  * about a MapReduce job instead.
  */
-export function fallbackHdfsSuggestions(opened: LoadedRun): LabLessons['fallback'] | undefined {
+export function fallbackHdfsSuggestions(opened: MapReduceRun): LabLessons['fallback'] | undefined {
   const { lab, config } = opened.scenario
-  const isHdfs =
-    (config as MapReduceConfig).input === undefined || findTopic(lab, builtInScenarioNameOf(opened))?.id === 'hdfs'
+  const isHdfs = config.input === undefined || findTopic(lab, builtInScenarioNameOf(opened))?.id === 'hdfs'
   return isHdfs ? { suggestion: LOSE_A_BLOCK, next: OTHER_DHTS } : undefined
 }
 

@@ -1,4 +1,5 @@
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { curveToSvgPath, type PixelRect, pointOnCurve } from '../../scene/graphics/geometry.ts'
 import { HdfsPreview } from '../hdfs/components/HdfsPreview.tsx'
@@ -9,7 +10,7 @@ import styles from './JobThumbnail.module.css'
 import { layOutJobThumbnail, type ThumbnailShuffleLine } from './layout/thumbnailLayout.ts'
 import { buildJobViewModel } from './model/jobViewModel.ts'
 
-type ThumbnailProps = LabThumbnailProps<unknown, MapReduceConfig>
+type ThumbnailProps = LabThumbnailProps<MapReduceState, MapReduceConfig>
 
 /** A small version of the stage without text. It shows the job's columns, or HDFS if the scenario has no job. */
 function JobThumbnail(props: ThumbnailProps) {
@@ -112,4 +113,4 @@ function ShuffleLine({ piece: { curve, status, reducer, isNext } }: { piece: Thu
   )
 }
 
-export default { lab: 'mapreduce', Drawing: JobThumbnail } satisfies LabThumbnail<unknown, MapReduceConfig>
+export default { lab: 'mapreduce', Drawing: JobThumbnail } satisfies LabThumbnail<MapReduceState, MapReduceConfig>

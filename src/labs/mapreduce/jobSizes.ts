@@ -2,8 +2,8 @@ import { countInputSplits, inputSplitRanges } from '../../engine/input/inputSpli
 import { splitTextIntoLines } from '../../engine/input/lineEndings.ts'
 import { byteRangeOfLinesInSplit } from '../../engine/input/recordReader.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
+import type { MapReduceScenario } from './typedRun.ts'
 
 /** Returns the total number of splits that the files are divided into. */
 export function countSplitsOfFiles(files: readonly ByteString[], splitBytes: number): number {
@@ -72,7 +72,7 @@ export function withWorkerCount(config: MapReduceConfig, count: number): MapRedu
 }
 
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
-export function minWorkerCount({ config, actions }: Pick<Scenario, 'config' | 'actions'>): number {
-  const names = workerConfigsOf(config as MapReduceConfig).map(({ name }) => name)
+export function minWorkerCount({ config, actions }: Pick<MapReduceScenario, 'config' | 'actions'>): number {
+  const names = workerConfigsOf(config).map(({ name }) => name)
   return actions.reduce((count, { node }) => Math.max(count, names.indexOf(String(node)) + 1), 1)
 }

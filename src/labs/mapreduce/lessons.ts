@@ -2,6 +2,7 @@ import { fallbackHdfsSuggestions, hdfsLessons } from '../hdfs/lessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { courseJobLessons } from './text/courseJobLessons.ts'
 import { createMapReduceSuggestion, createRerunButtonWithConfig, mapReduceScenarioLink } from './text/lessonLinks.ts'
+import type { MapReduceRun } from './typedRun.ts'
 
 const LECTURE = 'Lecture 2'
 const PAPER = 'MapReduce paper'
@@ -25,7 +26,7 @@ const workerCrash = {
 }
 
 /** The subject, summary and suggested next steps for each MapReduce and HDFS scenario. */
-export const mapReduceLessons: LabLessons = {
+export const mapReduceLessons: LabLessons<MapReduceRun> = {
   byScenario: {
     'mapreduce-word-count': {
       subject: 'Word count',

@@ -65,11 +65,11 @@ function explainPartitioner(
   ]
 }
 
-const askReducer: QuestionGenerator = (step, { recording, config }) => {
+const askReducer: QuestionGenerator<MapReduceConfig> = (step, { recording, config }) => {
   const had = doneMaps(step.before).map(({ task }) => task)
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
   // A recorded job can hash any part of a key, and the question does not explain that.
-  if (map === undefined || recordedJobOf(config as MapReduceConfig)) return undefined
+  if (map === undefined || recordedJobOf(config)) return undefined
   // In a chain, ask only during the first job: later, the workers may hold map outputs of different jobs.
   if (((step.after as MapReduceWorkerState).chain?.job ?? 1) > 1) return undefined
   // Ask only about a word that no earlier map task has output. Otherwise the figure would already show the word's
@@ -82,7 +82,7 @@ const askReducer: QuestionGenerator = (step, { recording, config }) => {
   )
   if (key === undefined) return undefined
   const has = map.output.map(({ data }) => findValuesForKey(data, key).length > 0)
-  const [given, why] = explainPartitioner(key, has.indexOf(true), mapReduceSettingsOf(config as MapReduceConfig).shape)
+  const [given, why] = explainPartitioner(key, has.indexOf(true), mapReduceSettingsOf(config).shape)
   return {
     kind: 'reducer',
     prompt: say`Worker ${nodeInSentence(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${keyAsText(key)}”?`,

@@ -1,11 +1,11 @@
 import type { ByteString } from '../../engine/input/utf8.ts'
 import { decodeUtf8, encodeUtf8 } from '../../engine/input/utf8.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
 import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import { configuredSplitBytes, countSplitsOfFiles, findSplitSizeForMapCount } from './jobSizes.ts'
+import type { MapReduceScenario } from './typedRun.ts'
 
 /** A sample text that ships with the app. */
 export interface BuiltInText {
@@ -49,7 +49,11 @@ const DEFAULT_INPUT_BYTES = 81
  * @param open The MapReduce scenario that is currently open. If it has a job, the new scenario keeps its functions,
  * cluster, actions and disabled pseudocode lines. Otherwise the new job is word count.
  */
-export function createScenarioFromText(name: string, text: string, open: Scenario | undefined): Scenario {
+export function createScenarioFromText(
+  name: string,
+  text: string,
+  open: MapReduceScenario | undefined,
+): MapReduceScenario {
   return createScenarioFromInput(name, { text }, open)
 }
 
@@ -57,16 +61,13 @@ export function createScenarioFromText(name: string, text: string, open: Scenari
 export function createScenarioFromInput(
   name: string,
   input: NonNullable<MapReduceConfig['input']>,
-  open: Scenario | undefined,
-): Scenario {
+  open: MapReduceScenario | undefined,
+): MapReduceScenario {
   const contents = jobInputFiles({ input }).map(({ data }) => data)
   const bytes = checkedByteLength(contents)
   // A recording belongs to its own input, so it cannot be kept.
-  const current =
-    (open?.config as MapReduceConfig | undefined)?.input && !recordedJobOf(open?.config as MapReduceConfig)
-      ? open
-      : undefined
-  const base = current?.config as MapReduceConfig | undefined
+  const current = open?.config?.input && !recordedJobOf(open?.config) ? open : undefined
+  const base = current?.config
   const files = base === undefined ? [] : jobInputFiles(base, current?.files).map(({ data }) => data)
   const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))
   const mappers = contents.length > 1 ? contents.length : Math.min(splits, DEFAULT_MAPPERS * 2)
@@ -105,10 +106,10 @@ export function createScenarioFromInput(
 export function createScenarioFromDroppedText(
   name: string,
   text: string,
-  open: Scenario | undefined,
+  open: MapReduceScenario | undefined,
   isBuiltIn: boolean,
-): Scenario {
-  const counting = open && { ...open, config: { ...(open.config as MapReduceConfig), job: 'wordcount' } }
+): MapReduceScenario {
+  const counting = open && { ...open, config: { ...open.config, job: 'wordcount' as const } }
   return createScenarioFromText(name, text, isBuiltIn ? counting : open)
 }
 

@@ -1,17 +1,17 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { inapplicableOutputProperties } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
 import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
+import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { hdfsGlossaryTerms } from '../../scene/glossary/hdfs.ts'
 import { mapReduceGlossaryTerms } from '../../scene/glossary/mapReduce.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import type { StepInvolvingFollowedWord } from '../../scene/timeline/spaceTimeLayout.ts'
 import { HdfsBlockPane } from '../hdfs/panes/HdfsBlockPane.tsx'
-import type { LabViews } from '../lab.ts'
+import { defineLabViews } from '../lab.ts'
 import {
   createCodePane,
   createFilteredInvariantList,
@@ -34,18 +34,19 @@ import { JobStatePane } from './panes/JobStatePane.tsx'
 import { mapReduceLegend } from './text/legend.tsx'
 import { createScenarioFromDroppedText } from './textScenario.ts'
 import { formatMapReduceTimelineRow, mapReduceTaskBars, nodesOnMapReduceTimeline } from './timeline/taskBars.ts'
+import type { MapReduceScenario } from './typedRun.ts'
 
 /** The maximum stroke width of a line between two lanes. */
 const MAX_STROKE_PX = 5
 
 /** Returns timeline markers for the steps that affect a word, with lines from the map tasks to the reducer. */
 function wordTimelineMarkers(
-  recording: Recording<unknown>,
+  recording: Recording<MapReduceState>,
   length: number,
-  config: unknown,
+  config: MapReduceConfig,
   word: string,
 ): readonly StepInvolvingFollowedWord[] {
-  const events = findEventsOfWord(recording, length, word, ...shapeOfEachJob(config as MapReduceConfig))
+  const events = findEventsOfWord(recording, length, word, ...shapeOfEachJob(config))
   return events.map(({ step, address, kind, map, values }) => {
     if (kind !== 'shuffle') return { step, address }
     const source = events.findLast((event) => event.kind === 'combine' && event.map === map && event.step < step)
@@ -57,16 +58,16 @@ function wordTimelineMarkers(
 const mapReduceGlossary: Glossary = { ...commonGlossaryTerms, ...mapReduceGlossaryTerms, ...hdfsGlossaryTerms }
 
 /** A scenario without a job simulates only HDFS. */
-const hasJob = ({ config }: Scenario) => (config as MapReduceConfig).input !== undefined
-const hasNoJob = (scenario: Scenario) => !hasJob(scenario)
-const isJobEditable = (scenario: Scenario) =>
-  hasJob(scenario) && scenario.goal === undefined && recordedJobOf(scenario.config as MapReduceConfig) === undefined
+const hasJob = ({ config }: MapReduceScenario) => config.input !== undefined
+const hasNoJob = (scenario: MapReduceScenario) => !hasJob(scenario)
+const isJobEditable = (scenario: MapReduceScenario) =>
+  hasJob(scenario) && scenario.goal === undefined && recordedJobOf(scenario.config) === undefined
 
 /** These invariants do not apply to a scenario without a job. */
 const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']
 
 /** The components and callbacks that make up the page of the MapReduce lab. */
-export const mapReduceViews: LabViews = {
+export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   Stage: MapReduceStage,
   listLayers: listMapReduceLayers,
   Parameters: MapReduceParameters,
@@ -89,10 +90,10 @@ export const mapReduceViews: LabViews = {
   wordTracing: followedWordExplainer,
   legend: mapReduceLegend,
   lanes: nodesOnMapReduceTimeline,
-  laneState: (frame: Frame<unknown>, address: Address) =>
+  laneState: (frame: Frame<MapReduceState>, address: Address) =>
     frame.status(address) === undefined ? 'absent' : frame.status(address) === 'up' ? 'member' : 'down',
   bars: mapReduceTaskBars,
   formatLane: formatMapReduceTimelineRow,
   touches: wordTimelineMarkers,
   createTextScenario: createScenarioFromDroppedText,
-}
+})

@@ -5,7 +5,6 @@ import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { useSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { ActionForm } from '../../ui/controls/ActionForm.tsx'
 import {
@@ -24,6 +23,7 @@ import { MESOS_LAYERS } from './layers.ts'
 import styles from './MesosActionBar.module.css'
 import { createDeclineAction, findOffersAwaitingUser } from './model/openOffers.ts'
 import { getMesosParticipants } from './model/participants.ts'
+import { useMesosRun } from './typedRun.ts'
 
 /** The suggested names for frameworks that the user adds. */
 const FRAMEWORKS = ['Hadoop', 'MPI', 'Spark', 'Storm', 'HBase'] as const
@@ -79,9 +79,9 @@ export function OfferAnswerButtons({ world }: { world: World<MesosNodeState> }) 
  * first.
  */
 export function MesosActionBar({ children }: { children?: ReactNode }) {
-  const opened = useSession((session) => session.opened)
+  const opened = useMesosRun()
   if (opened === undefined) return null
-  const world = opened.frame as World<MesosNodeState>
+  const world = opened.frame
   const { agents, frameworks } = getMesosParticipants(world)
   const live = frameworks.filter((name) => world.status(name) === 'up')
   const names = agents.map(({ name }) => name)

@@ -1,11 +1,9 @@
 import { useMemo, useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import type { World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import type { FrameworkState, MesosNodeState } from '../../protocols/mesos/state.ts'
 import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
-import { useSession } from '../../store/session/session.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../ui/stage/fitFigure.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
@@ -30,6 +28,7 @@ import { MesosActionBar, OfferAnswerButtons } from './MesosActionBar.tsx'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import { getMesosParticipants } from './model/participants.ts'
 import { getMesosNodeMenu } from './nodeActions.ts'
+import { useMesosRun } from './typedRun.ts'
 
 /** The height reserved for the actions below the figure, in pixels. */
 const ACTION_BAR_HEIGHT = 68
@@ -38,14 +37,14 @@ const ANSWER_BAR_HEIGHT = 60
 
 /** Shows the cluster. While the user answers an offer, shows the editor for that answer instead. */
 export function MesosStage() {
-  const frame = useSession((session) => session.opened?.frame)
+  const frame = useMesosRun()?.frame
   const draft = useOfferAnswerDraft((answering) => answering.draft)
-  const answer = useMemo(() => frame && findOfferAnsweredByDraft(draft, frame as World<MesosNodeState>), [draft, frame])
-  const isWaitingForUser = frame !== undefined && findOffersAwaitingUser(frame as World<MesosNodeState>).length > 0
+  const answer = useMemo(() => frame && findOfferAnsweredByDraft(draft, frame), [draft, frame])
+  const isWaitingForUser = frame !== undefined && findOffersAwaitingUser(frame).length > 0
   return (
     <>
-      {answer && draft ? (
-        <OfferAnswerEditor world={frame as World<MesosNodeState>} answer={answer} draft={draft} />
+      {frame && answer && draft ? (
+        <OfferAnswerEditor world={frame} answer={answer} draft={draft} />
       ) : (
         frame && <ClusterStage frame={frame} />
       )}
@@ -62,7 +61,7 @@ export function MesosStage() {
 /**
  * Draws the frameworks at the top, the master in the middle, the agents at the bottom, and the messages between them.
  */
-function ClusterStage({ frame }: { frame: Frame<unknown> }) {
+function ClusterStage({ frame }: { frame: Frame<MesosNodeState> }) {
   const stage = useStage(MESOS_LAYERS)
   const { size, zoom, presenting, chosen, layers } = stage
   const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
@@ -70,7 +69,7 @@ function ClusterStage({ frame }: { frame: Frame<unknown> }) {
   const layout = useMemo(() => {
     if (size === undefined) return undefined
     const narrow = size.width < STAGE_PHONE_BREAKPOINT_px
-    const participants = getMesosParticipants(frame as World<MesosNodeState>)
+    const participants = getMesosParticipants(frame)
     // If any framework is manual, reserve space for the answer buttons at every step.
     const hasManualFrameworks = participants.frameworks.some(
       (name) => (frame.state(name) as FrameworkState).policy === 'manual',
@@ -83,9 +82,8 @@ function ClusterStage({ frame }: { frame: Frame<unknown> }) {
     [frame, focus, layout, chosen, layers],
   )
 
-  const world = frame as World<MesosNodeState>
-  const { frameworks, agents } = getMesosParticipants(world)
-  const leader = mesosLeaderOf(world)
+  const { frameworks, agents } = getMesosParticipants(frame)
+  const leader = mesosLeaderOf(frame)
   const ids = [...frameworks, leader, ...agents.map(({ name }) => name)]
   const squares = layout?.map
   return (
@@ -94,8 +92,8 @@ function ClusterStage({ frame }: { frame: Frame<unknown> }) {
       label={`Mesos cluster with ${agents.length} agents and ${frameworks.length} frameworks`}
       ids={ids}
       menuTitle={String}
-      menuOf={(id) => getMesosNodeMenu(String(id), world)}
-      background={squares && size && <AgentMapBackground world={world} squares={squares} size={size} />}
+      menuOf={(id) => getMesosNodeMenu(String(id), frame)}
+      background={squares && size && <AgentMapBackground world={frame} squares={squares} size={size} />}
       nodeUnder={squares && ((at) => findMesosNodeAt(layout, squares, leader, at))}
       staticLayer={
         shapes &&
@@ -103,15 +101,15 @@ function ClusterStage({ frame }: { frame: Frame<unknown> }) {
           <g data-key-object="">
             <MesosFigure shapes={shapes} layout={layout} />
             {squares && (
-              <AgentMapSummary world={world} squares={squares} zoom={layout.zoom} undrawn={shapes.undrawnMessages} />
+              <AgentMapSummary world={frame} squares={squares} zoom={layout.zoom} undrawn={shapes.undrawnMessages} />
             )}
-            {squares && <AgentMapOutlines world={world} squares={squares} active={focus.nodes} selected={chosen} />}
+            {squares && <AgentMapOutlines world={frame} squares={squares} active={focus.nodes} selected={chosen} />}
             <AnimatedOfferCards
               tickets={shapes.tickets}
               zoom={layout.zoom}
               onOpen={(message, at) => setMenu({ message, at })}
               onAnswer={(framework) => {
-                const open = findOffersAwaitingUser(world).find((item) => item.framework === framework)
+                const open = findOffersAwaitingUser(frame).find((item) => item.framework === framework)
                 if (open) openOfferAnswerEditor(open)
               }}
             />
@@ -120,17 +118,17 @@ function ClusterStage({ frame }: { frame: Frame<unknown> }) {
       }
       messages={shapes?.messages}
       zoom={layout?.zoom}
-      tableView={<MesosTableView world={world} />}
+      tableView={<MesosTableView world={frame} />}
       emptyText={agents.length === 0 ? 'The cluster has no agents. Add an agent to begin.' : undefined}
       actions={
         <MesosActionBar>
-          <OfferAnswerButtons world={world} />
+          <OfferAnswerButtons world={frame} />
         </MesosActionBar>
       }
     >
       {layout?.narrow && (
         <div className={`${bar.bar} ${bar.answers}`}>
-          <OfferAnswerButtons world={world} />
+          <OfferAnswerButtons world={frame} />
         </div>
       )}
       {menu && <MessageMenu {...menu} onClose={() => setMenu(undefined)} />}

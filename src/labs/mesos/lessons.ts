@@ -1,9 +1,8 @@
-import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import type { LabLessons, Lesson, LessonLink, LessonSuggestion } from '../lesson.ts'
 import { findFrameworkFavoredByRegistration } from './model/registrationOrder.ts'
 import { withAgentCount } from './parameters/resizeCluster.ts'
 import { performActionAtKeyStep, rerunWithMesosConfig, startAnsweringFirstOffer } from './suggestions.ts'
+import type { MesosRun, MesosScenario } from './typedRun.ts'
 
 const scenario = (title: string, name: string): LessonLink => ({ title, path: `/mesos/${name}` })
 
@@ -19,10 +18,10 @@ const ANSWER_YOURSELF: LessonSuggestion = {
 }
 
 /** The summary card asks for the lesson on every render, and finding it takes two simulations. */
-const favoredFrameworks = new WeakMap<Scenario, string | undefined>()
+const favoredFrameworks = new WeakMap<MesosScenario, string | undefined>()
 
 /** Returns the lesson for a run in which one framework gets the whole cluster because it registered first. */
-function findRegistrationLesson(edited: Scenario): Lesson | undefined {
+function findRegistrationLesson(edited: MesosScenario): Lesson | undefined {
   if (!favoredFrameworks.has(edited)) favoredFrameworks.set(edited, findFrameworkFavoredByRegistration(edited))
   const framework = favoredFrameworks.get(edited)
   if (framework === undefined) return undefined
@@ -39,8 +38,8 @@ function findRegistrationLesson(edited: Scenario): Lesson | undefined {
 }
 
 /** Returns the lesson for a run that allocates one task per round, like the run of a DRF exercise. */
-function findDrfExerciseLesson({ config }: Scenario): Lesson | undefined {
-  const { allocator, scheduler, registration, quota, frameworks } = config as MesosConfig
+function findDrfExerciseLesson({ config }: MesosScenario): Lesson | undefined {
+  const { allocator, scheduler, registration, quota, frameworks } = config
   const isPlainDrf = allocator === 'drf' && scheduler === 'mesos' && registration === 'together' && quota === undefined
   if (!isPlainDrf || frameworks.length < 2 || frameworks.some(({ tasksPerOffer }) => tasksPerOffer !== 1))
     return undefined
@@ -57,7 +56,7 @@ function findDrfExerciseLesson({ config }: Scenario): Lesson | undefined {
   }
 }
 
-export const mesosLessons: LabLessons = {
+export const mesosLessons: LabLessons<MesosRun> = {
   byScenario: {
     'mesos-two-frameworks': {
       subject: 'Resource offers',

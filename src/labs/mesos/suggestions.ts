@@ -1,9 +1,7 @@
-import type { World } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { kindOfHandlerInput } from '../../engine/run/eventNames.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
-import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
@@ -13,6 +11,7 @@ import { mainSession } from '../../store/session/session.ts'
 import { LAST_STEP } from '../showOutcome.ts'
 import { openOfferAnswerEditor } from './answer/draft.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
+import type { MesosRun } from './typedRun.ts'
 
 function keySteps() {
   const { opened } = mainSession.getState()
@@ -47,7 +46,7 @@ export function performActionAtKeyStep(at: string, action: ScenarioAction): void
 
 /** Opens the answer editor for the first offer that waits for the user. */
 export function startAnsweringFirstOffer(): void {
-  const frame = mainSession.getState().opened?.frame
-  const [answer] = frame === undefined ? [] : findOffersAwaitingUser(frame as World<MesosNodeState>)
+  const run = mainSession.getState().opened as MesosRun | undefined
+  const [answer] = run === undefined ? [] : findOffersAwaitingUser(run.frame)
   if (answer !== undefined) openOfferAnswerEditor(answer)
 }

@@ -1,11 +1,11 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
+import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
-import type { LabViews } from '../lab.ts'
+import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { mesosGlossary } from './glossary.ts'
 import { MESOS_LAYERS } from './layers.ts'
@@ -20,7 +20,7 @@ import { hasUserControlledFramework } from './parameters/frameworkSettings.ts'
 import { MesosParameters } from './parameters/MesosParameters.tsx'
 
 /** The components and settings of the Mesos lab's page. */
-export const mesosViews: LabViews = {
+export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
   Stage: MesosStage,
   listLayers: () => MESOS_LAYERS,
   Parameters: MesosParameters,
@@ -43,27 +43,26 @@ export const mesosViews: LabViews = {
   glossary: mesosGlossary,
   legend: mesosLegend,
   lanes: getLanes,
-  laneState(frame: Frame<unknown>, address: Address) {
+  laneState(frame: Frame<MesosNodeState>, address: Address) {
     const status = frame.status(address)
     if (status === undefined || status === 'stopped') return 'absent'
     if (status === 'crashed') return 'down'
-    const { agents, frameworks, masters } = leadingMasterState(frame as World<MesosNodeState>)
+    const { agents, frameworks, masters } = leadingMasterState(frame)
     if (masters.includes(String(address))) return 'member'
     const isKnown = (agents[address] ?? frameworks[address])?.state === 'active'
     return isKnown ? 'member' : 'joining'
   },
-}
+})
 
-function addressesOf(frame: Frame<unknown>, role: MesosNodeState['role']): Address[] {
-  const world = frame as World<MesosNodeState>
-  return world.addresses.filter((address) => world.state(address)?.role === role)
+function addressesOf(frame: Frame<MesosNodeState>, role: MesosNodeState['role']): Address[] {
+  return frame.addresses.filter((address) => frame.state(address)?.role === role)
 }
 
 /**
  * Returns the nodes that get a row in the timeline: the frameworks, the masters, and the agents that take part in at
  * least one step.
  */
-function getLanes(recording: Recording<unknown>, length: number): readonly Address[] {
+function getLanes(recording: Recording<MesosNodeState>, length: number): readonly Address[] {
   const frame = recording.frame(length)
   const involved = new Set(recording.steps.slice(0, length).map((step) => nodeOfStep(recording, step)))
   const agents = addressesOf(frame, 'agent').filter((address) => involved.has(address))

@@ -1,8 +1,9 @@
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
+import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { inapplicableOverlayProperties } from '../../protocols/overlays/properties.ts'
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'
-import type { LabViews } from '../lab.ts'
+import { defineLabViews } from '../lab.ts'
 import {
   createCodePane,
   createFilteredInvariantList,
@@ -20,12 +21,12 @@ import { OverlayCodePane } from './panes/OverlayCodePane.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
 
 /** Returns the invariants to hide, because they apply only to other overlays than the one in `config`. */
-const hiddenProperties = (config: unknown) => inapplicableOverlayProperties((config as OverlayConfig).overlay)
+const hiddenProperties = (config: OverlayConfig) => inapplicableOverlayProperties(config.overlay)
 
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
-export const overlayViews: LabViews = {
+export const overlayViews = defineLabViews<OverlayPeer, OverlayConfig>({
   Stage: OverlayStage,
-  listLayers: ({ config }) => LAYER_SWITCHES_BY_DHT[(config as OverlayConfig).overlay],
+  listLayers: ({ config }) => LAYER_SWITCHES_BY_DHT[config.overlay],
   Parameters: OverlayParameters,
   panes: [
     createCodePane(OverlayCodePane),
@@ -40,4 +41,4 @@ export const overlayViews: LabViews = {
   lanes: dhtTimelineLanes,
   hiddenProperties,
   laneState: getOverlayNodeStatus,
-}
+})

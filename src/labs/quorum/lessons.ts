@@ -1,4 +1,4 @@
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
@@ -7,6 +7,7 @@ import { editAndShowOutcome, LAST_STEP } from '../showOutcome.ts'
 import { withQuorumConfig } from './actions/scenarioEdits.ts'
 import { quorumSliderLesson } from './sliders/sliderLesson.ts'
 import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
+import type { QuorumRun, QuorumScenario } from './typedRun.ts'
 
 /**
  * Runs a changed scenario, and shows the step that answers the lesson's question.
@@ -14,7 +15,7 @@ import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
  * @param operation The index of a read or write. The step in which it returns is shown. By default, the last step is
  * shown.
  */
-function rerun(change: (scenario: Scenario) => Scenario, operation?: number): void {
+function rerun(change: (scenario: QuorumScenario) => QuorumScenario, operation?: number): void {
   editAndShowOutcome('the scenario', change)
   if (operation === undefined) return
   void whenRunIsFullyRecorded(({ recording }) =>
@@ -34,7 +35,7 @@ const CHORD: LessonLink = { title: 'Chord', path: '/chord' }
 const DYNAMO = 'Dynamo paper'
 const LECTURE_2 = 'Lecture 2'
 
-export const quorumLessons: LabLessons = {
+export const quorumLessons: LabLessons<QuorumRun> = {
   byScenario: {
     'quorum-sliders': quorumSliderLesson({ n: 3, w: 2, r: 2 }),
     'quorum-overlap': {
@@ -286,8 +287,7 @@ export const quorumLessons: LabLessons = {
       next: CHORD,
     },
   },
-  forEdited: (opened) =>
-    isWorstCaseQuorumRun(opened) ? quorumSliderLesson(opened.scenario.config as QuorumConfig) : undefined,
+  forEdited: (opened) => (isWorstCaseQuorumRun(opened) ? quorumSliderLesson(opened.scenario.config) : undefined),
   fallback: {
     suggestion: {
       question: 'For which values of N, W and R can a read be stale?',

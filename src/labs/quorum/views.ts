@@ -1,5 +1,7 @@
+import type { QuorumConfig } from '../../protocols/quorum/config.ts'
+import type { QuorumNodeState } from '../../protocols/quorum/messages.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
-import type { LabViews } from '../lab.ts'
+import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { QuorumStage } from './components/QuorumStage.tsx'
 import { quorumGlossary } from './glossary.ts'
@@ -16,7 +18,7 @@ import { StalenessPane } from './panes/StalenessPane.tsx'
 import { QuorumSliderScreen } from './sliders/QuorumSliderScreen.tsx'
 import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
 
-export const quorumViews: LabViews = {
+export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig>({
   Stage: QuorumStage,
   listLayers: () => QUORUM_LAYERS,
   Parameters: QuorumParameters,
@@ -39,4 +41,4 @@ export const quorumViews: LabViews = {
   glossary: quorumGlossary,
   legend: quorumLegend,
   ...defaultTimelineLaneProvider,
-}
+})

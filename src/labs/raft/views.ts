@@ -1,5 +1,7 @@
+import type { RaftConfig } from '../../protocols/raft/config.ts'
+import type { RaftNodeState } from '../../protocols/raft/state.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
-import type { LabViews } from '../lab.ts'
+import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { RaftParameters } from './components/RaftParameters.tsx'
 import { RaftStage } from './components/RaftStage.tsx'
@@ -12,7 +14,7 @@ import { RaftCodePane } from './panes/RaftCodePane.tsx'
 import { RaftInvariants } from './panes/RaftInvariants.tsx'
 import { RaftStatePane } from './panes/RaftStatePane.tsx'
 
-export const raftViews: LabViews = {
+export const raftViews = defineLabViews<RaftNodeState, RaftConfig>({
   Stage: RaftStage,
   listLayers: () => RAFT_LAYERS,
   Parameters: RaftParameters,
@@ -26,4 +28,4 @@ export const raftViews: LabViews = {
   glossary: raftGlossary,
   legend: raftLegend,
   ...defaultTimelineLaneProvider,
-}
+})

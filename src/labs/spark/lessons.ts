@@ -1,10 +1,10 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { type SparkState, sparkDriverOf } from '../../protocols/spark/state.ts'
 import { summarizeRun } from '../../scene/runSummary.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
 import type { LabLessons, Lesson, LessonLink, LessonSuggestion } from '../lesson.ts'
 import { addNextLessonLinks } from '../lessonSequence.ts'
 import { describeRepeatedSparkWork } from './model/repeatedWork.ts'
+import type { SparkRun } from './typedRun.ts'
 
 const PAPER = 'Spark paper'
 const STACK: LessonLink = { title: 'The whole stack', path: '/stack' }
@@ -31,7 +31,7 @@ const FALLBACK: LabLessons['fallback'] = {
 }
 
 /** Adds the repeated work to the common summary, and suggests an experiment that the user has not just done. */
-function summarizeEditedRun({ recording, protocol, scenario }: LoadedRun): Lesson {
+function summarizeEditedRun({ recording, protocol, scenario }: SparkRun): Lesson {
   const world = recording.frame(recording.length) as World<SparkState>
   const hasCrash = recording.steps.some(({ kind }) => kind === 'crash')
   const hasCache = sparkDriverOf(world).rdds.some(({ isCached }) => isCached)
@@ -43,7 +43,7 @@ function summarizeEditedRun({ recording, protocol, scenario }: LoadedRun): Lesso
   }
 }
 
-export const sparkLessons: LabLessons = {
+export const sparkLessons: LabLessons<SparkRun> = {
   byScenario: addNextLessonLinks(
     'spark',
     {

@@ -1,4 +1,6 @@
-import type { LabViews } from '../lab.ts'
+import type { SparkConfig } from '../../protocols/spark/config.ts'
+import type { SparkState } from '../../protocols/spark/state.ts'
+import { defineLabViews } from '../lab.ts'
 import { LineageStage } from './components/LineageStage.tsx'
 import { LINEAGE_LAYERS } from './components/lineageLayers.ts'
 import { SparkParameters } from './controls/SparkParameters.tsx'
@@ -8,7 +10,7 @@ import { sparkLessons } from './lessons.ts'
 import { sparkPanes } from './panes/sparkPanes.tsx'
 import { sparkTimelineLanes } from './timelineLanes.ts'
 
-export const sparkViews: LabViews = {
+export const sparkViews = defineLabViews<SparkState, SparkConfig>({
   Stage: LineageStage,
   listLayers: () => LINEAGE_LAYERS,
   Parameters: SparkParameters,
@@ -23,4 +25,4 @@ export const sparkViews: LabViews = {
   glossary: sparkGlossary,
   legend: sparkLegend,
   ...sparkTimelineLanes,
-}
+})

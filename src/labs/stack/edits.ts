@@ -1,11 +1,11 @@
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { isMachineName } from '../../protocols/stack/addresses.ts'
 import type { WholeStackConfig } from '../../protocols/stack/config.ts'
+import type { WholeStackScenario } from './typedRun.ts'
 
 type Parts = WholeStackConfig['parts']
 
 /** Limits the HDFS replication factor and N to the number of machines, and limits W and R to N. */
-function withValidSizes(scenario: Scenario, { machines, parts }: WholeStackConfig): Scenario {
+function withValidSizes(scenario: WholeStackScenario, { machines, parts }: WholeStackConfig): WholeStackScenario {
   const { mapreduce, quorum } = parts
   const n = Math.min(quorum.n, machines.count)
   return {
@@ -21,17 +21,17 @@ function withValidSizes(scenario: Scenario, { machines, parts }: WholeStackConfi
   }
 }
 
-export function withMachineCount(scenario: Scenario, count: number): Scenario {
-  const { machines, parts } = scenario.config as WholeStackConfig
+export function withMachineCount(scenario: WholeStackScenario, count: number): WholeStackScenario {
+  const { machines, parts } = scenario.config
   return withValidSizes(scenario, { machines: { ...machines, count }, parts })
 }
 
 export function withSubprotocolConfig<P extends keyof Parts>(
-  scenario: Scenario,
+  scenario: WholeStackScenario,
   part: P,
   values: Partial<Parts[P]>,
-): Scenario {
-  const { machines, parts } = scenario.config as WholeStackConfig
+): WholeStackScenario {
+  const { machines, parts } = scenario.config
   return withValidSizes(scenario, { machines, parts: { ...parts, [part]: { ...parts[part], ...values } } })
 }
 
@@ -39,5 +39,5 @@ export function withSubprotocolConfig<P extends keyof Parts>(
  * Returns the lowest machine count that the user may choose. It is at least 4, and high enough to keep every machine
  * that an action refers to. For example, an action that crashes w6 requires 6 machines.
  */
-export const minMachineCount = ({ actions }: Scenario): number =>
+export const minMachineCount = ({ actions }: WholeStackScenario): number =>
   Math.max(4, ...actions.map(({ node }) => (isMachineName(node) ? Number(String(node).slice(1)) : 0)))

@@ -1,10 +1,10 @@
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { WholeStackConfig } from '../../protocols/stack/config.ts'
 import { WHOLE_STACK_LAYERS } from '../../protocols/stack/layers.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
 import { CodePane } from '../../ui/panes/CodePane.tsx'
-import type { LabViews } from '../lab.ts'
+import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { StackStage } from './components/StackStage.tsx'
 import { stackGlossary } from './glossary.ts'
@@ -15,6 +15,7 @@ import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
 import { StackStatePane } from './panes/StackStatePane.tsx'
+import type { WholeStackScenario } from './typedRun.ts'
 import { STACK_VIEW_OPTIONS } from './viewOptions.ts'
 
 /** “MapReduce” is too long for a lane name. */
@@ -38,10 +39,10 @@ const stackTimelineLanes: TimelineLaneProvider = {
 
 const LAYERS_PANE = createSidebarPane('Layers', StackLayersPane, { showsInPresenterMode: true })
 
-const hasCrash = ({ actions }: Scenario) => actions.some((action) => action.do === 'crash')
-const hasNoCrash = (scenario: Scenario) => !hasCrash(scenario)
+const hasCrash = ({ actions }: WholeStackScenario) => actions.some((action) => action.do === 'crash')
+const hasNoCrash = (scenario: WholeStackScenario) => !hasCrash(scenario)
 
-export const wholeStackViews: LabViews = {
+export const wholeStackViews = defineLabViews<unknown, WholeStackConfig>({
   Stage: StackStage,
   listLayers: () => STACK_VIEW_OPTIONS,
   Parameters: StackParameters,
@@ -60,4 +61,4 @@ export const wholeStackViews: LabViews = {
   glossary: stackGlossary,
   legend: stackLegend,
   ...stackTimelineLanes,
-}
+})

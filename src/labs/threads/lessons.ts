@@ -59,9 +59,9 @@ export const threadsLessons: LabLessons = {
           question: 'Can three threads get in at once if a plain variable counts the free places?',
           label: 'Use a plain variable',
           run: () =>
-            editAndShowOutcome('the variant', (old) => ({
+            editAndShowOutcome<ThreadsConfig>('the variant', (old) => ({
               ...old,
-              config: { ...(old.config as ThreadsConfig), variant: 'variable' },
+              config: { ...old.config, variant: 'variable' },
               actions: runInOrder('ABCABCABC'),
             })),
         },

@@ -3,12 +3,12 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { programSetupOf, ThreadProgramCode } from '../../protocols/threads/code.ts'
 import type { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { editScenario } from '../../store/session/editScenario.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { lastStepOfCodeLine } from './model/threadsViewModel.ts'
+import { editThreadsScenario } from './typedRun.ts'
 
 /**
  * Performs an action when the current line of code has finished, and then shows the action's result. If some threads
@@ -45,7 +45,7 @@ export function applyInterleaving(order: readonly Address[]): void {
   // Presenter mode shows the list of interleavings only at the end of a run. Turn the list on explicitly, so that it
   // stays visible after the jump to the start.
   mainView.getState().setLayer('orders', true)
-  editScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
+  editThreadsScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
 }
 
 export function threadMenuItems({ threads }: ThreadsSnapshot, name: string): MenuItem[] {

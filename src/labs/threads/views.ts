@@ -1,10 +1,11 @@
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
 import { inapplicableThreadInvariants } from '../../protocols/threads/properties.ts'
+import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { concurrencyGlossaryTerms } from '../../scene/glossary/concurrency.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
-import type { LabViews } from '../lab.ts'
+import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { ThreadsStage, threadsViewLayers } from './components/ThreadsStage.tsx'
 import { threadsLegend } from './legend.tsx'
@@ -15,7 +16,7 @@ import { hasInterleavingPathGrid, ThreadsStatePane } from './panes/ThreadsStateP
 
 const threadsGlossary: Glossary = { ...commonGlossaryTerms, ...concurrencyGlossaryTerms }
 
-export const threadsViews: LabViews = {
+export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig>({
   Stage: ThreadsStage,
   listLayers: () => threadsViewLayers(false),
   Parameters: ThreadsParameters,
@@ -43,5 +44,5 @@ export const threadsViews: LabViews = {
   legend: threadsLegend,
   lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== SHARED_MEMORY_ADDRESS),
   laneState: (frame, name) => (frame.status(name) === 'up' ? 'member' : 'down'),
-  hiddenProperties: (config) => inapplicableThreadInvariants((config as ThreadsConfig).program),
-}
+  hiddenProperties: (config) => inapplicableThreadInvariants(config.program),
+})

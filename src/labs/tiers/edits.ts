@@ -1,12 +1,12 @@
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
+import type { TiersScenario } from './typedRun.ts'
 
 /**
  * Returns the scenario with changed settings. Raising the fan-out adds shards if needed, and lowering the shard count
  * lowers the fan-out.
  */
-export function withTiersConfig(scenario: Scenario, values: Partial<TiersConfig>): Scenario {
-  const config = { ...(scenario.config as TiersConfig), ...values }
+export function withTiersConfig(scenario: TiersScenario, values: Partial<TiersConfig>): TiersScenario {
+  const config = { ...scenario.config, ...values }
   const shards = Math.max(config.shards, values.fanOut ?? 1)
   // A hedged request needs a second replica.
   const replicas = Math.max(config.replicas, values.hedge_ms ? 2 : 1)
@@ -18,7 +18,7 @@ export function withTiersConfig(scenario: Scenario, values: Partial<TiersConfig>
  * Returns the lowest numbers of shards and replicas that the user may choose. Every replica that an action refers to
  * must still exist. For example, an action on replica `3b` requires 3 shards and 2 replicas.
  */
-export function minShardAndReplicaCounts({ actions }: Scenario): Partial<TiersConfig> {
+export function minShardAndReplicaCounts({ actions }: TiersScenario): Partial<TiersConfig> {
   const named = actions
     .flatMap(({ node, groups }) => [node, groups].flat(2))
     .map(String)

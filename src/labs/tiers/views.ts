@@ -1,8 +1,10 @@
+import type { TiersConfig } from '../../protocols/tiers/config.ts'
+import type { TiersNodeState } from '../../protocols/tiers/messages.ts'
 import { cloudGlossaryTerms } from '../../scene/glossary/cloud.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
-import type { LabViews } from '../lab.ts'
+import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { TiersStage } from './components/TiersStage.tsx'
 import { TIERS_VIEW_LAYERS } from './layers.ts'
@@ -17,7 +19,7 @@ import { FanOutSlider } from './panes/TiersSliders.tsx'
 
 const tiersGlossary: Glossary = { ...commonGlossaryTerms, ...cloudGlossaryTerms }
 
-export const tiersViews: LabViews = {
+export const tiersViews = defineLabViews<TiersNodeState, TiersConfig>({
   Stage: TiersStage,
   listLayers: () => TIERS_VIEW_LAYERS,
   Parameters: TiersParameters,
@@ -35,4 +37,4 @@ export const tiersViews: LabViews = {
   tryIt: { examples: { disable: 'tiers-hedged' } },
   legend: tiersLegend,
   ...defaultTimelineLaneProvider,
-}
+})

@@ -40,35 +40,35 @@ export interface StepInvolvingFollowedWord {
 }
 
 /** Defines the timeline lanes of a lab. */
-export interface TimelineLaneProvider {
+export interface TimelineLaneProvider<State = unknown, Config = unknown> {
   /** Returns the lanes of the space-time diagram, from top to bottom. */
-  lanes(recording: Recording<unknown>, length: number): readonly Address[]
+  lanes(recording: Recording<State>, length: number): readonly Address[]
   /** Returns the status of a node in a frame. */
-  laneState(frame: Frame<unknown>, address: Address): LaneState
+  laneState(frame: Frame<State>, address: Address): LaneState
   /** The label of a lane, if the node's name needs a noun other than "node". */
-  formatLane?(address: Address, recording: Recording<unknown>): string
+  formatLane?(address: Address, recording: Recording<State>): string
   /**
    * Set if several nodes share one lane. `laneOf` returns the lane of a node. A lab has only a few shared lanes, so
    * they are never hidden.
    */
   readonly shared?: {
     laneOf(node: Address, input: unknown): Address
-    stateAt(recording: Recording<unknown>, step: number, lane: Address): LaneState
+    stateAt(recording: Recording<State>, step: number, lane: Address): LaneState
   }
   /** Returns the task bars. A run that has bars is drawn as a Gantt chart instead of with message arrows. */
-  bars?(recording: Recording<unknown>, length: number): readonly GanttTaskBar[] | undefined
+  bars?(recording: Recording<State>, length: number): readonly GanttTaskBar[] | undefined
   /** Returns the steps that involve `word`, which the user selected to follow through the run. */
   touches?(
-    recording: Recording<unknown>,
+    recording: Recording<State>,
     length: number,
-    config: unknown,
+    config: Config,
     word: string,
   ): readonly StepInvolvingFollowedWord[]
   /**
    * Returns the names of the properties that do not apply to a configuration. The timeline does not mark their
    * violations.
    */
-  hiddenProperties?(config: unknown): readonly string[]
+  hiddenProperties?(config: Config): readonly string[]
 }
 
 /** Returns the lane on which a node handles a message, timer or command. */

@@ -17,8 +17,8 @@ export async function loadBuiltInScenario(name: string): Promise<ScenarioLoadRes
 }
 
 /** Returns a built-in scenario if it is already loaded. Used to find the original (`basedOn`) of an edited scenario. */
-export const getCachedBuiltInScenario = (name: string | undefined): Scenario | undefined =>
-  name === undefined ? undefined : loaded.get(name)
+export const getCachedBuiltInScenario = <Config>(name: string | undefined) =>
+  name === undefined ? undefined : (loaded.get(name) as Scenario<Config> | undefined)
 
 /** Whether an edited scenario still has the same key steps as the built-in scenario that it is based on. */
 export const hasKeyStepsOfOriginal = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>

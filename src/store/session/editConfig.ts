@@ -9,12 +9,9 @@ export function editScenarioConfig<Config extends object>(
   values: Partial<Config> | ((config: Config) => Partial<Config>),
   cursor?: number,
 ): void {
-  editScenario(
+  editScenario<Config>(
     parameterName,
-    (old) => {
-      const config = old.config as Config
-      return { ...old, config: { ...config, ...(typeof values === 'function' ? values(config) : values) } }
-    },
+    (old) => ({ ...old, config: { ...old.config, ...(typeof values === 'function' ? values(old.config) : values) } }),
     cursor,
   )
 }

@@ -50,7 +50,11 @@ function editRedirected(
  * @param cursor the step to show afterward. By default, the current step number is kept if possible. In Key steps mode,
  * the default is the first key step.
  */
-export function editScenario(parameterName: string, change: (scenario: Scenario) => Scenario, cursor?: number): void {
+export function editScenario<Config>(
+  parameterName: string,
+  change: (scenario: Scenario<Config>) => Scenario,
+  cursor?: number,
+): void {
   const opened = getRunBeingEdited()
   if (opened?.scenario.goal !== undefined) {
     const { allowed } = opened.scenario
@@ -60,7 +64,7 @@ export function editScenario(parameterName: string, change: (scenario: Scenario)
   }
   if (editTarget === undefined) stopPlayback()
   const builtIn = opened?.source.builtIn
-  const edited = (old: Scenario) => asEdited(old, change(old), builtIn)
+  const edited = (old: Scenario) => asEdited(old, change(old as Scenario<Config>), builtIn)
   const restarts =
     !editTarget && !cursor && usePlayer.getState().steppingMode === 'beats' && opened && hasKeySteps(opened)
   const errors = editTarget

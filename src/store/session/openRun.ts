@@ -18,19 +18,21 @@ export interface SessionSnapshot {
   readonly cursor: number
 }
 
-/** The run that a session shows, with its recording and current frame. */
-export interface LoadedRun extends SessionSnapshot {
+/** The run that a session shows, with its recording and current frame. A lab names its own `State` and `Config`. */
+export interface LoadedRun<State = unknown, Config = unknown> extends SessionSnapshot {
+  readonly scenario: Scenario<Config>
   readonly listing: readonly PseudocodeProcedure[]
-  readonly recording: Recording<unknown>
+  readonly recording: Recording<State>
   /** Number of steps recorded so far. */
   readonly length: number
   /** Whether recording is still in progress. */
   readonly isRecording: boolean
-  readonly frame: Frame<unknown>
+  readonly frame: Frame<State>
 }
 
 /** The name of the built-in scenario that is open, or that the open scenario was edited from. */
 export const builtInScenarioNameOf = ({ source, scenario }: SessionSnapshot): string | undefined =>
   source.builtIn ?? scenario.basedOn
 
-export const scenarioOfCurrentBranch = ({ tree, branch }: LoadedRun): Scenario => tree.branch(branch).scenario
+export const scenarioOfCurrentBranch = <Config>({ tree, branch }: LoadedRun<unknown, Config>) =>
+  tree.branch(branch).scenario as Scenario<Config>

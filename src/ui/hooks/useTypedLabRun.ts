@@ -1,19 +1,18 @@
-import { useMemo } from 'react'
-import type { Frame } from '../../engine/record/frame.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { type SessionState, useSession } from '../../store/session/session.ts'
 
-/** An open run with the node state and configuration types of its lab. */
-export interface RunWithLabTypes<State, Config> extends LoadedRun {
-  readonly frame: Frame<State>
-  readonly config: Config
-}
+/**
+ * Returns the run of a session with the node state and configuration types of a lab. If `lab` is given, returns
+ * undefined for a run of another lab. A lab that also draws a layer of the whole stack must omit `lab`, because such a
+ * run belongs to the lab `stack`.
+ */
+const typedRunOf = <State, Config>({ opened }: SessionState, lab?: string) =>
+  lab === undefined || opened?.scenario.lab === lab ? (opened as LoadedRun<State, Config> | undefined) : undefined
 
-/** Returns the open run. If `lab` is given, returns undefined for a run of another lab. */
-export function useTypedLabRun<State, Config = unknown>(lab?: string): RunWithLabTypes<State, Config> | undefined {
-  const opened = useSession((session) => session.opened)
-  return useMemo(() => {
-    if (opened === undefined || (lab !== undefined && opened.scenario.lab !== lab)) return undefined
-    return { ...opened, frame: opened.frame as Frame<State>, config: opened.scenario.config as Config }
-  }, [opened, lab])
-}
+/** Returns the component's run with the types of a lab. See `typedRunOf`. */
+export const useTypedLabRun = <State, Config = unknown>(lab?: string) =>
+  useSession((session) => typedRunOf<State, Config>(session, lab))
+
+/** Returns only the scenario of the component's run, so that the component does not render at every step. */
+export const useTypedLabScenario = <Config>(lab?: string) =>
+  useSession((session) => typedRunOf<unknown, Config>(session, lab)?.scenario)

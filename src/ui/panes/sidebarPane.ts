@@ -2,13 +2,13 @@ import type { ComponentType } from 'react'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { PaneId } from '../../store/paneId.ts'
 /** One section of the sidebar. */
-export interface SidebarPane {
+export interface SidebarPane<Config = unknown> {
   readonly id: PaneId
   /** The tab's label, which should be one short word. */
   readonly label: string
   readonly Content: ComponentType
   /** Returns whether the pane is relevant to a scenario. By default, it is shown for every scenario. */
-  appliesTo?(scenario: Scenario): boolean
+  appliesTo?(scenario: Scenario<Config>): boolean
   /**
    * Decides how the pane is sized. A `code` pane fills the remaining height, and a `state` pane keeps its own height.
    * Presenter mode shows the code only on request.

@@ -1,6 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { buildHdfsViewModel } from '../../../labs/hdfs/model/hdfsViewModel.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { ThumbnailFileIcon, ThumbnailLabeledBox, ThumbnailMessagePath } from './coverShapes.tsx'
 import type { TopicThumbnail } from './topicCover.ts'
 
@@ -10,7 +11,7 @@ const EXPECTED = { fill: 'var(--join-tint)', stroke: 'var(--join)', strokeDashar
 
 /** Racks of datanodes, and a block that travels along the write pipeline. */
 function Drawing({ frame }: { frame: Frame<unknown> }) {
-  const { racks } = buildHdfsViewModel(frame, frame.config as MapReduceConfig)
+  const { racks } = buildHdfsViewModel(frame as Frame<MapReduceState>, frame.config as MapReduceConfig)
   const datanodes = racks.flatMap(({ datanodes }, column) =>
     datanodes.map(({ name, blocks }, row) => ({ name, blocks, x: 6 + RACK_PITCH * column, y: 53 + 36 * row })),
   )

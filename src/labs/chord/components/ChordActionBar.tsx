@@ -1,6 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { ChordOperation } from '../../../protocols/chord/messages.ts'
+import type { ChordOperation, ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
@@ -22,7 +22,7 @@ const ROUTING_OPTIONS = [
 
 interface ChordActionBarProps {
   config: ChordConfig
-  frame: Frame<unknown>
+  frame: Frame<ChordState>
   selected: DhtId | undefined
 }
 

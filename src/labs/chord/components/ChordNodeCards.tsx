@@ -1,5 +1,4 @@
 import { useMemo } from 'react'
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -23,7 +22,7 @@ const MAX_LISTED_KEYS = 2
 const MAX_LIST_LENGTH = 10
 
 interface ChordNodeCardsProps {
-  frame: Frame<unknown>
+  frame: Frame<ChordState>
   focus: DisplayedStepDetails
   /** The number of identifiers in the ring. */
   size: number
@@ -39,7 +38,6 @@ interface ChordNodeCardsProps {
  * successor and predecessor, and highlights a pointer that the step changes.
  */
 export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, showsKeys }: ChordNodeCardsProps) {
-  const world = frame as World<ChordState>
   const select = useView((view) => view.select)
   const selected = useView((view) => view.selected) as DhtId | undefined
   const slots = useMemo(
@@ -51,7 +49,7 @@ export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, show
       className={`${styles.cards} ${isFull ? styles.full : ''} ${size > MAX_RING_SIZE_FOR_NARROW_CARDS ? styles.long : ''}`}
     >
       {slots.map((id, slot) => {
-        const state = id === undefined ? undefined : world.state(id)
+        const state = id === undefined ? undefined : frame.state(id)
         if (id === undefined || state === undefined) return <EmptySlot key={`place ${slot}`} />
         const status = getRingNodeStatus(frame, id)
         const chosen = id === selected

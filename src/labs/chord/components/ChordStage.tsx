@@ -1,11 +1,7 @@
 import { type CSSProperties, useMemo } from 'react'
-import type { World } from '../../../engine/kernel/world.ts'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -23,6 +19,8 @@ import { findPointerChangesDuringRun } from '../model/pointerChanges.ts'
 import { isRingBroken } from '../model/ringCycles.ts'
 import { getChordLayerOptions } from '../model/ringLayers.ts'
 import { describeWrongLookup } from '../model/wrongLookupResult.ts'
+import type { ChordRun } from '../typedRun.ts'
+import { useChordRun } from '../typedRun.ts'
 import { ChordActionBar } from './ChordActionBar.tsx'
 import { ChordNodeCards } from './ChordNodeCards.tsx'
 import styles from './ChordStage.module.css'
@@ -54,15 +52,14 @@ const CRASH_ACTIONS: readonly string[] = ['crash', 'fail', 'failPart']
 
 /** The Chord stage: the ring with its finger table or node cards, the action bar and the View menu. */
 export function ChordStage() {
-  const opened = useSession((session) => session.opened)
+  const opened = useChordRun()
   return opened === undefined ? null : <Stage opened={opened} />
 }
 
-function Stage({ opened }: { opened: LoadedRun }) {
+function Stage({ opened }: { opened: ChordRun }) {
   const { frame } = opened
-  const world = frame as World<ChordState>
   const scenario = scenarioOfCurrentBranch(opened)
-  const config = opened.scenario.config as ChordConfig
+  const { config } = opened.scenario
   const identifiers = 2 ** config.bits
   const inspected = useInspectedChordNode()
   const stage = useStage(useMemo(() => getChordLayerOptions(config), [config]))
@@ -168,7 +165,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
       label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       menuOf={(id) => [
-        ...getChordNodeMenuItems(id as DhtId, world, opened.scenario),
+        ...getChordNodeMenuItems(id as DhtId, frame, opened.scenario),
         ...getMoveNodeMenuItems(visibleShapes, id as DhtId),
       ]}
       getDragBehavior={(target) =>
@@ -192,7 +189,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
                 // Only very large rings are drawn on a canvas. They have too many machines to tell apart by color, so
                 // the machines' arcs are left out.
                 shapes.scene.usesCanvas || (
-                  <MachineKeyRangeArcs world={world} scene={shapes.scene} scenario={opened.scenario} />
+                  <MachineKeyRangeArcs world={frame} scene={shapes.scene} scenario={opened.scenario} />
                 )
               }
               above={

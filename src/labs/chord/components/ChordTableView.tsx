@@ -1,4 +1,3 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
@@ -14,7 +13,7 @@ import { getSuccessorListChange } from '../model/successorLists.ts'
 import styles from './ChordTableView.module.css'
 
 interface ChordTableViewProps {
-  frame: Frame<unknown>
+  frame: Frame<ChordState>
   focus: DisplayedStepDetails
   ids: readonly DhtId[]
   config: ChordConfig
@@ -26,8 +25,7 @@ interface ChordTableViewProps {
  */
 export function ChordTableView({ frame, focus, ids, config, selected }: ChordTableViewProps) {
   const shown = selectRingTableRows(ids, focus.nodes as readonly DhtId[], selected)
-  const world = frame as World<ChordState>
-  const selectedState = selected === undefined ? undefined : world.state(selected)
+  const selectedState = selected === undefined ? undefined : frame.state(selected)
   const hasLists = config.successors > 1
   return (
     <TableView className={styles.beside}>
@@ -44,7 +42,7 @@ export function ChordTableView({ frame, focus, ids, config, selected }: ChordTab
           { title: 'Stored keys', field: 'keys' },
         ]}
         rows={shown.map((id) => {
-          const state = world.state(id) as ChordState
+          const state = frame.state(id) as ChordState
           const cells = [
             id,
             getRingNodeStatus(frame, id),

@@ -1,9 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { type ChordLookupProgress, formatLookupProgress, type LookupComparison } from '../model/lookupComparison.ts'
+import type { ChordScenario } from '../typedRun.ts'
 import styles from './LookupComparisonPanel.module.css'
 import { MeanHopsPlot } from './MeanHopsPlot.tsx'
 import { type ShownLookupPaths, useShownLookupPaths } from './useShownLookupPaths.ts'
@@ -14,8 +14,8 @@ const TAIL_NODES = 2
 
 interface LookupComparisonPanelProps {
   comparison: LookupComparison
-  frame: Frame<unknown>
-  scenario: Scenario
+  frame: Frame<ChordState>
+  scenario: ChordScenario
   /** Whether to show the plot of mean hops. */
   hasPlot: boolean
 }
@@ -26,7 +26,7 @@ interface LookupComparisonPanelProps {
  */
 export function LookupComparisonPanel({ comparison, frame, scenario, hasPlot }: LookupComparisonPanelProps) {
   const { lookups, from, key } = comparison
-  const { mode } = scenario.config as ChordConfig
+  const { mode } = scenario.config
   return (
     <section className={styles.panel} aria-label={`Lookups of key ${key} from node ${from}`}>
       {lookups.length === 2 && <PathSwitch lookups={lookups} />}

@@ -1,18 +1,18 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordLookupStatistics } from '../../../protocols/chord/checks/lookupStatistics.ts'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type ChordSettings, chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
 import { formatRingCount, formatRingMembers } from '../model/ringCycles.ts'
+import type { ChordScenario } from '../typedRun.ts'
 import styles from './LookupSuccessRateNotice.module.css'
 
 /** The largest fraction of failed nodes that the experiment accepts. */
 const MAX_FAILED_FRACTION = 0.95
 
 interface LookupSuccessRateNoticeProps {
-  frame: Frame<unknown>
-  scenario: Scenario
+  frame: Frame<ChordState>
+  scenario: ChordScenario
   /** Whether the nodes fail to form exactly one ring. The notice then lists the rings that they form. */
   broken?: boolean
 }
@@ -61,8 +61,8 @@ export function describeRoutingSettings({ routing, successors, waits }: RoutingS
 }
 
 /** Returns the URL of the failure experiment with the same ring size and fraction of failed nodes. */
-function experimentUrl(scenario: Scenario, nodes: number, down: number): string {
-  const { successors } = scenario.config as ChordConfig
+function experimentUrl(scenario: ChordScenario, nodes: number, down: number): string {
+  const { successors } = scenario.config
   const query = new URLSearchParams({
     nodes: String(Math.max(2, nodes)),
     successors: String(successors),

@@ -1,8 +1,9 @@
 import { scaleLinear, scaleLog } from 'd3-scale'
 import { line } from 'd3-shape'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
+import type { ChordScenario } from '../typedRun.ts'
 import styles from './MeanHopsPlot.module.css'
 
 /** In pixels before zoom. */
@@ -30,7 +31,7 @@ const expectedFingerHops = (n: number) => Math.log2(n) / 2
  * Plots the mean number of hops against the ring size: the theoretical curves of both routing methods, and the measured
  * values for this ring. The last hop to the owner is not counted, as in Stoica et al. 2003, section V-C.
  */
-export function MeanHopsPlot({ frame, scenario }: { frame: Frame<unknown>; scenario: Scenario }) {
+export function MeanHopsPlot({ frame, scenario }: { frame: Frame<ChordState>; scenario: ChordScenario }) {
   const fingers = getLookupStatistics(frame, scenario, 'finger')
   const successors = getLookupStatistics(frame, scenario, 'successor')
   const n = frame.addresses.filter((address) => frame.status(address) === 'up').length

@@ -1,5 +1,4 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type {
   ChordMaintenanceProcedure,
   ChordOperation,
@@ -12,6 +11,7 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { mainView } from '../../../store/view.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
+import type { ChordScenario } from '../typedRun.ts'
 
 const HINTS = {
   crash: 'Stop the node without warning its neighbors',
@@ -30,7 +30,7 @@ const MAINTENANCE_ITEMS: Partial<Record<ChordMaintenanceProcedure, Pick<MenuItem
 }
 
 /** Returns the items of a node's menu at the current step. */
-export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
+export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, scenario: ChordScenario): MenuItem[] {
   const buttons = getChordNodeButtons(node, world)
   if (world.status(node) !== 'up') return buttons
   const hasNoSuccessor = world.state(node)?.successor === null
@@ -48,7 +48,7 @@ export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, sce
  * Returns an item that repeats the node's latest lookup with the other routing method, so that the user can compare the
  * two.
  */
-function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
+function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: ChordScenario): MenuItem[] {
   const latest = world.operations.findLast((operation) => operation.node === node)?.description as
     | ChordOperation
     | undefined

@@ -1,11 +1,12 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { findLookupComparison } from '../model/lookupComparison.ts'
+import { useChordRun } from '../typedRun.ts'
 
 /**
  * Returns the node that the inspector shows. A node that the user has selected has priority.
@@ -16,12 +17,12 @@ import { findLookupComparison } from '../model/lookupComparison.ts'
 export function useInspectedChordNode(): DhtId | undefined {
   const selected = useSelectedNode() as DhtId | undefined
   const chosen = useView((view) => view.selected)
-  const { frame, config } = useTypedLabRun<unknown, ChordConfig>() ?? {}
-  const routingNode = useMemo(() => frame && config && findRoutingNode(frame, config), [frame, config])
+  const { frame, scenario } = useChordRun() ?? {}
+  const routingNode = useMemo(() => frame && scenario && findRoutingNode(frame, scenario.config), [frame, scenario])
   return chosen === selected && chosen !== undefined ? selected : (routingNode ?? selected)
 }
 
-function findRoutingNode(frame: Frame<unknown>, config: ChordConfig): DhtId | undefined {
+function findRoutingNode(frame: Frame<ChordState>, config: ChordConfig): DhtId | undefined {
   const { last } = frame
   if (last === undefined || last.node === null) return undefined
   if (last.notes.some(({ line }) => line === 'timeout.retry')) return last.node as DhtId

@@ -1,4 +1,3 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
@@ -16,9 +15,9 @@ import type { ChordRingShapes } from './ringShapes.ts'
  * If a node's successor is down, the arrow to it gets the `old` style, and a second arrow points to the first live
  * successor. Pale background arrows get the normal color, unless the ring has many nodes.
  */
-export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
+export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Frame<ChordState>): ChordRingShapes {
   const dense = isRingDense(shapes.nodes.length)
-  const { best } = analyzeChordRing(frame as World<ChordState>)
+  const { best } = analyzeChordRing(frame)
   const arrow = createSuccessorArrowBuilder(shapes)
   const pointers = shapes.pointers.flatMap((pointer): RingPointerArrow[] => {
     const { kind, from, to } = pointer
@@ -32,8 +31,8 @@ export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Fra
 }
 
 /** Describes the nodes whose successor is down: "Node 60’s first live successor is node 25". */
-export function describeFirstLiveSuccessors(frame: Frame<unknown>): string {
-  const { best, states } = analyzeChordRing(frame as World<ChordState>)
+export function describeFirstLiveSuccessors(frame: Frame<ChordState>): string {
+  const { best, states } = analyzeChordRing(frame)
   return [...best]
     .flatMap(([id, next]) =>
       next === null || next === states.get(id)?.successor ? [] : [`Node ${id}’s first live successor is node ${next}`],

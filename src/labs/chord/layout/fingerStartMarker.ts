@@ -1,4 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
@@ -20,7 +21,7 @@ const FONT_SIZE = 15
  * @param shapes the other shapes on the ring. The label avoids their nodes, finger labels and messages.
  */
 export function layOutFingerStartMarker(
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
   layout: RingLayout,
   shapes?: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
 ) {

@@ -1,5 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type ChordMessage, chordMessageLabel, shortChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
@@ -92,7 +93,7 @@ function withVisibleArrowhead(
 
 /** Lays out the messages in flight, and places their capsules where they cover nothing. */
 export function layOutChordMessages(
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
   { layout, area }: RingViewport,
   nodes: readonly RingNodeShape[],
   fingers: readonly FingerArrow[],

@@ -1,4 +1,3 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordMessage, type ChordState, chordMessageLabel } from '../../../protocols/chord/messages.ts'
@@ -98,7 +97,7 @@ export interface ChordRingShapes {
  * @param hovered the node under the pointer.
  */
 export function layOutChordRing(
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
   focus: DisplayedStepDetails,
   baseLayout: RingLayout,
   selected: DhtId | undefined,
@@ -106,13 +105,12 @@ export function layOutChordRing(
   scene: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
   hovered?: DhtId,
 ): ChordRingShapes {
-  const world = frame as World<ChordState>
   const { layout } = scene
   const route = layers.route
     ? findRequestRoute(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
     : []
   const inFocus = new Set<DhtId>(focus.nodes as readonly DhtId[])
-  const table = layers.fingers && selected !== undefined ? (world.state(selected)?.fingers ?? []) : []
+  const table = layers.fingers && selected !== undefined ? (frame.state(selected)?.fingers ?? []) : []
   const onRoute = new Set(
     [...route, ...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from, to] as DhtId[]),
   )
@@ -120,7 +118,7 @@ export function layOutChordRing(
   const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
   const fingers =
     layers.fingers && selected !== undefined
-      ? layOutFingerArrows(world, focus, layout, selected, nodes, firstFingerNumberOf(frame))
+      ? layOutFingerArrows(frame, focus, layout, selected, nodes, firstFingerNumberOf(frame))
       : []
   const shown = clipFingerArrows(fingers, scene, clip)
   const newcomer = findNextJoiningNode(frame)
@@ -132,9 +130,9 @@ export function layOutChordRing(
     newcomer: newcomer === undefined ? undefined : layOutJoiningNode(scene, newcomer),
     arcs: layers.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
     keys: layers.keys ? layOutRingKeys(scene, findChordLookupTarget(focus)) : [],
-    keyTransfer: layers.keys ? findKeyTransfer(frame as Frame<ChordState>) : undefined,
+    keyTransfer: layers.keys ? findKeyTransfer(frame) : undefined,
     route: layOutRouteHops(route, layout, nodes, clip),
-    pointers: layOutPointerArrows(world, focus, scene, nodes, layers, clip),
+    pointers: layOutPointerArrows(frame, focus, scene, nodes, layers, clip),
     fingers: moveFingerLabelsOffMessages(shown, messages, nodes, layout.zoom),
     messages,
   }

@@ -1,8 +1,5 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
@@ -10,6 +7,7 @@ import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
 import type { ChordLayerVisibility } from '../model/ringLayers.ts'
+import type { ChordScenario } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import { type ChordRingShapes, layOutChordRing, withLookupPaths } from './ringShapes.ts'
@@ -17,8 +15,8 @@ import type { RingViewport } from './ringViewport.ts'
 
 /** The inputs that determine which shapes the Chord stage draws. */
 export interface ChordStageInputs {
-  readonly frame: Frame<unknown>
-  readonly scenario: Scenario
+  readonly frame: Frame<ChordState>
+  readonly scenario: ChordScenario
   readonly focus: DisplayedStepDetails
   readonly layers: ChordLayerVisibility
   readonly selected: DhtId | undefined
@@ -42,7 +40,7 @@ export function buildChordStageShapes(scene: RingViewport, content: ChordStageIn
     fingers: content.hasFingerTable,
   }
   const all = layOutChordRing(frame, focus, scene.layout, selected, shown, scene, hovered)
-  if (comparison) return withLookupPaths(all, comparison, (scenario.config as ChordConfig).mode, content.shownPaths)
+  if (comparison) return withLookupPaths(all, comparison, scenario.config.mode, content.shownPaths)
   // While the finger table is shown, hide the pointers that this step does not change. They would cross the finger
   // arrows and intervals.
   const hidesUnchanged = content.hasFingerTable && !shown.pointers && isSpaceAroundRingEmpty(all)
@@ -67,8 +65,8 @@ export function isSpaceAroundRingEmpty({ scene: { snapshot, layout }, paths = []
  * Highlights the successor pointers that are wrong at the end of a run because the user has changed or disabled a line
  * of the pseudocode. Beside each wrong pointer, a dotted arrow shows the correct successor.
  */
-function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
-  const { live, states } = analyzeChordRing(frame as World<ChordState>)
+function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: Frame<ChordState>): ChordRingShapes {
+  const { live, states } = analyzeChordRing(frame)
   const arrow = createSuccessorArrowBuilder(shapes)
   const wrong = live.flatMap((id, i) => {
     const successor = states.get(id)?.successor ?? null

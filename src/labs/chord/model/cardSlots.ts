@@ -1,5 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
@@ -42,12 +43,12 @@ export type NodeCardSlots = readonly (DhtId | undefined)[]
  * steps. If its card disappears and later returns, it gets the same slot again if that slot is free.
  */
 export function assignNodeCardSlots(
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
   chosen: DhtId | undefined,
   preferredSlots: CardSlotPreference = CARD_SLOTS_IN_COLUMN,
   focus: DisplayedStepDetails = getDisplayedStepDetails(frame),
 ): NodeCardSlots {
-  const recording = frame.recording as Recording<unknown>
+  const recording = frame.recording as Recording<ChordState>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
   const first = number - (number % MAX_STEPS_REPLAYED_FOR_CARDS)
   let owners: NodeCardSlots = preferredSlots(0).map(() => undefined)
@@ -63,7 +64,7 @@ export function assignNodeCardSlots(
   )
 }
 
-function nodesOf(frame: Frame<unknown>, chosen: DhtId | undefined, focus = getDisplayedStepDetails(frame)): DhtId[] {
+function nodesOf(frame: Frame<ChordState>, chosen: DhtId | undefined, focus = getDisplayedStepDetails(frame)): DhtId[] {
   const inEvent = focus.nodes as readonly DhtId[]
   const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
   return [...new Set(hasChosen ? [chosen, ...inEvent] : inEvent)].slice(0, MAX_CARDS)

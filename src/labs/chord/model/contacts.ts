@@ -5,7 +5,7 @@ import { isRingMember } from './membership.ts'
 import { sortRingIds } from './ringSnapshot.ts'
 
 /** Returns the live nodes that have a successor, in ascending order. Only these nodes can answer a join or a lookup. */
-export function listJoinedChordNodes(frame: Frame<unknown>): readonly DhtId[] {
+export function listJoinedChordNodes(frame: Frame<ChordState>): readonly DhtId[] {
   const hasJoined = (id: DhtId) => frame.status(id) === 'up' && (frame.state(id) as ChordState).successor !== null
   return sortRingIds((frame.addresses as readonly DhtId[]).filter(hasJoined))
 }
@@ -15,7 +15,7 @@ export function listJoinedChordNodes(frame: Frame<unknown>): readonly DhtId[] {
  * member of the ring, or else the first member.
  */
 export function defaultContactNode(
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
   joined: readonly DhtId[],
   selected: DhtId | undefined,
 ): DhtId | undefined {

@@ -77,8 +77,8 @@ export function formatFingerIndexRange(
 }
 
 /** Returns the number that the run's scenario gives to the first finger: 0 or 1. */
-export function firstFingerNumberOf(frame: Frame<unknown>): number {
-  return (frame.config as ChordConfig | undefined)?.firstFinger ?? 0
+export function firstFingerNumberOf(frame: Frame<ChordState>): number {
+  return (frame.recording as { readonly config?: ChordConfig }).config?.firstFinger ?? 0
 }
 
 /** Formats the calculation of a finger's start: "80 + 16", or "144 mod 128" if the sum wraps around. */

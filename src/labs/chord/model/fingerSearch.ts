@@ -1,6 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { formatFingerHopInterval } from '../../../protocols/chord/node/routing.ts'
 import type { TestedFinger, TracedChordHop } from '../../../protocols/chord/node/traceHop.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -21,7 +22,7 @@ export interface FingersTriedForNextHop {
  * Returns the fingers that the node checked in the frame's last step to choose the next hop, or undefined if it checked
  * none.
  */
-export function getFingersTriedForNextHop(frame: Frame<unknown>, id: DhtId): FingersTriedForNextHop | undefined {
+export function getFingersTriedForNextHop(frame: Frame<ChordState>, id: DhtId): FingersTriedForNextHop | undefined {
   const { last } = frame
   if (last?.node !== id) return undefined
   const hops = listChosenHops(last)

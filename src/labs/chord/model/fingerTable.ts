@@ -39,7 +39,7 @@ export interface FingerTableModel {
 }
 
 export function buildFingerTableModel(
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
   focus: DisplayedStepDetails,
   owner: DhtId,
   bits: number,
@@ -69,7 +69,7 @@ const MAX_STEPS_AHEAD = 5000
 
 /** Returns the later step at which a node's incomplete finger table becomes complete, if there is one. */
 export function findStepWhenFingerTableIsFull(
-  { recording, cursor }: Frame<unknown>,
+  { recording, cursor }: Frame<ChordState>,
   { owner, rows }: FingerTableModel,
 ): number | undefined {
   if (rows.every(({ after }) => after !== undefined)) return undefined

@@ -1,6 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import type { ChordCommand, ChordMessage } from '../../../protocols/chord/messages.ts'
+import type { ChordCommand, ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
@@ -14,7 +14,7 @@ const MAX_STEPS_BACK = 256
  * no node uses its table, returns the node that started the latest join or lookup.
  */
 export function findNodeOfShownFingerTable(
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
   focus: DisplayedStepDetails,
   clicked: DhtId | undefined,
 ): DhtId | undefined {
@@ -39,9 +39,9 @@ function isFingerQuery({ kind, input }: Step<unknown>): boolean {
   return kind === 'message' && 'query' in message && message.query.do === 'finger'
 }
 
-const isPresent = (frame: Frame<unknown>, id: DhtId) => (frame.status(id) ?? 'stopped') !== 'stopped'
+const isPresent = (frame: Frame<ChordState>, id: DhtId) => (frame.status(id) ?? 'stopped') !== 'stopped'
 
-function latestInitiator({ recording, cursor }: Frame<unknown>): DhtId | undefined {
+function latestInitiator({ recording, cursor }: Frame<ChordState>): DhtId | undefined {
   for (let index = cursor; index > Math.max(0, cursor - MAX_STEPS_BACK); index--) {
     const step = recording.step(index)
     if (step?.kind === 'command' && COMMANDS_WITH_LOOKUPS.includes((step.input as ChordCommand).do))

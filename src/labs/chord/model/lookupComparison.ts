@@ -51,7 +51,7 @@ export interface LookupComparison {
  * If there is no other lookup, the current lookup is returned alone, but only if its action names a routing method.
  * Otherwise returns undefined.
  */
-export function findLookupComparison(frame: Frame<unknown>, config: ChordConfig): LookupComparison | undefined {
+export function findLookupComparison(frame: Frame<ChordState>, config: ChordConfig): LookupComparison | undefined {
   // Use the operation that the last step belongs to, or else the operation of the next step.
   const current = findCausingOperation(frame) ?? queryOf(frame.next)?.operation
   const operations = frame.operations.filter(({ description }) => (description as ChordOperation).do === 'lookup')
@@ -78,7 +78,7 @@ export function findLookupComparison(frame: Frame<unknown>, config: ChordConfig)
 }
 
 /** Describes a repeated lookup by the nodes that crashed since the first lookup. */
-function describeRepeat(frame: Frame<unknown>, first: UserOperation, second: UserOperation): string {
+function describeRepeat(frame: Frame<ChordState>, first: UserOperation, second: UserOperation): string {
   const crashed = new Set<DhtId>()
   for (let at = frame.cursor; at > 0; at--) {
     const step = frame.recording.step(at)
@@ -95,7 +95,10 @@ function describeRepeat(frame: Frame<unknown>, first: UserOperation, second: Use
  * Returns the comparison to show. Rings that are large enough for a canvas get none, because the numbered paths would
  * overlap.
  */
-export function findVisibleLookupComparison(frame: Frame<unknown>, config: ChordConfig): LookupComparison | undefined {
+export function findVisibleLookupComparison(
+  frame: Frame<ChordState>,
+  config: ChordConfig,
+): LookupComparison | undefined {
   return frame.addresses.length > MAX_SVG_RING_ITEMS ? undefined : findLookupComparison(frame, config)
 }
 
@@ -106,14 +109,14 @@ const MAX_CAUSE_DEPTH = 64
  * Returns the wrong result of a lookup, if the last step is part of that lookup. The warning therefore disappears at
  * the next unrelated step.
  */
-export function findCurrentWrongLookupResult(frame: Frame<unknown>): WrongLookupResult | undefined {
+export function findCurrentWrongLookupResult(frame: Frame<ChordState>): WrongLookupResult | undefined {
   const id = findCausingOperation(frame)
   const operation = frame.operations.find((operation) => operation.id === id)
   return operation && findWrongLookupResult(frame, operation)
 }
 
 /** Returns the operation that the last step belongs to, following the chain of causes if necessary. */
-function findCausingOperation(frame: Frame<unknown>): OperationId | undefined {
+function findCausingOperation(frame: Frame<ChordState>): OperationId | undefined {
   let step = frame.last
   for (let i = 0; step !== undefined && i < MAX_CAUSE_DEPTH; i++) {
     const { kind, node, time_us, input, causedBy } = step
@@ -138,7 +141,7 @@ function queryIn(message: ChordMessage): ChordQuery | undefined {
 }
 
 function getLookupProgress(
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
   operation: UserOperation,
   routing: ChordRoutingMethod,
 ): ChordLookupProgress {
@@ -157,7 +160,7 @@ function getLookupProgress(
  * Returns the nodes that an unfinished lookup has visited. Each copy of its query carries a path, so this function
  * takes the longest one. It searches the messages in flight, the last step, and the nodes that are waiting for a reply.
  */
-function pathSoFar(frame: Frame<unknown>, { id, node }: UserOperation): readonly DhtId[] {
+function pathSoFar(frame: Frame<ChordState>, { id, node }: UserOperation): readonly DhtId[] {
   let longest: readonly DhtId[] = [node as DhtId]
   const consider = (query: ChordQuery | undefined) => {
     if (query?.operation === id && query.path.length > longest.length) longest = query.path
@@ -169,7 +172,7 @@ function pathSoFar(frame: Frame<unknown>, { id, node }: UserOperation): readonly
   return longest
 }
 
-function waitingAt(frame: Frame<unknown>, address: DhtId): readonly ChordQuery[] {
+function waitingAt(frame: Frame<ChordState>, address: DhtId): readonly ChordQuery[] {
   const { waiting } = frame.state(address) as ChordState
   return waiting === undefined ? [] : Object.values(waiting).flatMap((item) => (item.for === 'hop' ? [item.query] : []))
 }

@@ -23,7 +23,7 @@ const cache = new WeakMap<FrameDataSource<unknown>, Memberships>()
  * A member without a predecessor has the same state as a joining node. To tell them apart, this function scans the
  * earlier steps.
  */
-export function isRingMember({ recording, cursor }: Frame<unknown>, id: DhtId): boolean {
+export function isRingMember({ recording, cursor }: Frame<ChordState>, id: DhtId): boolean {
   const changes = membershipsOf(recording, cursor).changes.get(id)
   return changes?.findLast(({ step }) => step <= cursor)?.member ?? wasInitialMember(recording, id)
 }

@@ -17,7 +17,7 @@ export interface PointerChangesDuringRun {
 }
 
 /** Returns undefined if no pointer of a live node has changed, or if the ring is too dense to draw all changes. */
-export function findPointerChangesDuringRun(frame: Frame<unknown>): PointerChangesDuringRun | undefined {
+export function findPointerChangesDuringRun(frame: Frame<ChordState>): PointerChangesDuringRun | undefined {
   if (isRingDense(frame.addresses.length)) return undefined
   const { recording } = frame
   let baseline = frame.cursor

@@ -1,4 +1,3 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
@@ -9,8 +8,8 @@ const COUNTS = ['no ring', 'one ring', 'two rings', 'three rings'] as const
  * Formats the number of rings, such as "two rings". A ring is a cycle found by following each node's first live
  * successor.
  */
-export function formatRingCount(frame: Frame<unknown>): string {
-  const { live, cycles } = analyzeChordRing(frame as World<ChordState>)
+export function formatRingCount(frame: Frame<ChordState>): string {
+  const { live, cycles } = analyzeChordRing(frame)
   if (live.length === 0) return 'no live nodes'
   return COUNTS[cycles.length] ?? `${cycles.length} rings`
 }
@@ -19,8 +18,8 @@ export function formatRingCount(frame: Frame<unknown>): string {
 const MAX_LISTED_MEMBERS = 12
 
 /** Lists the members of each ring, such as "25 → 60 → 25". */
-export function formatRingMembers(frame: Frame<unknown>): string {
-  const { cycles } = analyzeChordRing(frame as World<ChordState>)
+export function formatRingMembers(frame: Frame<ChordState>): string {
+  const { cycles } = analyzeChordRing(frame)
   return cycles
     .map((cycle) => {
       const more = cycle.length > MAX_LISTED_MEMBERS ? ['…'] : []
@@ -30,7 +29,7 @@ export function formatRingMembers(frame: Frame<unknown>): string {
 }
 
 /** Returns whether the nodes that have joined form no ring, or more than one. */
-export function isRingBroken(frame: Frame<unknown>): boolean {
-  const { members, cycles } = analyzeChordRing(frame as World<ChordState>)
+export function isRingBroken(frame: Frame<ChordState>): boolean {
+  const { members, cycles } = analyzeChordRing(frame)
   return members.length > 0 && cycles.length !== 1
 }

@@ -1,6 +1,5 @@
 import { bisectLeft } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -26,13 +25,12 @@ export interface RingSnapshot {
  * Builds the snapshot of a frame. A node that has left is included while it is in the current event or has a message in
  * flight.
  */
-export function buildRingSnapshot(frame: Frame<unknown>, focus: DisplayedStepDetails): RingSnapshot {
-  const world = frame as World<ChordState>
+export function buildRingSnapshot(frame: Frame<ChordState>, focus: DisplayedStepDetails): RingSnapshot {
   const kept = new Set<Address>([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
   const ids = sortRingIds(
-    (world.addresses as readonly DhtId[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id)),
+    (frame.addresses as readonly DhtId[]).filter((id) => frame.status(id) !== 'stopped' || kept.has(id)),
   )
-  const states = ids.map((id) => world.state(id) as ChordState)
+  const states = ids.map((id) => frame.state(id) as ChordState)
   return {
     ids,
     statuses: ids.map((id) => getRingNodeStatus(frame, id)),
@@ -43,7 +41,7 @@ export function buildRingSnapshot(frame: Frame<unknown>, focus: DisplayedStepDet
 }
 
 /** Returns the node that joins in the next step. It is drawn on the ring although it does not exist yet. */
-export function findNextJoiningNode(frame: Frame<unknown>): DhtId | undefined {
+export function findNextJoiningNode(frame: Frame<ChordState>): DhtId | undefined {
   const id = frame.revealsFuture ? frame.next?.node : undefined
   return id != null && frame.status(id) === undefined ? (id as DhtId) : undefined
 }
@@ -65,7 +63,7 @@ export function isShallowEqualList(a: readonly unknown[], b: readonly unknown[])
 }
 
 /** A live node is joining until it first has both a successor and a predecessor. After that, it is a member. */
-export function getRingNodeStatus(frame: Frame<unknown>, id: DhtId): RingNodeStatus {
+export function getRingNodeStatus(frame: Frame<ChordState>, id: DhtId): RingNodeStatus {
   const status = frame.status(id)
   if (status !== 'up') return status === 'stopped' ? 'left' : 'down'
   return isRingMember(frame, id) ? 'member' : 'joining'

@@ -14,7 +14,10 @@ export interface WrongLookupResult {
 }
 
 /** Returns the details of an operation's wrong result, or undefined if the result is correct or has not arrived. */
-export function findWrongLookupResult(frame: Frame<unknown>, operation: UserOperation): WrongLookupResult | undefined {
+export function findWrongLookupResult(
+  frame: Frame<ChordState>,
+  operation: UserOperation,
+): WrongLookupResult | undefined {
   const { id, description, result, judgement } = operation
   const answered = (result as DhtLookupResult | undefined)?.owner ?? null
   if (answered === null || (judgement as { ok: boolean }).ok) return undefined

@@ -1,12 +1,9 @@
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/messages.ts'
 import { machinesOfVirtualNodes } from '../../../protocols/chord/virtualNodes.ts'
 import { findFieldChangeInDisplayedStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { type RunWithLabTypes, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -27,6 +24,8 @@ import { findVisibleLookupComparison } from '../model/lookupComparison.ts'
 import { chipStyleForRingNodeStatus, formatOwnedKeyRange } from '../model/nodeText.ts'
 import { getRingNodeStatus } from '../model/ringSnapshot.ts'
 import type { ChordNodeInStep } from '../model/successorLists.ts'
+import type { ChordRun, ChordScenario } from '../typedRun.ts'
+import { useChordRun } from '../typedRun.ts'
 import styles from './KeysPerMachineChart.module.css'
 import { SuccessorListFields } from './SuccessorListFields.tsx'
 
@@ -37,7 +36,7 @@ const MAX_BARS = 8
  * Shows how the keys of a ring with virtual nodes are distributed over its machines. Renders nothing without virtual
  * nodes.
  */
-function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; scenario: Scenario }) {
+function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; scenario: ChordScenario }) {
   const machineByNode = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
   const all = useMemo(() => listPhysicalMachinesOnRing(world, machineByNode), [world, machineByNode])
   if (all.length === 0) return null
@@ -80,7 +79,7 @@ function selectShownMachines(all: readonly PhysicalMachineOnRing[]): readonly Ph
 
 /** Shows the state of one node and, in a ring with virtual nodes, the number of keys per machine. */
 export function ChordInspector() {
-  const run = useTypedLabRun<ChordState, ChordConfig>()
+  const run = useChordRun()
   if (run === undefined) return null
   return (
     <>
@@ -94,7 +93,8 @@ export function ChordInspector() {
 const PHONE_MEDIA_QUERY = '(max-width: 559px)'
 
 /** The state of one node, before and after the event. */
-function NodePane({ frame, scenario, config }: RunWithLabTypes<ChordState, ChordConfig>) {
+function NodePane({ frame, scenario }: ChordRun) {
+  const { config } = scenario
   const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const id = useInspectedChordNode()
   const state = id === undefined ? undefined : frame.state(id)

@@ -1,14 +1,13 @@
 import { use } from 'react'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { ComparedRunNameContext } from '../../../store/compareSide.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
+import { useChordScenario } from '../typedRun.ts'
 import { ChordProtocolFields } from './ChordProtocolFields.tsx'
 import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
 
 /** The settings of a Chord scenario. Each change runs the scenario again. */
 export function ChordParameters() {
-  const scenario = useSession((session) => session.opened?.scenario)
+  const scenario = useChordScenario()
   // The number of identifier bits, m, is normally set in the quick settings. The comparison page has no quick settings,
   // so show the control here.
   const isCompared = use(ComparedRunNameContext) !== undefined
@@ -16,7 +15,7 @@ export function ChordParameters() {
   return (
     <>
       {isCompared && <IdentifierBitsStepper scenario={scenario} />}
-      <ChordProtocolFields config={scenario.config as ChordConfig} />
+      <ChordProtocolFields config={scenario.config} />
       <DelayAndSeedFields latency={scenario.network.latency_ms} />
     </>
   )

@@ -1,7 +1,8 @@
 import { type ChordConfig, MAX_SUCCESSOR_LIST_LENGTH } from '../../../protocols/chord/config.ts'
-import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { editChordConfig } from '../typedRun.ts'
 
 const VARIANTS = { lecture: 'Lecture slides', paper: 'Chord paper (2003)', corrected: 'Corrected (Zave 2017)' } as const
 const ROUTINGS = { successor: 'Successors only', finger: 'Finger tables' } as const
@@ -9,7 +10,7 @@ const FINGER_RULES = { beforeKey: 'Before the key', atMostKey: 'At or before the
 const FIRST_FINGERS = { '0': 'From 0', '1': 'From 1' } as const
 const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
 
-const editConfig = editScenarioConfig<ChordConfig>
+const editConfig = editChordConfig
 
 /** Controls for the protocol variant, routing and replication. Each change immediately runs the scenario again. */
 export function ChordProtocolFields({ config }: { config: ChordConfig }) {

@@ -1,11 +1,10 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import type { ChordScenario } from '../typedRun.ts'
+import { editChordScenario } from '../typedRun.ts'
 import { MAX_CUSTOM_RING_BITS, minRingIdentifierBits, resizeRingIdSpace } from './customRing.ts'
 
 interface IdentifierBitsStepperProps {
-  scenario: Scenario
+  scenario: ChordScenario
   onChanged?: (bits: number) => void
 }
 
@@ -15,11 +14,11 @@ export function IdentifierBitsStepper({ scenario, onChanged }: IdentifierBitsSte
     <NumberStepper
       label="m"
       title="Number of bits in an identifier. Identifiers range from 0 to 2^m − 1."
-      value={(scenario.config as ChordConfig).bits}
+      value={scenario.config.bits}
       min={minRingIdentifierBits(scenario)}
       max={MAX_CUSTOM_RING_BITS}
       onChange={(bits) => {
-        editScenario('m', (old) => resizeRingIdSpace(old, bits))
+        editChordScenario('m', (old) => resizeRingIdSpace(old, bits))
         onChanged?.(bits)
       }}
     />

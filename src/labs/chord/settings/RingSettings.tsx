@@ -1,12 +1,11 @@
 import { useId, useState } from 'react'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { pasteLinesAsList } from '../../../ui/controls/pasteHandlers.ts'
 import { refuseTextLongerThan } from '../../../ui/controls/TooLongNote.tsx'
 import { sortRingIds } from '../model/ringSnapshot.ts'
+import type { ChordRun } from '../typedRun.ts'
+import { editChordScenario, useChordRun } from '../typedRun.ts'
 import { createStableRingScenario, parseNodeList } from './customRing.ts'
 import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
 import styles from './RingSettings.module.css'
@@ -30,24 +29,24 @@ interface Draft {
  * with a stable ring of those nodes.
  */
 export function RingSettings() {
-  const opened = useSession((session) => session.opened)
+  const opened = useChordRun()
   // Opening another scenario discards the text that was being typed.
   return opened === undefined ? null : <Fields key={builtInScenarioNameOf(opened)} opened={opened} />
 }
 
-function Fields({ opened: { scenario, frame } }: { opened: LoadedRun }) {
+function Fields({ opened: { scenario, frame } }: { opened: ChordRun }) {
   const id = useId()
   const [draft, setDraft] = useState<Draft>()
   const live = (frame.addresses as readonly DhtId[]).filter((node) => frame.status(node) === 'up')
   const isListed = live.length <= MAX_LISTED_NODES
   const current = isListed ? sortRingIds(live).join(', ') : ''
-  const apply = (bits = (scenario.config as ChordConfig).bits) => {
+  const apply = (bits = scenario.config.bits) => {
     if (draft === undefined) return
     if (draft.text === current) return setDraft(undefined)
     const parsed = parseNodeList(draft.text, bits)
     if ('error' in parsed) return setDraft({ text: draft.text, error: parsed.error, isSubmitted: true })
     setDraft(undefined)
-    editScenario('the nodes', (old) => createStableRingScenario(old, parsed.nodes), 0)
+    editChordScenario('the nodes', (old) => createStableRingScenario(old, parsed.nodes), 0)
   }
   return (
     <form

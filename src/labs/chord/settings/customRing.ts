@@ -1,9 +1,9 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { parsePastedIntegers } from '../../../engine/text/pastedList.ts'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { listNamedIdentifiers, withIdentifierBits } from '../../../protocols/dht/hashedNames.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
+import type { ChordScenario } from '../typedRun.ts'
 
 export const MAX_CUSTOM_RING_BITS = 32
 /**
@@ -31,9 +31,9 @@ export function parseNodeList(text: string, bits: number): { readonly nodes: Dht
  * Creates a scenario with a ring of these nodes, correct pointers and no actions. It keeps the original keys and
  * protocol settings.
  */
-export function createStableRingScenario(scenario: Scenario, nodes: readonly DhtId[]): Scenario {
+export function createStableRingScenario(scenario: ChordScenario, nodes: readonly DhtId[]): Scenario {
   const { schema, lab, seed, network, without, instead } = scenario
-  const { state: _state, names, ...config } = scenario.config as ChordConfig
+  const { state: _state, names, ...config } = scenario.config
   const nodeNames = listNamedIdentifiers(scenario)
     .filter(({ kind, identifier }) => kind === 'node' && nodes.includes(identifier))
     .map(({ name }) => name)
@@ -64,13 +64,13 @@ export function createStableRingScenario(scenario: Scenario, nodes: readonly Dht
  * Returns the smallest number of bits that can hold every identifier in the scenario's nodes and actions. Stored keys
  * do not count, because `resizeRingIdSpace` drops the keys that do not fit.
  */
-export const minRingIdentifierBits = (scenario: Scenario): number =>
-  minIdentifierBits({ ...scenario, config: { ...(scenario.config as ChordConfig), keys: {} } })
+export const minRingIdentifierBits = (scenario: ChordScenario): number =>
+  minIdentifierBits({ ...scenario, config: { ...scenario.config, keys: {} } })
 
 /** Changes the number of bits in an identifier, and drops the stored keys that no longer fit. */
-export function resizeRingIdSpace(scenario: Scenario, bits: number): Scenario {
-  const resized = withIdentifierBits(scenario, bits)
-  const config = resized.config as ChordConfig
+export function resizeRingIdSpace(scenario: ChordScenario, bits: number): ChordScenario {
+  const resized = withIdentifierBits(scenario, bits) as ChordScenario
+  const { config } = resized
   const size = 2 ** bits
   const keys =
     typeof config.keys.count === 'number'

@@ -4,6 +4,7 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
 import { loadProtocolModule, validateProtocolInvariants } from '../../../protocols/custom/runtime/protocolSandbox.ts'
+import type { CustomScenario } from '../typedRun.ts'
 
 /**
  * Returns the scenario with other code, and without the parts that no longer fit, such as an action for a removed node.
@@ -15,7 +16,7 @@ export function withProtocolSource(scenario: Scenario, source: string): Scenario
   const { beats, ...rest } = toScenarioDocument(scenario)
   const edited = {
     ...rest,
-    config: { ...(scenario.config as object), source },
+    config: { ...(scenario as CustomScenario).config, source },
     summary: '',
     expect: [],
     // The player replaces the headlines of an edited example, but it would show those of any other scenario.

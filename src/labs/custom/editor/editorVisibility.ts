@@ -1,15 +1,16 @@
 import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
-import type { CustomConfig } from '../../../protocols/custom/state.ts'
 import { storageUnlessEmbedded } from '../../../store/embedded.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type SessionSnapshot } from '../../../store/session/openRun.ts'
 import { mainSession, useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { customContents } from '../contents.ts'
+import type { CustomScenario } from '../typedRun.ts'
 import { useProtocolEditor } from './editorState.ts'
 
-export const protocolSourceOf = ({ config }: { readonly config: unknown }): string => (config as CustomConfig).source
+export const protocolSourceOf = (scenarioOrFrame: { readonly config: unknown }): string =>
+  (scenarioOrFrame as CustomScenario).config.source
 
 /** Returns the name of the built-in scenario that a run comes from, or '' if there is none. */
 export const exampleNameOf = (run: SessionSnapshot | undefined): string => (run && builtInScenarioNameOf(run)) ?? ''

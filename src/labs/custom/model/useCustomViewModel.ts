@@ -5,9 +5,9 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type { ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
-import type { CustomConfig, CustomNodeState } from '../../../protocols/custom/state.ts'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import type { CustomNodeState } from '../../../protocols/custom/state.ts'
 import { useIsEditorAheadOfRun } from '../editor/editorVisibility.ts'
+import { useCustomRun } from '../typedRun.ts'
 import { buildNodeCards, type NodeCard } from './nodeCards.ts'
 
 export interface CustomViewModel {
@@ -25,16 +25,16 @@ export interface CustomViewModel {
 
 /** Returns the view model of the open run, or undefined if the run belongs to another lab. */
 export function useCustomViewModel(): CustomViewModel | undefined {
-  const run = useTypedLabRun<CustomNodeState, CustomConfig>('custom')
+  const run = useCustomRun()
   const hidesVerdicts = useIsEditorAheadOfRun()
-  const source = run?.config.source
+  const source = run?.scenario.config.source
   const module = useMemo(() => (source === undefined ? undefined : loadProtocolModule(source)), [source])
   return useMemo(() => {
     if (run === undefined || module === undefined) return undefined
     const { frame, recording, length, protocol } = run
     return {
       frame,
-      recording: recording as Recording<CustomNodeState>,
+      recording,
       length,
       module,
       cards: buildNodeCards(frame, module),

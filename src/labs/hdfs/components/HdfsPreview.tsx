@@ -1,6 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
@@ -21,7 +22,7 @@ const BLOCK = { width: 19, maxHeight: 22, gap: 4 } as const
 const DOT_POSITION = 0.35
 
 /** A thumbnail of HDFS without text: the client and the namenode, above racks of datanodes with their blocks. */
-export function HdfsPreview({ frame, config, width, height }: LabThumbnailProps<unknown, MapReduceConfig>) {
+export function HdfsPreview({ frame, config, width, height }: LabThumbnailProps<MapReduceState, MapReduceConfig>) {
   const viewModel = buildHdfsViewModel(frame, config)
   const head = { y: 2, height: 0.2 * height }
   const namenode = { ...head, x: 0.24 * width, width: 0.76 * width - 2 }

@@ -1,13 +1,11 @@
 import { useMemo } from 'react'
-import type { World } from '../../../engine/kernel/world.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
 import { useMapReduceLayers } from '../../mapreduce/controls/useMapReduceLayers.ts'
 import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
+import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { hdfsMenuItems } from '../controls/menuItems.ts'
 import { HdfsDiagram } from '../diagrams/HdfsDiagram.tsx'
@@ -19,9 +17,9 @@ import { HdfsFigure } from './HdfsFigure.tsx'
 import { HdfsTable } from './HdfsTable.tsx'
 
 /** The HDFS stage. It shows the namenode's metadata above the racks and their datanodes. */
-export function HdfsStage({ opened }: { opened: LoadedRun }) {
+export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const { frame, scenario, recording, isRecording } = opened
-  const config = scenario.config as MapReduceConfig
+  const { config } = scenario
   const stage = useStage(useMapReduceLayers().layers)
   const { size, zoom, presenting, chosen, layers } = stage
   const hasJob = config.input !== undefined
@@ -43,7 +41,6 @@ export function HdfsStage({ opened }: { opened: LoadedRun }) {
     const layout = layOutHdfs(size, zoom, viewModel.racks, presenting)
     return layOutHdfsFigureAtStep(frame, viewModel, layout, layers, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, presenting, layers, slots])
-  const world = frame as World<MapReduceState>
   const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))
   const area = findDiagramArea(size, presenting)
   const kind = (['readPath', 'disks', 'cluster'] as const).find((name) => layers[name])
@@ -54,7 +51,7 @@ export function HdfsStage({ opened }: { opened: LoadedRun }) {
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       menuTitle={String}
-      menuOf={(id) => hdfsMenuItems(String(id), world, viewModel)}
+      menuOf={(id) => hdfsMenuItems(String(id), frame, viewModel)}
       staticLayer={
         diagram ??
         (frameLayout && (
@@ -68,7 +65,7 @@ export function HdfsStage({ opened }: { opened: LoadedRun }) {
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={<HdfsTable model={viewModel} />}
       showActionsOnPhone={!hasJob}
-      actions={<Actions world={world} selected={chosen} />}
+      actions={<Actions world={frame} selected={chosen} />}
     />
   )
 }

@@ -1,18 +1,19 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
-import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
+import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { minWorkerCount, withWorkerCount } from '../../mapreduce/jobSizes.ts'
+import type { MapReduceScenario } from '../../mapreduce/typedRun.ts'
+import { editMapReduceConfig } from '../../mapreduce/typedRun.ts'
 import { listRackNames, withRackCount } from '../racks.ts'
 
 const MAX_REPLICAS = 10
 
 /** The parameter controls for an HDFS-only scenario. Every change reruns the scenario immediately. */
-export function HdfsParameters({ scenario }: { scenario: Scenario }) {
-  const config = scenario.config as MapReduceConfig
+export function HdfsParameters({ scenario }: { scenario: MapReduceScenario }) {
+  const { config } = scenario
   const datanodes = workerConfigsOf(config).length
   const racks = listRackNames(config).length
-  const edit = editScenarioConfig<MapReduceConfig>
+  const edit = editMapReduceConfig
   const bind = createConfigFieldBinder(config)
   return (
     <>

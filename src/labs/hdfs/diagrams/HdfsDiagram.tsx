@@ -1,4 +1,3 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -12,17 +11,16 @@ import { listWorkerMachines } from './workerMachines.ts'
 
 interface HdfsDiagramProps {
   readonly kind: 'readPath' | 'disks' | 'cluster'
-  readonly frame: Frame<unknown>
+  readonly frame: Frame<MapReduceState>
   readonly hdfs: HdfsViewModel
   readonly area: PixelRect
 }
 
 /** Draws one aspect of HDFS as a simple diagram, instead of the detailed racks. */
 export function HdfsDiagram({ kind, frame, hdfs, area }: HdfsDiagramProps) {
-  const world = frame as World<MapReduceState>
   if (kind === 'readPath') return <ReadPathDiagram path={traceLatestBlockRead(frame)} hdfs={hdfs} area={area} />
   if (kind === 'cluster')
-    return <HadoopClusterDiagram machines={listWorkerMachines(world, hdfs.blockBytes)} area={area} />
-  const move = mapReduceClusterOf(world).namenode.balancing?.moves.find(({ phase }) => phase === 'copying')
+    return <HadoopClusterDiagram machines={listWorkerMachines(frame, hdfs.blockBytes)} area={area} />
+  const move = mapReduceClusterOf(frame).namenode.balancing?.moves.find(({ phase }) => phase === 'copying')
   return <DiskUsageDiagram hdfs={hdfs} move={move} area={area} />
 }

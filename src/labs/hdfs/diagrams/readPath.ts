@@ -2,6 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatDataSize } from '../../../protocols/hdfs/fileData.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 
 /** The four messages that read one block, in order. */
 export const READ_PATH_MESSAGES = ['locate', 'located', 'read', 'data'] as const
@@ -20,7 +21,7 @@ export interface BlockReadPath {
 const NO_READ: BlockReadPath = { reader: undefined, datanode: undefined, block: undefined, contents: [] }
 
 /** Returns the messages of the most recent block read, up to a frame. */
-export function traceLatestBlockRead({ recording, cursor }: Frame<unknown>): BlockReadPath {
+export function traceLatestBlockRead({ recording, cursor }: Frame<MapReduceState>): BlockReadPath {
   let path = NO_READ
   let operation: string | undefined
   for (let step = 1; step <= cursor; step++) {

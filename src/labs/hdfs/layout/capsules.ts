@@ -1,5 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
@@ -33,7 +34,7 @@ const CANDIDATE_POSITIONS = [0.5, 0.4, 0.6, 0.25, 0.75, 0.1, 0.9, 0, 1]
  * drawn as a dot.
  */
 export function layOutHdfsMessages(
-  frame: Frame<unknown>,
+  frame: Frame<MapReduceState>,
   layout: HdfsLayout,
   datanodes: readonly DatanodeShape[],
   layers: { readonly heartbeats: boolean },

@@ -1,5 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
@@ -30,7 +31,7 @@ export interface HdfsFigureAtStep {
 }
 
 export function layOutHdfsFigureAtStep(
-  frame: Frame<unknown>,
+  frame: Frame<MapReduceState>,
   viewModel: HdfsViewModel,
   layout: HdfsLayout,
   layers: HdfsLayerVisibility,

@@ -1,6 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 
@@ -19,7 +20,7 @@ const MAX_LOOKBACK_STEPS = 500
  * earlier steps.
  */
 export function findBlockOfCurrentEvent(
-  frame: Frame<unknown>,
+  frame: Frame<MapReduceState>,
   { lastStep }: DisplayedStepDetails,
 ): BlockId | undefined {
   const narrated = messagesMentionedInNarration(frame).map(({ message }) => blockIdOfMessage(message))

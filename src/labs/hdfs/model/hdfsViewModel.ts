@@ -1,6 +1,5 @@
 import { groups, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { BlockId, NamenodeState, UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
@@ -91,11 +90,11 @@ export interface HdfsViewModel {
 }
 
 export function buildHdfsViewModel(
-  frame: Frame<unknown>,
+  frame: Frame<MapReduceState>,
   config: Sizes,
   focus: DisplayedStepDetails = getDisplayedStepDetails(frame),
 ): HdfsViewModel {
-  const cluster = mapReduceClusterOf(frame as World<MapReduceState>)
+  const cluster = mapReduceClusterOf(frame)
   const { namenode } = cluster
   const incoming = findIncomingReplicas(cluster)
   const datanodes = cluster.workers.map((worker) => datanodeOf(worker, namenode, incoming, config))

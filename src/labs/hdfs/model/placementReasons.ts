@@ -10,6 +10,7 @@ import {
 import type { BlockId, NamenodeState, PlacementReason, UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
 import { formatBlockMoveReason, formatPlacementReason } from '../../../protocols/hdfs/text/reasonTexts.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 
 /** A datanode, with the reason why it is or is not chosen for a new replica. */
@@ -90,7 +91,7 @@ export function explainPlacementRule(reason: PlacementReason): string {
  * allocated.
  */
 export function explainReplicaLocations(
-  { recording, cursor }: Frame<unknown>,
+  { recording, cursor }: Frame<MapReduceState>,
   block: BlockId,
   { block_bytes }: Pick<MapReduceConfig, 'block_bytes'>,
 ): ReadonlyMap<string, string> {

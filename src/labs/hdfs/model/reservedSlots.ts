@@ -2,6 +2,7 @@ import { groups } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import {
   buildHdfsViewModel,
   type DatanodeViewModel,
@@ -31,7 +32,7 @@ const MAX_NODE_STATES = 5000
 
 /** Scans a whole run and assigns a slot to every block. Returns undefined if the run is too long. */
 export function assignFixedBlockPositions(
-  recording: Recording<unknown>,
+  recording: Recording<MapReduceState>,
   config: MapReduceConfig,
 ): FixedBlockPositions | undefined {
   const { length } = recording

@@ -2,14 +2,13 @@ import { BYTES_PER_MB, formatBinarySize } from '../../../engine/text/binarySize.
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { useView } from '../../../store/view.ts'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { useMapReduceRun } from '../../mapreduce/typedRun.ts'
 import { hdfsMenuItems } from '../controls/menuItems.ts'
 import { describeHdfsNode } from '../describeHdfsNode.ts'
 import { buildHdfsViewModel, type HdfsBlockViewModel, type HdfsViewModel } from '../model/hdfsViewModel.ts'
@@ -22,10 +21,11 @@ import { PlacementExplanation } from './PlacementExplanation.tsx'
  * goes. If a node is selected, shows that node instead.
  */
 export function HdfsBlockPane() {
-  const opened = useTypedLabRun<MapReduceState, MapReduceConfig>()
+  const opened = useMapReduceRun()
   const chosen = useView((view) => view.selected)
   if (opened === undefined) return null
-  const { frame: world, config } = opened
+  const world = opened.frame
+  const { config } = opened.scenario
   const viewModel = buildHdfsViewModel(world, config)
   const blocks = viewModel.files.flatMap((file) => file.blocks)
   const datanodesStoring = (id: unknown) =>

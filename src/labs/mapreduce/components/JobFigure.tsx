@@ -13,6 +13,7 @@ import type { JobColumn } from '../layout/columnWidths.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { boxAtJobColumnAndRow } from '../layout/jobLayout.ts'
 import { layOutTaskTextRow } from '../layout/text/boxText.ts'
+import { useMapReduceRun } from '../typedRun.ts'
 import { BackupReduceAttempts } from './boxes/BackupReduceAttempts.tsx'
 import styles from './boxes/boxes.module.css'
 import type { JobBoxProps } from './boxes/boxParts.tsx'
@@ -195,7 +196,7 @@ function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobF
  * current headline. Headlines are shown only in Key steps mode.
  */
 function useFeaturedKey(): string | undefined {
-  const opened = useSession((session) => session.opened)
+  const opened = useMapReduceRun()
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   return useMemo(() => {
     const claim = opened && isInKeySteps ? currentKeyStepHeadline(opened) : undefined

@@ -10,7 +10,6 @@ import {
   NAMENODE,
 } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
@@ -31,6 +30,7 @@ import {
 } from '../model/displayedJob.ts'
 import { buildJobViewModel, countJobTasks, listWorkerNames } from '../model/jobViewModel.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
+import type { MapReduceRun } from '../typedRun.ts'
 import { JobFigure } from './JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
@@ -47,19 +47,18 @@ function contentKindOf({ job, input }: MapReduceConfig): JobContentKind {
 }
 
 /** Shows a job as columns, from the input splits to the output files. */
-export function JobStage({ opened }: { opened: LoadedRun }) {
+export function JobStage({ opened }: { opened: MapReduceRun }) {
   const { frame, scenario, recording, length } = opened
   const stage = useStage(useMapReduceLayers().layers)
   const { size, zoom, presenting, selected, chosen: selectedByUser, layers } = stage
   const hasNodes = layers.nodes
-  const world = frame as World<MapReduceState>
-  const config = scenario.config as MapReduceConfig
+  const { config } = scenario
   // A narrow stage shows only one group of columns. The user's choice of group lasts until the step changes.
   const [chosen, setChosen] = useState<{ cursor: number; part: JobColumnGroup }>()
 
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const followed = useMemo(() => findColumnGroupOfCurrentEvent(frame), [frame])
-  const { maps, reducers } = useMemo(() => countJobTasks(world, config), [world, config])
+  const { maps, reducers } = useMemo(() => countJobTasks(frame, config), [frame, config])
   const part = reducers === 0 ? 'map' : chosen?.cursor === frame.cursor ? chosen.part : followed
   const jobs = useMemo(() => jobsOf(config), [config])
   const isChain = jobs.length > 1
@@ -83,13 +82,13 @@ export function JobStage({ opened }: { opened: LoadedRun }) {
     [frame, focus, config, layout],
   )
   const word = useFollowedWord()
-  const { combiner } = useMemo(() => shapeOfDisplayedJob(world, config), [world, config])
+  const { combiner } = useMemo(() => shapeOfDisplayedJob(frame, config), [frame, config])
   const frameLayout = useMemo(
     () => viewModel && layout && layOutJobFigureAtStep(frame, focus, viewModel, layout, selectedByUser, combiner, word),
     [frame, focus, combiner, viewModel, layout, selectedByUser, word],
   )
-  const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...listWorkerNames(world)].filter(
-    (id) => world.status(id) !== undefined,
+  const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...listWorkerNames(frame)].filter(
+    (id) => frame.status(id) !== undefined,
   )
   const area = findDiagramArea(size, presenting)
   const kind = (['shuffle', 'overview'] as const).find((name) => layers[name])
@@ -98,14 +97,14 @@ export function JobStage({ opened }: { opened: LoadedRun }) {
     <StageFigure
       stage={stage}
       figureClass={styles.figure}
-      label={`${isChain ? `${formatChainedJobTitle(jobs, positionOfDisplayedJob(world))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
+      label={`${isChain ? `${formatChainedJobTitle(jobs, positionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={ids}
       menuTitle={String}
-      menuOf={(id) => mapReduceNodeActions(String(id), world)}
+      menuOf={(id) => mapReduceNodeActions(String(id), frame)}
       staticLayer={diagram ?? (frameLayout && <JobFigure drawing={frameLayout} />)}
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={viewModel && <JobTable model={viewModel} />}
-      actions={<JobActionBar world={world} selected={selected} />}
+      actions={<JobActionBar world={frame} selected={selected} />}
     >
       {size !== undefined &&
         size.width < JOB_STAGE_NARROW_BREAKPOINT_PX &&

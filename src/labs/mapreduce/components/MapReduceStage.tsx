@@ -1,13 +1,13 @@
-import { useSession } from '../../../store/session/session.ts'
 import { HdfsStage } from '../../hdfs/components/HdfsStage.tsx'
 import { useMapReduceLayers } from '../controls/useMapReduceLayers.ts'
 import { RequestedJobEditor } from '../functions/RequestedJobEditor.tsx'
 import { useTextValueWarning } from '../functions/useTextValueWarning.ts'
+import { useMapReduceRun } from '../typedRun.ts'
 import { JobStage } from './JobStage.tsx'
 
 /** Shows either the job's columns or the HDFS machines, depending on the scenario and the View menu. */
 export function MapReduceStage() {
-  const opened = useSession((session) => session.opened)
+  const opened = useMapReduceRun()
   const { showsMachines } = useMapReduceLayers()
   useTextValueWarning()
   if (opened === undefined) return null

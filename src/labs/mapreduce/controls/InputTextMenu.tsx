@@ -1,19 +1,17 @@
 import { type ChangeEvent, type FormEvent, useState } from 'react'
 import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { fetchTextFile } from '../../../store/loading/scenarioFiles.ts'
 import { useNotices } from '../../../store/notices.ts'
-import { editScenarioConfig } from '../../../store/session/editConfig.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { isWordCountJob, urlSegmentForFile } from '../pages/word-counts/inputUrl.ts'
 import { BUILT_IN_TEXTS, type BuiltInText, createScenarioFromText } from '../textScenario.ts'
+import type { MapReduceScenario } from '../typedRun.ts'
+import { editMapReduceConfig, editMapReduceScenario, useMapReduceScenario } from '../typedRun.ts'
 import styles from './Menus.module.css'
 
 const WORD_MODES = {
@@ -24,8 +22,8 @@ const WORD_MODES = {
 /** A popup that runs the job on another text. The user can type it, open a file, or pick a built-in text. */
 export function InputTextMenu() {
   const [open, setOpen] = useState(false)
-  const scenario = useSession((session) => session.opened?.scenario)
-  const config = scenario?.config as MapReduceConfig | undefined
+  const scenario = useMapReduceScenario()
+  const config = scenario?.config
   const words = config?.words ?? 'asTheyStand'
   const hasOwnFunctions = config !== undefined && config.job !== 'wordcount'
   // The text that the user has typed. It is stored here, outside the popup, so that closing the popup does not discard
@@ -37,7 +35,7 @@ export function InputTextMenu() {
     setOpen(false)
     if (encodeUtf8(text).length > MAPREDUCE_LIMITS.bytes) return openLargeFile(new File([text], title))
     // Restart at step 0, because the steps for the new text are unrelated to the steps of the previous run.
-    editScenario('text', (old) => createScenarioFromText(title, text, old), 0)
+    editMapReduceScenario('text', (old) => createScenarioFromText(title, text, old), 0)
   }
   const paste = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
@@ -89,7 +87,7 @@ export function InputTextMenu() {
                 value={words}
                 onChange={(event) => {
                   const chosen = event.target.value as keyof typeof WORD_MODES
-                  editScenarioConfig<MapReduceConfig>('words', { words: chosen })
+                  editMapReduceConfig('words', { words: chosen })
                 }}
               >
                 {Object.entries(WORD_MODES).map(([value, { title }]) => (
@@ -125,8 +123,8 @@ export function InputTextMenu() {
 const MAX_EDITABLE_BYTES = 20_000
 
 /** Returns the job's input as one text, or an empty string if the input is large or a list of pairs. */
-function editableText(scenario: Scenario): string {
-  const config = scenario.config as MapReduceConfig
+function editableText(scenario: MapReduceScenario): string {
+  const { config } = scenario
   const files =
     inputModeOfMapFunction(config) === 'pairs' ? [] : jobInputFiles(config, scenario.files).map(({ data }) => data)
   if (files.reduce((sum, { length }) => sum + length, 0) > MAX_EDITABLE_BYTES) return ''

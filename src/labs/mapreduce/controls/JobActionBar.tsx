@@ -2,14 +2,12 @@ import { ChartBarDecreasing, Play } from 'lucide-react'
 import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
@@ -25,6 +23,8 @@ import { JobEditorButton } from '../functions/JobEditorButton.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
 import { RecordedCommandsMenu } from '../recorded/RecordedCommandsMenu.tsx'
+import type { MapReduceScenario } from '../typedRun.ts'
+import { useMapReduceScenario } from '../typedRun.ts'
 import { InputTextMenu } from './InputTextMenu.tsx'
 import styles from './JobActionBar.module.css'
 import { DEFAULT_SLOWDOWN_FACTOR } from './nodeActions.ts'
@@ -37,8 +37,8 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   const files = namenode?.role === 'namenode' ? Object.keys(namenode.files) : []
   const client = world.state(MAPREDUCE_CLIENT)
   const hasJob = client?.role === 'client' && client.input.length > 0
-  const scenario = useSession((session) => session.opened?.scenario)
-  const recorded = scenario && recordedJobOf(scenario.config as MapReduceConfig)
+  const scenario = useMapReduceScenario()
+  const recorded = scenario && recordedJobOf(scenario.config)
   const hasResult = hasJob && client.phase === 'done'
   const { layers } = useMapReduceLayers()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
@@ -69,8 +69,7 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   // In a challenge, the user must reach the goal by injecting faults. So the fault buttons replace the button that
   // edits the input text.
   const isChallenge = scenario?.goal !== undefined
-  const inputControl =
-    scenario && needsNamedFiles(scenario.config as MapReduceConfig) ? <JobEditorButton /> : <InputTextMenu />
+  const inputControl = scenario && needsNamedFiles(scenario.config) ? <JobEditorButton /> : <InputTextMenu />
   return (
     <ActionBar className={styles.bar} layers={layers}>
       {isChallenge
@@ -125,8 +124,8 @@ function needsNamedFiles(config: MapReduceConfig): boolean {
  * Returns the URL segment for the result page. A word count links to its input text, so that the page can show where
  * each word occurs. Any other job links to its output pairs.
  */
-function resultPathOf(scenario: Scenario, world: World<MapReduceState>): string {
-  if (isWordCountJob(scenario.config as MapReduceConfig)) return urlSegmentForJob(scenario)
+function resultPathOf(scenario: MapReduceScenario, world: World<MapReduceState>): string {
+  if (isWordCountJob(scenario.config)) return urlSegmentForJob(scenario)
   const pairs = readJobOutput(world).flatMap(({ reducer, pairs }) =>
     pairs.map(([key, value]) => [reducer, key, value] as const),
   )

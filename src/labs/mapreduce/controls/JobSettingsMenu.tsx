@@ -1,11 +1,12 @@
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
-import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { RECORDED_SETTING_REASON } from '../recorded/RecordedCommandsMenu.tsx'
+import { editMapReduceConfig } from '../typedRun.ts'
 import styles from './Menus.module.css'
 
 const PARTITIONERS: readonly { value: Partitioner; label: string; hint: string }[] = [
@@ -28,7 +29,7 @@ const PARTITIONERS: readonly { value: Partitioner; label: string; hint: string }
 
 /** A popup with the job's settings. Every change reruns the job immediately. */
 export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
-  const edit = editScenarioConfig<MapReduceConfig>
+  const edit = editMapReduceConfig
   const isRecorded = recordedJobOf(config) !== undefined
   const bind = createConfigFieldBinder(config)
   return (

@@ -1,11 +1,10 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
-import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { HdfsParameters } from '../../hdfs/controls/HdfsParameters.tsx'
 import {
@@ -16,13 +15,15 @@ import {
   withWorkerCount,
 } from '../jobSizes.ts'
 import { RECORDED_SETTING_REASON } from '../recorded/RecordedCommandsMenu.tsx'
+import type { MapReduceScenario } from '../typedRun.ts'
+import { editMapReduceConfig, useMapReduceScenario } from '../typedRun.ts'
 import { JobSettingsMenu } from './JobSettingsMenu.tsx'
 
 /** The controls for a job's parameters. Every change reruns the job immediately. */
 export function MapReduceParameters() {
-  const scenario = useSession((session) => session.opened?.scenario)
+  const scenario = useMapReduceScenario()
   if (scenario === undefined) return null
-  const config = scenario.config as MapReduceConfig
+  const { config } = scenario
   if (config.input === undefined) return <HdfsParameters scenario={scenario} />
   const recorded = recordedJobOf(config)
   const bind = createConfigFieldBinder(config)
@@ -56,7 +57,7 @@ export function MapReduceParameters() {
         value={workerConfigsOf(config).length}
         min={minWorkerCount(scenario)}
         max={MAPREDUCE_LIMITS.workers}
-        onChange={(count) => editScenarioConfig<MapReduceConfig>('workers', (old) => withWorkerCount(old, count))}
+        onChange={(count) => editMapReduceConfig('workers', (old) => withWorkerCount(old, count))}
       />
       <JobSettingsMenu config={config} />
     </>
@@ -77,8 +78,8 @@ function FixedCount({ label, value }: { label: string; value: number }) {
 }
 
 /** Sets the number of mappers. There is one mapper per split, so this control changes the split size. */
-function MappersStepper({ scenario }: { scenario: Scenario }) {
-  const config = scenario.config as MapReduceConfig
+function MappersStepper({ scenario }: { scenario: MapReduceScenario }) {
+  const { config } = scenario
   const files = jobInputFiles(config, scenario.files).map(({ data }) => data)
   const bytes = configuredSplitBytes(config)
   const mappers = countSplitsOfFiles(files, bytes)
@@ -102,11 +103,11 @@ function MappersStepper({ scenario }: { scenario: Scenario }) {
         if (split_bytes === undefined) return
         // Several split sizes can give the same number of splits. If the original scenario's size is one of them, use
         // it. Then pressing + and − in turn restores the original scenario.
-        const original = getCachedBuiltInScenario(scenario.basedOn)?.config as MapReduceConfig | undefined
+        const original = getCachedBuiltInScenario<MapReduceConfig>(scenario.basedOn)?.config
         const isBack =
           original &&
           countSplitsOfFiles(files, configuredSplitBytes(original)) === countSplitsOfFiles(files, split_bytes)
-        editScenarioConfig<MapReduceConfig>('mappers', { split_bytes: isBack ? original.split_bytes : split_bytes })
+        editMapReduceConfig('mappers', { split_bytes: isBack ? original.split_bytes : split_bytes })
       }}
     />
   )

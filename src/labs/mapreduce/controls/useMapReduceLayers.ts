@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
 import { type DiagramLayerName, listDiagramLayers } from '../diagrams/diagramLayers.ts'
+import type { MapReduceScenario } from '../typedRun.ts'
+import { useMapReduceScenario } from '../typedRun.ts'
 
 type StageLayer = ToggleableFigureLayer<'nodes' | 'machines' | 'heartbeats' | 'daemons' | DiagramLayerName>
 
@@ -19,7 +19,7 @@ const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 
 /** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */
 export function useMapReduceLayers(): ShownLayers {
-  const scenario = useSession((session) => session.opened?.scenario)
+  const scenario = useMapReduceScenario()
   const builtIn = useSession((session) => session.opened?.source.builtIn)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   const chosen = useView((view) => view.layers.machines)
@@ -27,19 +27,19 @@ export function useMapReduceLayers(): ShownLayers {
 }
 
 /** Lists the layers of both figures, because a key step can switch from one figure to the other. */
-export function listMapReduceLayers(scenario: Scenario): readonly StageLayer[] {
+export function listMapReduceLayers(scenario: MapReduceScenario): readonly StageLayer[] {
   const all = [false, true].flatMap((machines) => selectLayers(scenario, undefined, true, machines).layers)
   return [...new Map(all.map((layer) => [layer.name, layer])).values()]
 }
 
 /** @param chosen whether the user has switched the machines view on or off. */
 function selectLayers(
-  scenario: Scenario | undefined,
+  scenario: MapReduceScenario | undefined,
   builtIn: string | undefined,
   isInKeySteps: boolean,
   chosen: boolean | undefined,
 ): ShownLayers {
-  const hasJob = (scenario?.config as MapReduceConfig | undefined)?.input !== undefined
+  const hasJob = scenario?.config?.input !== undefined
   const diagrams = (showsMachines: boolean) => (scenario ? listDiagramLayers(scenario, showsMachines) : [])
   const machines: StageLayer = {
     name: 'machines',

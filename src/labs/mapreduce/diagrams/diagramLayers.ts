@@ -1,6 +1,6 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
+import { workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import type { MapReduceScenario } from '../typedRun.ts'
 import { fitsExecutionOverview } from './executionSteps.ts'
 import { fitsShuffleDiagram } from './shuffleModel.ts'
 
@@ -18,10 +18,10 @@ const MAX_MACHINES = 6
 
 /** Returns the View menu's entries for the diagrams that suit a scenario and have enough space for it. */
 export function listDiagramLayers(
-  scenario: Scenario,
+  scenario: MapReduceScenario,
   showsMachines: boolean,
 ): ToggleableFigureLayer<DiagramLayerName>[] {
-  const config = scenario.config as MapReduceConfig
+  const { config } = scenario
   const workers = workerConfigsOf(config)
   const hasJob = config.input !== undefined
   const hasFewMachines = workers.length <= MAX_MACHINES

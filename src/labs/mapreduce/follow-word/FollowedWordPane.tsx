@@ -2,15 +2,14 @@ import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import { type FormEvent, useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { openQuestionInWhyPanel } from '../../../features/why/whyStore.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { usePlayer } from '../../../store/player/player.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { lastStepOfDisplayedJob, positionOfDisplayedJob, shapeOfDisplayedJob } from '../model/displayedJob.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
+import { useMapReduceRun } from '../typedRun.ts'
 import styles from './FollowedWordPane.module.css'
 import { summarizeWordByPhase } from './phaseSummaries.ts'
 import { useFollowedWordEvents } from './useFollowedWordEvents.ts'
@@ -23,14 +22,14 @@ const MAX_SUGGESTIONS = 60
 
 /** Shows what happened to the followed word in each phase, with buttons that jump to the steps that affect it. */
 export function FollowedWordPane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useMapReduceRun()
   const word = useView((view) => view.followedWord)
   const events = useFollowedWordEvents()
   const words = useOutputWords()
   const noun = useKeyNoun()
   if (opened === undefined) return null
-  const world = opened.frame as World<MapReduceState>
-  const shape = shapeOfDisplayedJob(world, opened.scenario.config as MapReduceConfig)
+  const world = opened.frame
+  const shape = shapeOfDisplayedJob(world, opened.scenario.config)
   // The summary is about the displayed job, but the step buttons follow the word through all jobs of a chain.
   const eventsOfJob = wordEventsOfJob(events, positionOfDisplayedJob(world))
   const { cursor } = opened
@@ -182,14 +181,11 @@ function SuggestedWords() {
 
 /** Returns the words in the displayed job's output at that job's last recorded step. */
 function useOutputWords() {
-  const opened = useSession((session) => session.opened)
+  const opened = useMapReduceRun()
   const { recording, length = 0, cursor = 0, scenario } = opened ?? {}
   const lastStep = recording === undefined ? 0 : lastStepOfDisplayedJob(recording, length, cursor)
   return useMemo(() => {
     if (recording === undefined || scenario === undefined) return []
-    return outputPairsSortedByCount(
-      recording.frame(lastStep) as World<MapReduceState>,
-      scenario.config as MapReduceConfig,
-    )
+    return outputPairsSortedByCount(recording.frame(lastStep) as World<MapReduceState>, scenario.config)
   }, [recording, lastStep, scenario])
 }

@@ -1,9 +1,10 @@
 import { useEffect, useMemo } from 'react'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import type { FollowedWord } from '../layout/capsules.ts'
 import { shapeOfEachJob } from '../model/displayedJob.ts'
+import { useMapReduceRun, useMapReduceScenario } from '../typedRun.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
 import { type FollowedWordEvent, findEventsOfWord, wordEventsOfJob } from './wordEvents.ts'
 
@@ -12,7 +13,7 @@ import { type FollowedWordEvent, findEventsOfWord, wordEventsOfJob } from './wor
  */
 export function useFollowedWordNarration(events: readonly FollowedWordEvent[]): void {
   const cursor = useSession((session) => session.opened?.cursor)
-  const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
+  const config = useMapReduceScenario()?.config
   const word = useView((view) => view.followedWord)
   const setNarration = useView((view) => view.overrideNarration)
   const event = events.find(({ step }) => step === cursor)
@@ -29,11 +30,11 @@ const NO_EVENTS: readonly FollowedWordEvent[] = []
 
 /** Returns the steps that affect the followed word. In Predict mode, future steps are left out. */
 export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
-  const opened = useSession((session) => session.opened)
+  const opened = useMapReduceRun()
   const word = useView((view) => view.followedWord)
   const revealsFuture = useView((view) => view.revealsFuture)
-  const { recording, length = 0, cursor = 0, tree, branch = 0 } = opened ?? {}
-  const config = tree?.branch(branch).scenario.config as MapReduceConfig | undefined
+  const { recording, length = 0, cursor = 0 } = opened ?? {}
+  const config = opened && scenarioOfCurrentBranch(opened).config
   const end = revealsFuture ? length : cursor
   return useMemo(() => {
     if (recording === undefined || word === undefined || config === undefined) return NO_EVENTS

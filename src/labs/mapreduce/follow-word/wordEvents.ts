@@ -60,7 +60,7 @@ interface ScanProgress {
   readonly touches: FollowedWordEvent[]
 }
 
-const scanCache = new WeakMap<Recording<unknown>, Map<string, ScanProgress>>()
+const scanCache = new WeakMap<Recording<MapReduceState>, Map<string, ScanProgress>>()
 
 /**
  * Returns the steps that affect a word, in order, among the first `length` steps of a run. The run can still grow, so
@@ -69,7 +69,7 @@ const scanCache = new WeakMap<Recording<unknown>, Map<string, ScanProgress>>()
  * @param shapes the functions of each job of the chain, or of the single job.
  */
 export function findEventsOfWord(
-  recording: Recording<unknown>,
+  recording: Recording<MapReduceState>,
   length: number,
   word: string,
   ...shapes: readonly JobProcessingOptions[]

@@ -1,5 +1,4 @@
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
-import type { World } from '../../../engine/kernel/world.ts'
 import { javaStringHash } from '../../../engine/text/javaStringHash.ts'
 import type { CausalChainEntry } from '../../../features/why/causalChain.ts'
 import type { LabExplanations } from '../../../features/why/labExplanations.ts'
@@ -34,22 +33,21 @@ const NEXT_EVENT_KIND: Partial<Record<FollowedWordEventKind, FollowedWordEventKi
  * Explains why a word ends up at its reducer. It lists the partitioner's rule first, then the word's steps in reverse
  * order.
  */
-export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> = {
+export const followedWordExplainer: NonNullable<LabExplanations<MapReduceState, MapReduceConfig>['wordTracing']> = {
   listWords({ recording, length, scenario, frame }) {
-    const config = scenario.config as MapReduceConfig
+    const { config } = scenario
     if (config.input === undefined) return []
     const lastStep = lastStepOfDisplayedJob(recording, length, frame.cursor)
-    const world = (frame.revealsFuture ? recording.frame(lastStep) : frame) as World<MapReduceState>
+    const world = frame.revealsFuture ? recording.frame(lastStep) : frame
     return outputPairsSortedByCount(world, config)
       .slice(0, MAX_SUGGESTED_WORDS)
       .map(([word]) => word)
   },
   traceWord({ recording, length, scenario, frame }, word, until) {
-    const config = scenario.config as MapReduceConfig
-    const world = frame as World<MapReduceState>
-    const shape = shapeOfDisplayedJob(world, config)
+    const { config } = scenario
+    const shape = shapeOfDisplayedJob(frame, config)
     const all = findEventsOfWord(recording, length, word, ...shapeOfEachJob(config))
-    const events = wordEventsOfJob(all, positionOfDisplayedJob(world)).filter(({ step }) => step <= until)
+    const events = wordEventsOfJob(all, positionOfDisplayedJob(frame)).filter(({ step }) => step <= until)
     const chain = events
       .map(
         (event): CausalChainEntry => ({

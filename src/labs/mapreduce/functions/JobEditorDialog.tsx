@@ -1,15 +1,14 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { editScenarioConfig } from '../../../store/session/editConfig.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { useSession, useSessionStore } from '../../../store/session/session.ts'
+import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
+import { useSessionStore } from '../../../store/session/session.ts'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
 import { readChosenInputFiles, withInputFile } from '../../../ui/code-editor/inputFileDrafts.ts'
 import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import type { MapReduceScenario } from '../typedRun.ts'
+import { editMapReduceConfig, editMapReduceScenario, useMapReduceScenario } from '../typedRun.ts'
 import { checkDraft, type DraftError } from './checkDraft.ts'
 import { downloadHadoopBundle } from './downloadHadoopBundle.ts'
 import { findExampleOfDraft, listDraftExamples } from './draftExamples.ts'
@@ -27,16 +26,12 @@ import { jobDraftIdOf, openJobDrafts } from './jobDraftStorage.ts'
 
 /** The editor for a job's functions and input files. The run changes only when the edited job works. */
 export function JobEditorDialog({ onClose }: { onClose(): void }) {
-  const scenario = useSession((session) => session.opened?.scenario)
-  return (
-    scenario && (
-      <JobEditor key={jobDraftIdOf(scenario.config as MapReduceConfig)} scenario={scenario} onClose={onClose} />
-    )
-  )
+  const scenario = useMapReduceScenario()
+  return scenario && <JobEditor key={jobDraftIdOf(scenario.config)} scenario={scenario} onClose={onClose} />
 }
 
-function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void }) {
-  const config = scenario.config as MapReduceConfig
+function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose(): void }) {
+  const { config } = scenario
   const [store] = useState(openJobDrafts)
   const drafts = useCodeDraft(store, jobDraftIdOf(config), draftOfConfig(config))
   const { draft, earlierDrafts, removal, storageWarning } = drafts
@@ -74,7 +69,7 @@ function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void 
     if (messages.length > 0) setError({ kind: 'general', messages })
   }
 
-  const applyDraft = (old: Scenario) =>
+  const applyDraft = (old: MapReduceScenario) =>
     applyDraftToScenario(draft, old, findExampleOfDraft(examples, draft)?.title ?? 'Your job')
   /** Calls `onSuccess` if the draft runs without an error. Otherwise, shows the error. */
   const ifDraftWorks = async (onSuccess: () => void) => {
@@ -100,13 +95,13 @@ function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void 
   useEffect(() => queueMicrotask(() => showErrorOfRun()), [])
   const run = () => {
     // With other input, the steps of the new run are unrelated to the current step.
-    drafts.finish(() => editScenario('functions', applyDraft, draft.files === undefined ? undefined : 0))
+    drafts.finish(() => editMapReduceScenario('functions', applyDraft, draft.files === undefined ? undefined : 0))
     onClose()
   }
   const download = () =>
     isEdited ? void ifDraftWorks(() => downloadHadoopBundle(applyDraft(scenario))) : downloadHadoopBundle(scenario)
   const restoreBuiltInJob = () => {
-    editScenarioConfig<MapReduceConfig>('functions', { job: 'wordcount' })
+    editMapReduceConfig('functions', { job: 'wordcount' })
     onClose()
   }
 

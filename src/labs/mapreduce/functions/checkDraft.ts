@@ -3,7 +3,6 @@ import { type Scenario, toScenarioDocument, withScenarioFiles } from '../../../e
 import { formatErrorSentences, type ValidationError } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { JOB_LIMITS } from '../../../protocols/mapreduce/jobSchema.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
 import { loadSandbox } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
@@ -13,6 +12,7 @@ import {
   tryJobs,
 } from '../../../protocols/mapreduce/user-functions/tryJobs.ts'
 import { precomputeUserFunctions } from '../../../store/user-code/precompute.ts'
+import type { MapReduceScenario } from '../typedRun.ts'
 import { EDITOR_FUNCTIONS } from './functionTemplates.ts'
 import type { JobEditorDraft } from './jobDraft.ts'
 
@@ -57,10 +57,10 @@ export async function checkDraft(
     const unchecked = createScenario()
     const checked = validateScenario(toScenarioDocument(unchecked), scenarioFormats)
     if (!checked.ok) return generalError(...checked.faults.map(formatValidationError))
-    const scenario = withScenarioFiles(checked.scenario, unchecked.files)
+    const scenario = withScenarioFiles(checked.scenario, unchecked.files) as MapReduceScenario
     await precomputeUserFunctions(scenario, controller)
     if (controller.signal.aborted) return undefined
-    const failure = tryJobs(scenario.config as MapReduceConfig, scenario.files)
+    const failure = tryJobs(scenario.config, scenario.files)
     return failure && describeTrialFailure(failure)
   } catch (thrown) {
     return generalError(thrownErrorMessage(thrown))

@@ -1,10 +1,10 @@
 import { strToU8, zipSync } from 'fflate'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/hadoop-export/bundle.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
+import type { MapReduceScenario } from '../typedRun.ts'
 
 /** Downloads a scenario's job and its input as one ZIP file. */
-export function downloadHadoopBundle(scenario: Scenario): void {
+export function downloadHadoopBundle(scenario: MapReduceScenario): void {
   const { texts, input } = createHadoopStreamingFiles(scenario)
   const files = {
     ...Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, strToU8(text)])),

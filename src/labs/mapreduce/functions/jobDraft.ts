@@ -1,5 +1,4 @@
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
@@ -8,6 +7,7 @@ import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts
 import type { InputFileDraft } from '../../../ui/code-editor/inputFileDrafts.ts'
 import type { EditCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { createScenarioFromInput } from '../textScenario.ts'
+import type { MapReduceScenario } from '../typedRun.ts'
 import { OPTIONAL_FUNCTIONS, wordCountFunctions } from './functionTemplates.ts'
 
 /** The contents of the job editor. They may be invalid. An omitted field keeps the value of the open scenario. */
@@ -41,8 +41,8 @@ export function draftOfConfig(config: Pick<MapReduceConfig, 'input' | 'job' | 'c
 }
 
 /** Returns the scenario's input as text files, or undefined if the input is a list of pairs. */
-export function inputFilesOfScenario(scenario: Scenario): InputFileDraft[] | undefined {
-  const config = scenario.config as MapReduceConfig
+export function inputFilesOfScenario(scenario: MapReduceScenario): InputFileDraft[] | undefined {
+  const { config } = scenario
   if (inputModeOfMapFunction(config) === 'pairs') return undefined
   return jobInputFiles(config, scenario.files).map(({ name, data }) => ({ name, text: decodeUtf8(data) }))
 }
@@ -73,8 +73,8 @@ function configOfDraft(draft: JobEditorDraft, old: MapReduceConfig): MapReduceCo
 }
 
 /** Returns the scenario that runs the draft. New input files make it a new scenario with the given title. */
-export function applyDraftToScenario(draft: JobEditorDraft, old: Scenario, title: string): Scenario {
-  const edited = { ...old, config: configOfDraft(draft, old.config as MapReduceConfig) }
+export function applyDraftToScenario(draft: JobEditorDraft, old: MapReduceScenario, title: string): MapReduceScenario {
+  const edited = { ...old, config: configOfDraft(draft, old.config) }
   const { files } = draft
   if (files === undefined || JSON.stringify(files) === JSON.stringify(inputFilesOfScenario(old))) return edited
   return {

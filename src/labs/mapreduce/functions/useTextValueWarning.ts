@@ -3,11 +3,11 @@ import { findTextValueDifference } from '../../../protocols/mapreduce/user-funct
 import { withParsedTextValues } from '../../../protocols/mapreduce/user-functions/textValues.ts'
 import { showInfoNotice, useNotices } from '../../../store/notices.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { useMapReduceScenario } from '../typedRun.ts'
 
 /** Warns while the open job's output depends on whether text values are converted, and offers the conversion. */
 export function useTextValueWarning(): void {
-  const scenario = useSession((session) => session.opened?.scenario)
+  const scenario = useMapReduceScenario()
   useEffect(() => {
     const difference = scenario?.lab === 'mapreduce' ? findTextValueDifference(scenario) : undefined
     if (difference === undefined) return

@@ -5,6 +5,7 @@ import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrin
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
@@ -32,7 +33,7 @@ const MAX_LABELED_MESSAGES = 10
  * node.
  */
 export function layOutJobMessages(
-  frame: Frame<unknown>,
+  frame: Frame<MapReduceState>,
   viewModel: JobViewModel,
   anchors: JobMessageEndpointPositions,
   followed?: FollowedWord,

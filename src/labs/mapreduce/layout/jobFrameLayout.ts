@@ -55,7 +55,7 @@ export interface JobFigureAtStep {
 
 /** Positions the nodes, boxes and messages of one step within the job's columns. */
 export function layOutJobFigureAtStep(
-  frame: Frame<unknown>,
+  frame: Frame<MapReduceState>,
   focus: DisplayedStepDetails,
   viewModel: JobViewModel,
   layout: JobLayout,
@@ -63,17 +63,16 @@ export function layOutJobFigureAtStep(
   combiner = false,
   followed?: FollowedWord,
 ): JobFigureAtStep {
-  const world = frame as Frame<MapReduceState>
   const services = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER].filter(
-    (address) => world.status(address) !== undefined,
+    (address) => frame.status(address) !== undefined,
   )
-  const chipPositions = layout.hasNodes ? layOutNodeChips(layout, services, listWorkerNames(world)) : []
+  const chipPositions = layout.hasNodes ? layOutNodeChips(layout, services, listWorkerNames(frame)) : []
   const inFocus = new Set(focus.nodes)
   const chips = chipPositions.map((place): MapReduceNodeChip => {
-    const state = world.state(place.address)
+    const state = frame.state(place.address)
     return {
       ...place,
-      status: world.status(place.address) === 'up' ? 'up' : 'down',
+      status: frame.status(place.address) === 'up' ? 'up' : 'down',
       slow: state?.role === 'worker' ? state.slow : 1,
       active: inFocus.has(place.address),
       selected: place.address === selected,

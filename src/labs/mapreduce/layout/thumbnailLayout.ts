@@ -1,5 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
@@ -23,7 +24,12 @@ const UNITS = 400
 const ROW_GAP = 0.2
 
 /** Positions a job's boxes in the thumbnail, which has no text. */
-export function layOutJobThumbnail(viewModel: JobViewModel, frame: Frame<unknown>, width: number, height: number) {
+export function layOutJobThumbnail(
+  viewModel: JobViewModel,
+  frame: Frame<MapReduceState>,
+  width: number,
+  height: number,
+) {
   const unit = width / UNITS
   const column = (name: keyof typeof COLUMNS, count: number): PixelRect[] => {
     const [x, wide] = COLUMNS[name]

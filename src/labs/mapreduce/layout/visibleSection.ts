@@ -1,6 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { JobColumnGroup } from './jobLayout.ts'
 
@@ -11,7 +12,7 @@ const MAX_LOOKBACK_STEPS = 500
  * Returns the group of columns that a narrow stage should show: the one in which the current event happens. Some
  * events, such as heartbeats, belong to no column. The latest earlier event that does belong to one is then used.
  */
-export function findColumnGroupOfCurrentEvent(frame: Frame<unknown>): JobColumnGroup {
+export function findColumnGroupOfCurrentEvent(frame: Frame<MapReduceState>): JobColumnGroup {
   for (let index = frame.cursor; index > 0 && index > frame.cursor - MAX_LOOKBACK_STEPS; index--) {
     const found = sectionOfStep(frame.recording.step(index) as Step<unknown>)
     if (found !== undefined) return found

@@ -44,10 +44,10 @@ export function inputOfDisplayedJob(world: World<MapReduceState>): readonly JobI
 }
 
 /** For each recording, the number of steps scanned so far and the steps in which the displayed job changes. */
-const jobChanges = new WeakMap<Recording<unknown>, { read: number; readonly steps: number[] }>()
+const jobChanges = new WeakMap<Recording<MapReduceState>, { read: number; readonly steps: number[] }>()
 
 /** Returns the last step that shows the same job as the step `cursor`. Without a chain, that is `length`. */
-export function lastStepOfDisplayedJob(recording: Recording<unknown>, length: number, cursor: number): number {
+export function lastStepOfDisplayedJob(recording: Recording<MapReduceState>, length: number, cursor: number): number {
   const scan = getOrCreate(jobChanges, recording, () => ({ read: 0, steps: [] }))
   for (; scan.read < length; scan.read++) {
     const { before, after, index } = recording.steps[scan.read] as Step<MapReduceState>

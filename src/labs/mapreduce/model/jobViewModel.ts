@@ -42,30 +42,29 @@ export interface JobViewModel {
  * @param detailed whether to include texts and pairs, or only the status of each task.
  */
 export function buildJobViewModel(
-  frame: Frame<unknown>,
+  frame: Frame<MapReduceState>,
   focus: DisplayedStepDetails,
   config: MapReduceConfig,
   detailed: boolean,
 ): JobViewModel {
-  const world = frame as World<MapReduceState>
-  const job = findJobOnMaster(world)
-  const client = findJobClient(world)
-  const shape = shapeOfDisplayedJob(world, config)
-  const splits = buildSplitViewModels(world, inputOfDisplayedJob(world), job, config, detailed)
+  const job = findJobOnMaster(frame)
+  const client = findJobClient(frame)
+  const shape = shapeOfDisplayedJob(frame, config)
+  const splits = buildSplitViewModels(frame, inputOfDisplayedJob(frame), job, config, detailed)
   const maps =
-    config.input === undefined ? [] : buildMapTaskViewModels(world, job, splits, detailed ? shape : undefined)
-  const { reducers } = countJobTasks(world, config)
-  const reduces = buildReduceTaskViewModels(world, job, maps, { ...shape, reducers }, focus, detailed)
+    config.input === undefined ? [] : buildMapTaskViewModels(frame, job, splits, detailed ? shape : undefined)
+  const { reducers } = countJobTasks(frame, config)
+  const reduces = buildReduceTaskViewModels(frame, job, maps, { ...shape, reducers }, focus, detailed)
   return {
     job,
-    chain: client?.chain === undefined ? [] : chainProgressOf(mapReduceClusterOf(world)),
+    chain: client?.chain === undefined ? [] : chainProgressOf(mapReduceClusterOf(frame)),
     shape,
     splits,
-    pipelines: job === null && client !== undefined ? findInputWritePipelines(world, client, splits, config) : [],
+    pipelines: job === null && client !== undefined ? findInputWritePipelines(frame, client, splits, config) : [],
     maps,
     reduces,
     outputs: buildOutputFileViewModels(
-      world,
+      frame,
       // In a job without reducers, each map task writes an output file.
       reduces.length > 0
         ? reduces.map(({ status }) => status === 'writing')

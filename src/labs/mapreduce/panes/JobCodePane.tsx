@@ -1,7 +1,7 @@
 import { usePlayer } from '../../../store/player/player.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
+import { useMapReduceRun } from '../typedRun.ts'
 
 /**
  * The pseudocode lines that call the combine and reduce functions. The step that runs one of them continues with the
@@ -14,7 +14,7 @@ const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.
  * combine or reduce highlights that line instead, because the headline is about it.
  */
 export function JobCodePane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useMapReduceRun()
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   const toneOf = useNodeChipStyle()
   if (opened === undefined) return null

@@ -1,7 +1,7 @@
 import { inapplicableOutputProperties } from '../../../protocols/mapreduce/recorded/recordedOutput.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
+import { useMapReduceScenario } from '../typedRun.ts'
 
 /** The invariants that concern only HDFS. */
 const HDFS_INVARIANTS = [
@@ -17,7 +17,7 @@ const APPEND_INVARIANTS = ['AppendedAtLeastOnce']
 /** Lists the invariants of a job. While a word is followed, only the invariants about counts are shown. */
 export function JobInvariants() {
   const following = useView((view) => view.followedWord !== undefined)
-  const config = useSession((session) => session.opened?.scenario.config)
+  const config = useMapReduceScenario()?.config
   const hidden = [...(following ? HDFS_INVARIANTS : APPEND_INVARIANTS), ...inapplicableOutputProperties(config ?? {})]
   return <InvariantsPane hidden={hidden} />
 }

@@ -1,10 +1,8 @@
 import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useView } from '../../../store/view.ts'
-import { type RunWithLabTypes, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
@@ -13,6 +11,8 @@ import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, type JobViewModel, listWorkerNames } from '../model/jobViewModel.ts'
 import { buildPhaseDetails } from '../model/phaseDetails.ts'
 import { describeMapReduceNode } from '../text/statusText.ts'
+import type { MapReduceRun } from '../typedRun.ts'
+import { useMapReduceRun } from '../typedRun.ts'
 import { ChainJobsTable } from './ChainJobsTable.tsx'
 import styles from './JobStatePane.module.css'
 import { ShuffleBytesChart } from './ShuffleBytesChart.tsx'
@@ -32,15 +32,16 @@ const MAX_DETAILED_TASKS = 20
  * section that fits the job's current phase.
  */
 export function JobStatePane() {
-  const opened = useTypedLabRun<MapReduceState, MapReduceConfig>()
+  const opened = useMapReduceRun()
   return opened && <Sections key={opened.scenario.title} opened={opened} />
 }
 
-function Sections({ opened }: { opened: RunWithLabTypes<MapReduceState, MapReduceConfig> }) {
+function Sections({ opened }: { opened: MapReduceRun }) {
   const selected = useView((view) => view.selected)
   const isFollowing = useView((view) => view.followedWord !== undefined)
   const [chosen, setChosen] = useState<Section>()
-  const { frame: world, config } = opened
+  const world = opened.frame
+  const { config } = opened.scenario
   const { details, suggested, chain } = useMemo(() => {
     const { maps, reducers } = countJobTasks(world, config)
     const viewModel = buildJobViewModel(

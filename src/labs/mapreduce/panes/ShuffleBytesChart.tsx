@@ -1,15 +1,12 @@
 import { use } from 'react'
-import type { World } from '../../../engine/kernel/world.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
-import { editScenarioConfig } from '../../../store/session/editConfig.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { findJobOnMaster, shapeOfDisplayedJob } from '../model/displayedJob.ts'
 import { compareShuffleSizes, type ShuffleDataSize, type ShuffleSizeComparison } from '../model/shuffleVolume.ts'
+import type { MapReduceRun } from '../typedRun.ts'
+import { editMapReduceConfig } from '../typedRun.ts'
 import { JobCountersPopup } from './JobCountersPopup.tsx'
 import styles from './ShuffleBytesChart.module.css'
 
@@ -17,9 +14,9 @@ import styles from './ShuffleBytesChart.module.css'
  * Compares the bytes that the shuffle sends with and without the combiner. It also has the button for Hadoop's
  * counters.
  */
-export function ShuffleBytesChart({ opened }: { opened: LoadedRun }) {
-  const world = opened.frame as World<MapReduceState>
-  const config = opened.scenario.config as MapReduceConfig
+export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
+  const world = opened.frame
+  const { config } = opened.scenario
   const job = findJobOnMaster(world)
   const { combiner, own } = shapeOfDisplayedJob(world, config)
   const bytes = compareShuffleSizes(world, job, combiner)
@@ -64,7 +61,7 @@ function CombinerSwitch({ on }: { on: boolean }) {
       role="switch"
       className={styles.switch}
       aria-checked={on}
-      onClick={() => editScenarioConfig<MapReduceConfig>('combiner', { combiner: !on })}
+      onClick={() => editMapReduceConfig('combiner', { combiner: !on })}
     >
       Combiner
       <svg width="36" height="22" viewBox="0 0 36 22" aria-hidden="true">

@@ -1,12 +1,9 @@
 import { useMemo } from 'react'
-import type { World } from '../../../engine/kernel/world.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useView } from '../../../store/view.ts'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { describeWorkerActivity, formatSecondsOneDecimal } from '../text/statusText.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../timeline/heartbeats.ts'
+import type { MapReduceRun } from '../typedRun.ts'
 import styles from './WorkerStatusTable.module.css'
 
 /** The number of heartbeats that fit on the line. */
@@ -14,9 +11,9 @@ const SHOWN_HEARTBEATS = 5
 const LINE_WIDTH = 84
 
 /** The task of each worker, and the heartbeats that the master has received from it. */
-export function WorkerStatusTable({ opened }: { opened: LoadedRun }) {
-  const world = opened.frame as World<MapReduceState>
-  const { heartbeat_s } = opened.scenario.config as MapReduceConfig
+export function WorkerStatusTable({ opened }: { opened: MapReduceRun }) {
+  const world = opened.frame
+  const { heartbeat_s } = opened.scenario.config
   const selected = useView((view) => view.selected)
   const select = useView((view) => view.select)
   const workers = useMemo(() => listWorkerNames(world), [world])

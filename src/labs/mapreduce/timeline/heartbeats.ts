@@ -3,6 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Microseconds } from '../../../engine/kernel/time.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 
@@ -17,7 +18,7 @@ interface ScanProgress {
   readonly heard: Map<Address, HeartbeatLog>
 }
 
-const scanCache = new WeakMap<Recording<unknown>, ScanProgress>()
+const scanCache = new WeakMap<Recording<MapReduceState>, ScanProgress>()
 
 /** The recent heartbeats that the master has received from one worker. */
 export interface RecentHeartbeats {
@@ -33,7 +34,7 @@ export interface RecentHeartbeats {
  * @param window_us how far back in time to include heartbeats.
  */
 export function findRecentHeartbeats(
-  recording: Recording<unknown>,
+  recording: Recording<MapReduceState>,
   cursor: number,
   worker: Address,
   now_us: Microseconds,
@@ -48,7 +49,7 @@ export function findRecentHeartbeats(
 }
 
 /** Continues the cached scan of the recording up to step `cursor`. */
-function scanUpTo(recording: Recording<unknown>, cursor: number): ReadonlyMap<Address, HeartbeatLog> {
+function scanUpTo(recording: Recording<MapReduceState>, cursor: number): ReadonlyMap<Address, HeartbeatLog> {
   const scan = getOrCreate(scanCache, recording, () => ({ read: 0, heard: new Map() }))
   for (; scan.read < cursor; scan.read++) {
     const { kind, node, from, input, time_us, index } = recording.steps[scan.read] ?? {}

@@ -25,14 +25,17 @@ interface ScanProgress {
   readonly open: Map<string, MutableTaskBar>
 }
 
-const scanCache = new WeakMap<Recording<unknown>, ScanProgress>()
+const scanCache = new WeakMap<Recording<MapReduceState>, ScanProgress>()
 
 /**
  * Returns one timeline bar per task attempt. A bar runs from the step in which the worker starts the attempt to the
  * step in which the attempt ends, is killed, or is lost in a crash. Returns undefined if there is no job, and the
  * timeline then shows messages.
  */
-export function mapReduceTaskBars(recording: Recording<unknown>, length: number): readonly GanttTaskBar[] | undefined {
+export function mapReduceTaskBars(
+  recording: Recording<MapReduceState>,
+  length: number,
+): readonly GanttTaskBar[] | undefined {
   if (!hasJob(recording)) return undefined
   const reading = getOrCreate(scanCache, recording, () => ({ read: 0, bars: [], open: new Map() }))
   for (; reading.read < length; reading.read++) {
@@ -41,7 +44,7 @@ export function mapReduceTaskBars(recording: Recording<unknown>, length: number)
   return reading.bars.filter(({ from }) => from <= length)
 }
 
-function scanStep(step: Step<MapReduceState>, recording: Recording<unknown>, reading: ScanProgress): void {
+function scanStep(step: Step<MapReduceState>, recording: Recording<MapReduceState>, reading: ScanProgress): void {
   const { node, before, after, index, statusAfter } = step
   if (node === null) return
   if (statusAfter === 'crashed') return failWorkerBars(node, index, reading)
@@ -62,7 +65,7 @@ function updateBars(
   node: Address,
   before: Readonly<Record<TaskAttemptId, Attempt>>,
   after: Readonly<Record<TaskAttemptId, Attempt>>,
-  at: { index: number; worker: MapReduceWorkerState; recording: Recording<unknown>; reading: ScanProgress },
+  at: { index: number; worker: MapReduceWorkerState; recording: Recording<MapReduceState>; reading: ScanProgress },
 ): void {
   const { index, reading } = at
   for (const id of Object.keys(before)) {
@@ -101,7 +104,11 @@ function startBar(
 }
 
 /** Whether the master started the attempt as a backup for a slow attempt. */
-function isBackup(recording: Recording<unknown>, step: number, { kind, task, attempt }: ParsedAttemptId): boolean {
+function isBackup(
+  recording: Recording<MapReduceState>,
+  step: number,
+  { kind, task, attempt }: ParsedAttemptId,
+): boolean {
   const master = recording.stateAt(MAPREDUCE_MASTER, step) as MapReduceState | undefined
   if (master?.role !== 'master' || master.job === null) return false
   const { attempts } = (kind === 'map' ? master.job.maps : master.job.reduces)[task] ?? { attempts: [] }
@@ -126,7 +133,7 @@ function failWorkerBars(node: Address, index: number, reading: ScanProgress): vo
   }
 }
 
-function hasJob(recording: Recording<unknown>): boolean {
+function hasJob(recording: Recording<MapReduceState>): boolean {
   const client = recording.stateAt(MAPREDUCE_CLIENT, 0) as MapReduceState | undefined
   return client?.role === 'client' && client.input.length > 0
 }
@@ -135,14 +142,14 @@ function hasJob(recording: Recording<unknown>): boolean {
  * Returns the timeline lanes: the workers in the order of the scenario. Without a job, the client and the namenode come
  * first.
  */
-export function nodesOnMapReduceTimeline(recording: Recording<unknown>): readonly Address[] {
+export function nodesOnMapReduceTimeline(recording: Recording<MapReduceState>): readonly Address[] {
   const workers = recording
     .addressesAt(0)
     .filter((address) => (recording.stateAt(address, 0) as MapReduceState | undefined)?.role === 'worker')
   return hasJob(recording) ? workers : [MAPREDUCE_CLIENT, NAMENODE, ...workers]
 }
 
-export function formatMapReduceTimelineRow(address: Address, recording: Recording<unknown>): string {
+export function formatMapReduceTimelineRow(address: Address, recording: Recording<MapReduceState>): string {
   if (address === MAPREDUCE_CLIENT || address === NAMENODE) return address
   return `${hasJob(recording) ? 'worker' : 'datanode'} ${address}`
 }

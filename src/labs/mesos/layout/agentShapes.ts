@@ -74,27 +74,26 @@ export interface AgentShape {
  * therefore still shows its tasks until the master detects the crash.
  */
 export function buildAgentShapes(
-  frame: Frame<unknown>,
+  frame: Frame<MesosNodeState>,
   focus: DisplayedStepDetails,
   layout: MesosStageLayout,
   identities: ReadonlyMap<string, FrameworkStyle>,
   selected: Address | undefined,
   withFiles: boolean,
 ): AgentShape[] {
-  const world = frame as World<MesosNodeState>
-  const master = leadingMasterState(world)
-  const change = findFieldChangeInDisplayedStep(focus, mesosLeaderOf(world), 'agents')
+  const master = leadingMasterState(frame)
+  const change = findFieldChangeInDisplayedStep(focus, mesosLeaderOf(frame), 'agents')
   const before = (change?.before ?? master.agents) as MesosMasterState['agents']
-  const files = withFiles ? getAgentInputFiles(world) : new Map<string, string>()
+  const files = withFiles ? getAgentInputFiles(frame) : new Map<string, string>()
   const inFocus = new Set(focus.nodes)
   return layout.agents.map((place) => {
     const { name } = place
-    const state = world.state(name) as AgentState
+    const state = frame.state(name) as AgentState
     const known = master.agents[name]
     const entry = known?.state === 'active' ? known : undefined
     const isFresh = (task: AllocatedTask) =>
       before[name]?.tasks.some((candidate) => isSameAttempt(candidate, task) && candidate.state === task.state) !== true
-    const isUp = world.status(name) === 'up'
+    const isUp = frame.status(name) === 'up'
     const earlierExecutors = findFieldChangeInDisplayedStep(focus, name, 'executors')?.before ?? state.executors
     const executors = isUp ? buildExecutorShapes(state, earlierExecutors as AgentState['executors'], identities) : []
     return {

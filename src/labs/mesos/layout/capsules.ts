@@ -49,12 +49,12 @@ const MAX_LABEL_LENGTH = { wide: 20, narrow: 14 } as const
 /** More arrows than these would hide the agents of a large cluster. */
 const MAX_AGENT_MESSAGES = 12
 
-function involvesAgent({ from, to }: MessageRecord, frame: Frame<unknown>): boolean {
+function involvesAgent({ from, to }: MessageRecord, frame: Frame<MesosNodeState>): boolean {
   return [from, to].some((address) => (frame.state(address) as MesosNodeState | undefined)?.role === 'agent')
 }
 
 /** The number of messages in flight to and from agents, if there are too many to draw; otherwise 0. */
-export function countHiddenAgentMessages(frame: Frame<unknown>, layout: MesosStageLayout): number {
+export function countHiddenAgentMessages(frame: Frame<MesosNodeState>, layout: MesosStageLayout): number {
   const count = layout.large ? 0 : frame.inFlight.filter((record) => involvesAgent(record, frame)).length
   return count > MAX_AGENT_MESSAGES ? count : 0
 }
@@ -66,7 +66,7 @@ export function countHiddenAgentMessages(frame: Frame<unknown>, layout: MesosSta
  * @param offerCards The messages to leave out, because they are drawn as offer cards.
  */
 export function layOutMesosMessages(
-  frame: Frame<unknown>,
+  frame: Frame<MesosNodeState>,
   layout: MesosStageLayout,
   offerCards: ReadonlySet<MessageId | undefined>,
 ): DrawnMessage[] {

@@ -1,5 +1,4 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { AgentResources } from '../../../protocols/mesos/resources.ts'
@@ -45,10 +44,9 @@ const isOffer = ({ record }: VisibleMessage) => (record.message as MesosMessage)
 const isManual = (state: MesosNodeState | undefined) => state?.role === 'framework' && state.policy === 'manual'
 
 /** Returns cards for the offers in flight, followed by the offers that are waiting for an answer. */
-export function buildOfferCardShapes(frame: Frame<unknown>, layout: MesosStageLayout): OfferCardShape[] {
+export function buildOfferCardShapes(frame: Frame<MesosNodeState>, layout: MesosStageLayout): OfferCardShape[] {
   // Each card starts with all of its rows. The rows that do not fit are removed below.
   const cards: Omit<OfferCardShape, 'box' | 'start' | 'end' | 'more'>[] = []
-  const world = frame as World<MesosNodeState>
   for (const { record, look } of visibleMessages(frame).filter(isOffer)) {
     cards.push({
       id: `message ${record.id}`,
@@ -56,11 +54,11 @@ export function buildOfferCardShapes(frame: Frame<unknown>, layout: MesosStageLa
       framework: String(record.to),
       rows: (record.message as Extract<MesosMessage, { kind: 'offer' }>).parts,
       ...look,
-      stays: isManual(world.state(record.to)),
+      stays: isManual(frame.state(record.to)),
     })
   }
   for (const framework of layout.frameworks.keys()) {
-    for (const offer of getUnansweredOffers(world, framework)) {
+    for (const offer of getUnansweredOffers(frame, framework)) {
       cards.push({
         id: `offer ${offer.id}`,
         message: undefined,
@@ -70,7 +68,7 @@ export function buildOfferCardShapes(frame: Frame<unknown>, layout: MesosStageLa
         arrives: false,
         sentNow: false,
         stays: true,
-        thinks: !isManual(world.state(framework)),
+        thinks: !isManual(frame.state(framework)),
       })
     }
   }

@@ -1,5 +1,4 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import { mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
@@ -43,16 +42,15 @@ export type MesosShapes = ReturnType<typeof buildMesosShapes>
 
 /** Returns everything that the stage draws for a frame. */
 export function buildMesosShapes(
-  frame: Frame<unknown>,
+  frame: Frame<MesosNodeState>,
   focus: DisplayedStepDetails,
   layout: MesosStageLayout,
   selected: Address | undefined,
   layers: { readonly files: boolean },
 ) {
-  const world = frame as World<MesosNodeState>
-  const leader = mesosLeaderOf(world)
-  const master = world.state(leader) as MesosMasterState
-  const identities = getActiveFrameworkStyles(world)
+  const leader = mesosLeaderOf(frame)
+  const master = frame.state(leader) as MesosMasterState
+  const identities = getActiveFrameworkStyles(frame)
   const inFocus = new Set<Address>(focus.nodes)
   const tickets = buildOfferCardShapes(frame, layout)
   const rows = buildShareRows(master, focus, identities)
@@ -62,17 +60,17 @@ export function buildMesosShapes(
       : SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence
   return {
     frameworks: [...layout.frameworks].map(([name, box]): FrameworkShape => {
-      const state = world.state(name) as FrameworkState
-      const isDown = world.status(name) !== 'up'
+      const state = frame.state(name) as FrameworkState
+      const isDown = frame.status(name) !== 'up'
       return {
         name,
         identity: identities.get(name) as FrameworkStyle,
         box,
         words: describeFrameworkStatus(
           state,
-          getUnansweredOffers(world, name),
+          getUnansweredOffers(frame, name),
           identities.get(name) as FrameworkStyle,
-          (agent) => world.status(agent) !== 'up',
+          (agent) => frame.status(agent) !== 'up',
         ),
         status: isDown ? 'down' : master.frameworks[name] === undefined ? 'joining' : 'member',
         active: inFocus.has(name),
@@ -95,7 +93,7 @@ export function buildMesosShapes(
       name: leader,
       active: inFocus.has(leader),
       selected: selected === leader,
-      down: world.status(leader) !== 'up',
+      down: frame.status(leader) !== 'up',
     },
     tickets,
     messages: layOutMesosMessages(frame, layout, new Set(tickets.map(({ message }) => message))),

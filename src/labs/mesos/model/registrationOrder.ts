@@ -1,8 +1,7 @@
 import { ScenarioRun } from '../../../engine/run/run.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
 import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
-import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
+import type { MesosScenario } from '../typedRun.ts'
 
 /** Enough for the first offers in the largest cluster. The limit keeps the page responsive. */
 const MAX_STEPS = 20_000
@@ -12,7 +11,7 @@ const STEPS_PER_CHECK = 200
  * Returns the frameworks that start a task before any task ends. Stops early once there are two such frameworks.
  * `firstOffered` is the framework that gets the first offer.
  */
-function findEarlyFrameworks(scenario: Scenario): { running: Set<string>; firstOffered: string | undefined } {
+function findEarlyFrameworks(scenario: MesosScenario): { running: Set<string>; firstOffered: string | undefined } {
   const run = new ScenarioRun(narratedMesosProtocol, scenario)
   for (;;) {
     const hasEnded = run.toEnd(run.kernel.steps + STEPS_PER_CHECK) || run.kernel.steps >= MAX_STEPS
@@ -33,8 +32,8 @@ function findEarlyFrameworks(scenario: Scenario): { running: Set<string>; firstO
  * Returns the framework that gets the whole cluster only because it registers first, if there is one. The scenario is
  * run with both kinds of registration, because a framework can also get everything for other reasons.
  */
-export function findFrameworkFavoredByRegistration(scenario: Scenario): string | undefined {
-  const config = scenario.config as MesosConfig
+export function findFrameworkFavoredByRegistration(scenario: MesosScenario): string | undefined {
+  const { config } = scenario
   if (config.registration === 'together' || config.scheduler !== 'mesos' || config.frameworks.length < 2)
     return undefined
   const { running, firstOffered } = findEarlyFrameworks(scenario)

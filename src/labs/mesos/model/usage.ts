@@ -15,10 +15,13 @@ interface UsageCache {
   points: readonly ClusterUsagePoint[]
 }
 
-const usageCaches = new WeakMap<Recording<unknown>, UsageCache>()
+const usageCaches = new WeakMap<Recording<MesosNodeState>, UsageCache>()
 
 /** Returns the frameworks' allocations after each step that changes them, up to step `length`. */
-export function getClusterUsageHistory(recording: Recording<unknown>, length: number): readonly ClusterUsagePoint[] {
+export function getClusterUsageHistory(
+  recording: Recording<MesosNodeState>,
+  length: number,
+): readonly ClusterUsagePoint[] {
   const cache = usageCaches.get(recording) ?? { scanned: 0, points: [{ step: 0, shares: sharesOf(undefined) }] }
   usageCaches.set(recording, cache)
   const found: ClusterUsagePoint[] = []

@@ -3,6 +3,7 @@ import { area, curveStepAfter, stack } from 'd3-shape'
 import { useId, useMemo } from 'react'
 import type { Recording } from '../../../engine/record/recording.ts'
 import { formatResourceShare, type ResourceKind } from '../../../protocols/mesos/resources.ts'
+import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, getFrameworkFill } from '../model/frameworkStyle.ts'
 import type { ClusterUsagePoint } from '../model/usage.ts'
@@ -15,7 +16,7 @@ const SIZE = { width: 184, height: 68, left: 40, right: 4, top: 6, bottom: 18 } 
  * Maps a step number to its position on the timeline. The position grows by 1 from one displayed step to the next.
  * Steps that playback skips take less space.
  */
-type StepPositions = Pick<Recording<unknown>, 'timelinePositionOf'>
+type StepPositions = Pick<Recording<MesosNodeState>, 'timelinePositionOf'>
 
 interface ClusterUsageChartProps {
   title: string

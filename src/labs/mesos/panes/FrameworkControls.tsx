@@ -1,7 +1,7 @@
-import { useSession } from '../../../store/session/session.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { editFrameworkSettings, findFrameworkSettings } from '../parameters/frameworkSettings.ts'
+import { useMesosScenario } from '../typedRun.ts'
 import styles from './FrameworkControls.module.css'
 
 /** The choices for how long declined resources are not offered again. The scenario's own value is added to them. */
@@ -9,7 +9,7 @@ const FILTER_TIMES_s = [0, 1, 5, 30, 60, 300]
 
 /** The controls for how a framework answers offers and for its weight. Each change runs the scenario again. */
 export function FrameworkControls({ name }: { name: string }) {
-  const scenario = useSession((session) => session.opened?.scenario)
+  const scenario = useMesosScenario()
   const settings = scenario && findFrameworkSettings(scenario, name)
   if (settings === undefined) return null
   const { tasksPerOffer, refuse_s, weight } = settings

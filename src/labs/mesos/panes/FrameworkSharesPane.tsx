@@ -15,7 +15,6 @@ import {
 } from '../../../protocols/mesos/resources.ts'
 import type { MesosMasterState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import {
@@ -26,12 +25,13 @@ import {
 } from '../model/frameworkStyle.ts'
 import { getPreviousFrameworkRanking } from '../model/previousRanking.ts'
 import { getClusterUsageHistory } from '../model/usage.ts'
+import { useMesosRun } from '../typedRun.ts'
 import { ClusterUsageChart } from './ClusterUsageChart.tsx'
 import styles from './FrameworkSharesPane.module.css'
 
 /** Shows a table of the frameworks' shares, and charts of the cluster's usage over the steps. */
 export function FrameworkSharesPane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useMesosRun()
   const [showsCharts, setShowsCharts] = useState(false)
   const recording = opened?.recording
   const length = opened?.length ?? 0
@@ -47,7 +47,7 @@ export function FrameworkSharesPane() {
   )
   if (opened === undefined || recording === undefined || identities === undefined) return null
   const { frame, cursor } = opened
-  const master = leadingMasterState(frame as World<MesosNodeState>)
+  const master = leadingMasterState(frame)
   const total = totalClusterResources(master)
   const chart = { points, places: recording, length, cursor, identities }
   return (
@@ -79,8 +79,16 @@ export function FrameworkSharesPane() {
   )
 }
 
-function Shares({ frame, master, total }: { frame: Frame<unknown>; master: MesosMasterState; total: Resources }) {
-  const identities = getActiveFrameworkStyles(frame as World<MesosNodeState>)
+function Shares({
+  frame,
+  master,
+  total,
+}: {
+  frame: Frame<MesosNodeState>
+  master: MesosMasterState
+  total: Resources
+}) {
+  const identities = getActiveFrameworkStyles(frame)
   const byName = (all: readonly FrameworkShare[]) => new Map(all.map((item) => [item.framework, item]))
   const now = byName(rankFrameworks(master))
   const before = byName(getPreviousFrameworkRanking(master, getDisplayedStepDetails(frame)))

@@ -1,10 +1,8 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
-import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
 import { findOfferAnsweredByDraft, useOfferAnswerDraft } from '../answer/draft.ts'
 import { getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
+import { useMesosRun } from '../typedRun.ts'
 import styles from './MesosCodePane.module.css'
 import { OfferRankingTable } from './OfferRankingTable.tsx'
 
@@ -13,18 +11,17 @@ import { OfferRankingTable } from './OfferRankingTable.tsx'
  * the offer instead.
  */
 export function MesosCodePane() {
-  const frame = useSession((session) => session.opened?.frame)
+  const frame = useMesosRun()?.frame
   const draft = useOfferAnswerDraft((answering) => answering.draft)
-  const world = frame as World<MesosNodeState> | undefined
-  const answer = world && findOfferAnsweredByDraft(draft, world)
-  if (world === undefined || answer === undefined) return <CodePane />
-  const { ledger, allocator } = leadingMasterState(world)
+  const answer = frame && findOfferAnsweredByDraft(draft, frame)
+  if (frame === undefined || answer === undefined) return <CodePane />
+  const { ledger, allocator } = leadingMasterState(frame)
   const decision = ledger.findLast(({ picked }) => picked === answer.framework)
   if (decision === undefined) return <CodePane />
   return (
     <section className={styles.pane} aria-label="Why you received this offer">
       <h2>Why you received this offer</h2>
-      <OfferRankingTable decision={decision} allocator={allocator} identities={getActiveFrameworkStyles(world)} />
+      <OfferRankingTable decision={decision} allocator={allocator} identities={getActiveFrameworkStyles(frame)} />
     </section>
   )
 }

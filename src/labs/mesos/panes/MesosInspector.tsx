@@ -1,16 +1,15 @@
-import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { EmptyInspector, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { MesosActionBar } from '../MesosActionBar.tsx'
 import { getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getMesosNodeButtons } from '../nodeActions.ts'
+import { useMesosRun } from '../typedRun.ts'
 import { MesosAgentFields, MesosFrameworkFields, MesosMasterFields } from './nodeFields.tsx'
 
 /** Shows the state and the actions of the selected node. */
 export function MesosInspector() {
-  const world = useTypedLabRun<MesosNodeState>()?.frame
+  const world = useMesosRun()?.frame
   const name = useSelectedNode()
   if (world === undefined) return null
   const state = name === undefined ? undefined : world.state(name)

@@ -2,8 +2,6 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { kindOfHandlerInput } from '../../../engine/run/eventNames.ts'
 import type { FrameworkState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { usePlayer } from '../../../store/player/player.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import { findOfferAnsweredByDraft, useOfferAnswerDraft } from '../answer/draft.ts'
@@ -11,6 +9,8 @@ import { checkPlacementConditions, isPlacementGoalMet } from '../answer/goal.ts'
 import { findOffersAwaitingUser } from '../model/openOffers.ts'
 import { getMesosParticipants } from '../model/participants.ts'
 import { startAnsweringFirstOffer } from '../suggestions.ts'
+import type { MesosRun } from '../typedRun.ts'
+import { useMesosRun } from '../typedRun.ts'
 import styles from './PlacementGoalPane.module.css'
 
 const STATUS_LABELS = { holds: 'Met', violated: 'Missed', pending: 'Open' } as const
@@ -20,10 +20,10 @@ const STATUS_LABELS = { holds: 'Met', violated: 'Missed', pending: 'Open' } as c
  * the answer.
  */
 export function PlacementGoalPane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useMesosRun()
   const draft = useOfferAnswerDraft((answering) => answering.draft)
   if (opened === undefined) return null
-  const world = opened.frame as World<MesosNodeState>
+  const world = opened.frame
   const answer = findOfferAnsweredByDraft(draft, world)
   const framework =
     answer?.framework ??
@@ -68,7 +68,7 @@ export function PlacementGoalPane() {
   )
 }
 
-function lastAnswerStep({ recording, cursor }: LoadedRun, framework: string): number | undefined {
+function lastAnswerStep({ recording, cursor }: MesosRun, framework: string): number | undefined {
   return recording.steps.findLast(
     ({ index, kind, node, input }) =>
       index <= cursor &&

@@ -5,8 +5,8 @@ import { type ResourceKind, resourceAmount, resourceKindsOf, sumResources } from
 import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../store/notices.ts'
-import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
+import { editMesosConfig } from '../typedRun.ts'
 import styles from './AgentResourceParameters.module.css'
 import { withAgentResource } from './resizeCluster.ts'
 
@@ -45,9 +45,7 @@ export function AgentResourceParameters({ config }: { config: MesosConfig }) {
             kind={kind}
             amount={amounts.size === 1 ? [...amounts][0] : undefined}
             onChange={(amount) =>
-              editScenarioConfig<MesosConfig>('the agents’ resources', (old) =>
-                withAgentResource(old, agent?.name, kind, amount),
-              )
+              editMesosConfig('the agents’ resources', (old) => withAgentResource(old, agent?.name, kind, amount))
             }
           />
         )

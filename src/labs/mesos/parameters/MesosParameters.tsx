@@ -10,10 +10,10 @@ import {
 } from '../../../protocols/mesos/resources.ts'
 import { type AllocatorName, MESOS_LIMITS, type MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
-import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { editMesosConfig, useMesosScenario } from '../typedRun.ts'
 import { AgentResourceParameters } from './AgentResourceParameters.tsx'
 import { editRoleQuota, listRoleQuotas } from './frameworkSettings.ts'
 import { withAgentCount, withFrameworkCount } from './resizeCluster.ts'
@@ -25,12 +25,12 @@ const optionValue = (kept: Resources | undefined): string =>
 
 /** Sets a role’s guaranteed resources, in eighths of the cluster. A change runs the scenario again. */
 function QuotaParameters() {
-  const scenario = useSession((session) => session.opened?.scenario)
+  const scenario = useMesosScenario()
   const [chosen, choose] = useState<string>()
   const quotas = scenario === undefined ? [] : listRoleQuotas(scenario)
   const quota = quotas.find(({ role }) => role === chosen) ?? quotas.find(({ kept }) => kept !== undefined) ?? quotas[0]
   if (scenario === undefined || quota === undefined) return null
-  const total = sumResources(toAgentSpecs((scenario.config as MesosConfig).agents))
+  const total = sumResources(toAgentSpecs(scenario.config.agents))
   const eighths = EIGHTHS.map((count) => scaleResources(total, count / 8))
   const choices = new Map([undefined, quota.kept, ...eighths].map((kept) => [optionValue(kept), kept]))
   return (
@@ -66,9 +66,9 @@ const REGISTRATION_TITLES = { inOrder: 'in order', together: 'together' } as con
 
 /** The controls for the cluster's parameters. Each change runs the scenario again immediately. */
 export function MesosParameters() {
-  const scenario = useSession((session) => session.opened?.scenario)
+  const scenario = useMesosScenario()
   if (scenario === undefined) return null
-  const config = scenario.config as MesosConfig
+  const { config } = scenario
   return (
     <>
       <NumberStepper
@@ -77,7 +77,7 @@ export function MesosParameters() {
         value={toAgentSpecs(config.agents).length}
         min={1}
         max={MESOS_LIMITS.agents}
-        onChange={(count) => editScenarioConfig<MesosConfig>('agents', (old) => withAgentCount(old, count))}
+        onChange={(count) => editMesosConfig('agents', (old) => withAgentCount(old, count))}
       />
       <AgentResourceParameters config={config} />
       <NumberStepper
@@ -86,7 +86,7 @@ export function MesosParameters() {
         value={config.frameworks.length}
         min={1}
         max={MESOS_LIMITS.frameworks}
-        onChange={(count) => editScenarioConfig<MesosConfig>('frameworks', (old) => withFrameworkCount(old, count))}
+        onChange={(count) => editMesosConfig('frameworks', (old) => withFrameworkCount(old, count))}
       />
       {config.scheduler === 'mesos' && <MasterParameters config={config} />}
     </>

@@ -1,7 +1,7 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
+import type { MesosScenario } from '../typedRun.ts'
+import { editMesosScenario } from '../typedRun.ts'
 
 /** A framework's configuration in a scenario. */
 export type FrameworkSettings = MesosConfig['frameworks'][number]
@@ -9,28 +9,28 @@ export type FrameworkSettings = MesosConfig['frameworks'][number]
 /**
  * Returns a framework's settings from the scenario's configuration, or from the action that adds the framework later.
  */
-export function findFrameworkSettings(scenario: Scenario, name: string): FrameworkSettings | undefined {
+export function findFrameworkSettings(scenario: MesosScenario, name: string): FrameworkSettings | undefined {
   return allSettings(scenario).find((item) => item.name === name)
 }
 
 /** Whether the user answers the offers of at least one framework. */
-export const hasUserControlledFramework = (scenario: Scenario): boolean =>
+export const hasUserControlledFramework = (scenario: MesosScenario): boolean =>
   allSettings(scenario).some(({ policy }) => policy === 'manual')
 
-function allSettings({ config, actions }: Scenario): FrameworkSettings[] {
+function allSettings({ config, actions }: MesosScenario): FrameworkSettings[] {
   const added = actions.flatMap((action) =>
     action.do === 'addFramework' ? [action.framework as FrameworkSettings] : [],
   )
-  return [...(config as MesosConfig).frameworks, ...added]
+  return [...config.frameworks, ...added]
 }
 
 /** Changes a framework's settings and runs the scenario again. */
 export function editFrameworkSettings(name: string, description: string, settings: Partial<FrameworkSettings>): void {
-  editScenario(description, (old) => withFramework(old, name, settings))
+  editMesosScenario(description, (old) => withFramework(old, name, settings))
 }
 
-function withFramework(old: Scenario, name: string, settings: Partial<FrameworkSettings>): Scenario {
-  const config = old.config as MesosConfig
+function withFramework(old: MesosScenario, name: string, settings: Partial<FrameworkSettings>): MesosScenario {
+  const { config } = old
   const frameworks = config.frameworks.map((framework) =>
     framework.name === name ? { ...framework, ...settings } : framework,
   )
@@ -50,8 +50,8 @@ const DEFAULT_ROLE = '*'
  * Returns the roles that can have a quota, each with its guaranteed resources (`kept`). A role is a group of
  * frameworks. A framework that has no role is listed under its own name.
  */
-export function listRoleQuotas(scenario: Scenario): { role: string; kept: Resources | undefined }[] {
-  const { quota = [] } = scenario.config as MesosConfig
+export function listRoleQuotas(scenario: MesosScenario): { role: string; kept: Resources | undefined }[] {
+  const { quota = [] } = scenario.config
   const roles = allSettings(scenario).map(({ name, role }) =>
     role === DEFAULT_ROLE ? name : (role.split('/')[0] as string),
   )
@@ -66,10 +66,10 @@ export function listRoleQuotas(scenario: Scenario): { role: string; kept: Resour
  * the framework first gets a role with that name.
  */
 export function editRoleQuota(role: string, kept: Resources | undefined): void {
-  editScenario('the quota', (old) => {
+  editMesosScenario('the quota', (old) => {
     const hasDefaultRole = findFrameworkSettings(old, role)?.role === DEFAULT_ROLE
     const scenario = hasDefaultRole ? withFramework(old, role, { role }) : old
-    const { quota = [], ...config } = scenario.config as MesosConfig
+    const { quota = [], ...config } = scenario.config
     const { cpus: _cpus, mem_gb: _mem_gb, ...others } = quota.find((item) => item.role === role) ?? { role }
     const own = { ...others, ...kept }
     const all = [...quota.filter((item) => item.role !== role), ...(Object.keys(own).length > 1 ? [own] : [])]

@@ -2,8 +2,6 @@ import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/con
 import { OVERLAY_NAMES } from '../../../protocols/overlays/config.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
 import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
@@ -14,6 +12,7 @@ import {
   withOverlayConfig,
   withOverlayNodeCount,
 } from '../model/scenarioEdits.ts'
+import { editOverlayScenario, useOverlayScenario } from '../typedRun.ts'
 
 const NUMERIC_PARAMETERS = {
   dimensions: { label: 'd', title: 'Number of dimensions of the coordinate space', min: 1, max: 4 },
@@ -39,13 +38,13 @@ const TITLES = Object.fromEntries(OVERLAY_NAMES.map((name) => [name, OVERLAYS_BY
 const NODE_COUNTS = [4, 8, 16, 32, 64, 256, 1024]
 
 const editConfig = (description: string, values: Partial<OverlayConfig>) =>
-  editScenario(description, (old) => withOverlayConfig(old, values))
+  editOverlayScenario(description, (old) => withOverlayConfig(old, values))
 
 /** The controls for the overlay's parameters. Each change reruns the scenario immediately. */
 export function OverlayParameters() {
-  const scenario = useSession((session) => session.opened?.scenario)
-  if (scenario?.lab !== 'overlays') return null
-  const config = scenario.config as OverlayConfig
+  const scenario = useOverlayScenario()
+  if (scenario === undefined) return null
+  const { config } = scenario
   const count = countOverlayNodes(config)
   const bind = createConfigFieldBinder(config, editConfig)
   const [first, ...others] = PARAMETERS_BY_OVERLAY[config.overlay].map((name) => (
@@ -59,7 +58,7 @@ export function OverlayParameters() {
         label="Nodes"
         options={Object.fromEntries([...NODE_COUNTS, count].map((item) => [item, item.toLocaleString('en')]))}
         value={String(count)}
-        onChange={(chosen) => editScenario('nodes', (old) => withOverlayNodeCount(old, Number(chosen)))}
+        onChange={(chosen) => editOverlayScenario('nodes', (old) => withOverlayNodeCount(old, Number(chosen)))}
       />
       {others}
       <NumberStepper

@@ -8,6 +8,7 @@ import {
 import { generateHashedMachineIds } from '../../../protocols/dht/nameHashing.ts'
 import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/config.ts'
 import { getOverlayJoinOrder } from '../../../protocols/overlays/population.ts'
+import type { OverlayScenario } from '../typedRun.ts'
 
 export const usesPrefixRouting = (overlay: OverlayName): boolean => overlay === 'pastry' || overlay === 'tapestry'
 
@@ -18,11 +19,11 @@ export const countOverlayNodes = ({ nodes }: OverlayConfig): number =>
  * Returns the scenario with the given config values. An ID must consist of whole digits, so `bits` is rounded up to a
  * multiple of the digit size (or down, to stay within 32 bits).
  */
-export function withOverlayConfig(scenario: Scenario, values: Partial<OverlayConfig>): Scenario {
-  const config = { ...(scenario.config as OverlayConfig), ...values }
+export function withOverlayConfig(scenario: OverlayScenario, values: Partial<OverlayConfig>): OverlayScenario {
+  const config = { ...scenario.config, ...values }
   const unit = usesPrefixRouting(config.overlay) ? config.digitBits : 1
   const bits = unit * Math.min(Math.ceil(config.bits / unit), Math.floor(32 / unit))
-  return withIdentifierBits({ ...scenario, config: { ...config, bits: (scenario.config as OverlayConfig).bits } }, bits)
+  return withIdentifierBits({ ...scenario, config: { ...config, bits: scenario.config.bits } }, bits) as OverlayScenario
 }
 
 /**
@@ -32,14 +33,14 @@ export function withOverlayConfig(scenario: Scenario, values: Partial<OverlayCon
  * If the nodes would fill more than half of the ID space, all IDs get more bits at the end. This keeps their relative
  * positions.
  */
-export function withOverlayNodeCount(scenario: Scenario, count: number): Scenario {
-  const old = scenario.config as OverlayConfig
+export function withOverlayNodeCount(scenario: OverlayScenario, count: number): Scenario {
+  const old = scenario.config
   const { bits } = withOverlayConfig(scenario, {
     bits: 2 * count > 2 ** old.bits ? Math.ceil(Math.log2(count)) + 3 : old.bits,
-  }).config as OverlayConfig
+  }).config
   const listed = { ...old, nodes: getOverlayJoinOrder(old, new RandomStream(scenario.seed, 'workload')) }
-  const wide = appendBitsToIdentifiers({ ...scenario, config: listed }, bits)
-  const { tables: _tables, nodes: first, ...config } = wide.config as typeof listed
+  const wide = appendBitsToIdentifiers({ ...scenario, config: listed }, bits) as Scenario<typeof listed>
+  const { tables: _tables, nodes: first, ...config } = wide.config
   const named = new Set(wide.actions.flatMap(({ node, via, from, groups }) => [node, via, from, groups].flat(2)))
   const nodes = new Set(first)
   for (const id of first.toReversed()) if (nodes.size > count && !named.has(id)) nodes.delete(id)

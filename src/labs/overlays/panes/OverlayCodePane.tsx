@@ -1,9 +1,8 @@
-import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
+import { useOverlayScenario } from '../typedRun.ts'
 
 /** The pseudocode. A step that runs no code shows the routing procedure of the DHT. */
 export function OverlayCodePane() {
-  const config = useSession(({ opened }) => opened?.scenario.config) as OverlayConfig | undefined
+  const config = useOverlayScenario()?.config
   return <CodePane idleProcedure={config?.overlay === 'kademlia' ? 'lookup' : 'route'} />
 }

@@ -7,7 +7,6 @@ import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { validateQuorumRequest } from '../../../protocols/quorum/validation/validateRequest.ts'
 import { useNotices } from '../../../store/notices.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { type ActionFormField, checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
 import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
@@ -16,6 +15,7 @@ import { QUORUM_LAYERS } from '../layers.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriterClients, initialDisplayedKey } from '../model/participants.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
+import { useQuorumRun } from '../typedRun.ts'
 import { parseQuorumLevelField, quorumLevelFields } from './levelField.ts'
 import styles from './QuorumActionBar.module.css'
 import { usePartitionDrawingMode } from './usePartitionDrawingMode.ts'
@@ -46,10 +46,10 @@ function partitionSideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): Ac
 
 /** The actions that the user can perform at any step: write, read and partition. */
 export function QuorumActionBar() {
-  const opened = useSession((session) => session.opened)
+  const opened = useQuorumRun()
   if (opened === undefined) return null
   const { frame, scenario } = opened
-  const config = scenario.config as QuorumConfig
+  const { config } = scenario
   const shown = displayedOperationsAt(frame)
   const key = shown.key ?? initialDisplayedKey(config, scenario.actions) ?? 'K14'
   const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))

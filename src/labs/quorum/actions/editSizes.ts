@@ -1,8 +1,10 @@
-import { editScenario, getRunBeingEdited } from '../../../store/session/editScenario.ts'
+import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { LAST_STEP } from '../../showOutcome.ts'
 import { isWorstCaseQuorumRun, setQuorumSizesFromSliders } from '../sliders/sliderRun.ts'
 import type { QuorumSizes } from '../sliders/worstCase.ts'
+import type { QuorumRun } from '../typedRun.ts'
+import { editQuorumScenario } from '../typedRun.ts'
 import { createReplicaCountEditor } from './replicaCountEditor.ts'
 import { formatChangedQuorumParameters, withQuorumConfig } from './scenarioEdits.ts'
 
@@ -17,9 +19,9 @@ const withN = createReplicaCountEditor()
  * rebuilt, so that it shows the worst case for the new sizes.
  */
 export function editQuorumSizes(change: Pick<QuorumSizes, 'n'> | Partial<Omit<QuorumSizes, 'n'>>): void {
-  const run = getRunBeingEdited()
+  const run = getRunBeingEdited() as QuorumRun | undefined
   if (run !== undefined && isWorstCaseQuorumRun(run))
     setQuorumSizesFromSliders(change, isAtEndOfRun(run) ? LAST_STEP : undefined)
-  else if ('n' in change) editScenario('N', (old) => withN(old, change.n))
-  else editScenario(formatChangedQuorumParameters(change), (old) => withQuorumConfig(old, change))
+  else if ('n' in change) editQuorumScenario('N', (old) => withN(old, change.n))
+  else editQuorumScenario(formatChangedQuorumParameters(change), (old) => withQuorumConfig(old, change))
 }

@@ -1,5 +1,6 @@
-import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumScenario } from '../typedRun.ts'
 import { withQuorumConfig, withReplicaCount } from './scenarioEdits.ts'
 
 /**
@@ -9,8 +10,8 @@ import { withQuorumConfig, withReplicaCount } from './scenarioEdits.ts'
  * Lowering N removes replicas from the scenario's reads, so the function applies every change to the original scenario.
  * If the user edits the nodes, the placement or the actions, the edited scenario becomes the new original.
  */
-export function createReplicaCountEditor(): (scenario: Scenario, n: number) => Scenario {
-  let base: Scenario | undefined
+export function createReplicaCountEditor(): (scenario: QuorumScenario, n: number) => QuorumScenario {
+  let base: QuorumScenario | undefined
   return (scenario, n) => {
     base = (base && updateBase(base, scenario)) ?? scenario
     return withReplicaCount(base, n)
@@ -18,11 +19,11 @@ export function createReplicaCountEditor(): (scenario: Scenario, n: number) => S
 }
 
 /** Returns `base` with the user's later edits applied, or undefined if `scenario` was not derived from `base`. */
-function updateBase(base: Scenario, scenario: Scenario): Scenario | undefined {
-  const baseConfig = base.config as QuorumConfig
-  const currentConfig = scenario.config as QuorumConfig
+function updateBase(base: QuorumScenario, scenario: QuorumScenario): QuorumScenario | undefined {
+  const baseConfig = base.config
+  const currentConfig = scenario.config
   const moved = withReplicaCount(base, currentConfig.n)
-  const expectedConfig = moved.config as QuorumConfig
+  const expectedConfig = moved.config
   const isDerivedFromBase =
     sameData(currentConfig.nodes, expectedConfig.nodes) &&
     sameData(currentConfig.placement, expectedConfig.placement) &&

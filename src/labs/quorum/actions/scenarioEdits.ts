@@ -1,7 +1,8 @@
-import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
+import type { QuorumScenario } from '../typedRun.ts'
 
 /**
  * The largest N that a slider offers, unless the scenario has more nodes. Up to this N, the table of stale reads shows
@@ -26,8 +27,8 @@ export const formatChangedQuorumParameters = (change: object): string =>
  * Returns the scenario with a changed configuration. An action may have a label for the timeline (`mark`). Labels that
  * may no longer be true are removed.
  */
-export function withQuorumConfig(scenario: Scenario, change: Partial<QuorumConfig>): Scenario {
-  const old = scenario.config as QuorumConfig
+export function withQuorumConfig(scenario: QuorumScenario, change: Partial<QuorumConfig>): QuorumScenario {
+  const old = scenario.config
   const config: QuorumConfig = { ...old, ...change }
   const isMarkValid = (action: ScenarioAction) => isMarkStillValid(action, config, config.scheme !== old.scheme)
   return {
@@ -68,8 +69,8 @@ function withoutMark(marked: ScenarioAction): ScenarioAction {
  * Returns the scenario with a different N. W and R are limited to N, and nodes are added if there are too few. If the
  * scenario lists the replicas of a key, that list is shortened or extended to N nodes.
  */
-export function withReplicaCount(scenario: Scenario, n: number): Scenario {
-  const old = scenario.config as QuorumConfig
+export function withReplicaCount(scenario: QuorumScenario, n: number): QuorumScenario {
+  const old = scenario.config
   const clients = new Set(scenario.actions.flatMap(({ client }) => (typeof client === 'string' ? [client] : [])))
   const nodes = withMinimumNodeCount(old.nodes, n, clients)
   const placement = Object.fromEntries(

@@ -1,6 +1,5 @@
 import { use, useMemo } from 'react'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
@@ -9,8 +8,6 @@ import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
@@ -30,6 +27,8 @@ import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { initialDisplayedKey, quorumParticipantsOf } from '../model/participants.ts'
 import { QuorumCodePane } from '../panes/QuorumCodePane.tsx'
+import type { QuorumRun } from '../typedRun.ts'
+import { useQuorumRun } from '../typedRun.ts'
 import { PartitionDrawingOverlay } from './PartitionGesture.tsx'
 import { QuorumFigure } from './QuorumFigure.tsx'
 import styles from './QuorumStage.module.css'
@@ -39,13 +38,13 @@ import { createReadQuorumDragBehavior, MOVE_READ_QUORUM_MENU_ITEM } from './read
 
 /** Shows the replicas of a key with the clients above and below them, and the code and replies at the bottom. */
 export function QuorumStage() {
-  const opened = useSession((session) => session.opened)
+  const opened = useQuorumRun()
   return opened && <Stage opened={opened} />
 }
 
-function Stage({ opened }: { opened: LoadedRun }) {
+function Stage({ opened }: { opened: QuorumRun }) {
   const { frame, scenario, recording, length, protocol } = opened
-  const config = scenario.config as QuorumConfig
+  const { config } = scenario
   const stage = useStage(QUORUM_LAYERS)
   // `chosen` is the node that the user has clicked, and only this node gets a double ring. If the user has clicked
   // none, `selected` is the node of the current event.

@@ -1,14 +1,13 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
+import type { QuorumRun, QuorumScenario } from '../typedRun.ts'
+import { useQuorumRun } from '../typedRun.ts'
 import { OperationHistoryFigure, useHistoryFigureWidths } from './HistoryFigure.tsx'
 import {
   historyOperationsOfKey,
@@ -25,12 +24,12 @@ import styles from './QuorumHistoryPane.module.css'
 
 /** Shows the run's operations for each key, and whether they are linearizable. */
 export function QuorumHistoryPane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useQuorumRun()
   if (opened === undefined) return null
   return <Histories opened={opened} />
 }
 
-function Histories({ opened }: { opened: LoadedRun }) {
+function Histories({ opened }: { opened: QuorumRun }) {
   const { recording, length, frame, cursor } = opened
   const [chosen, setChosen] = useState<string>()
   // Recomputed when the recording grows, not at every step.
@@ -73,9 +72,9 @@ function listedKeys(keys: readonly string[], shown: string, isViolated: (key: st
   return keys.filter((one, i) => i < MAX_LISTED_KEYS || one === shown || isViolated(one))
 }
 
-function KeyHistoryView({ opened, historyKey: key }: { opened: LoadedRun; historyKey: string }) {
+function KeyHistoryView({ opened, historyKey: key }: { opened: QuorumRun; historyKey: string }) {
   const { recording, length, cursor, scenario } = opened
-  const [selection, select] = useState<{ of: Scenario; id: OperationId }>()
+  const [selection, select] = useState<{ of: QuorumScenario; id: OperationId }>()
   // An operation id stays valid across branches, but not across scenarios.
   const selected = selection?.of === scenario ? selection.id : undefined
   const point = useMessageHighlight(opened)
@@ -119,7 +118,7 @@ function KeyHistoryView({ opened, historyKey: key }: { opened: LoadedRun; histor
 }
 
 /** Highlights the messages of the hovered operation on the stage and the timeline. */
-function useMessageHighlight({ recording }: LoadedRun): (id: OperationId | undefined) => void {
+function useMessageHighlight({ recording }: QuorumRun): (id: OperationId | undefined) => void {
   const mark = useView((view) => view.markMessages)
   // Clear the highlight when the operations are no longer shown.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new recording has different operations

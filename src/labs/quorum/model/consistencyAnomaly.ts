@@ -1,12 +1,12 @@
-import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { historyOperationsOfKey } from '../history/historyOperations.ts'
 import { explainHistoryViolation } from '../history/historyText.ts'
 import { linearizabilityVerdictAt } from '../history/keyVerdict.ts'
+import type { QuorumRun } from '../typedRun.ts'
 import type { DisplayedOperations } from './displayedOperations.ts'
 import { explainStaleRead, findWriteMissedByRead } from './missedPut.ts'
 
 /** Reports that the displayed get is stale, or else that the history of its key is not linearizable. */
-export function consistencyAnomalyAt({ frame, recording, cursor }: LoadedRun, { key, get }: DisplayedOperations) {
+export function consistencyAnomalyAt({ frame, recording, cursor }: QuorumRun, { key, get }: DisplayedOperations) {
   const missed = findWriteMissedByRead(frame, get)
   if (missed !== undefined && get !== undefined)
     return { kind: 'stale', label: 'Stale read', why: explainStaleRead(get, missed, recording) }

@@ -1,7 +1,6 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { countQuorumPairs, quorumMissProbability } from '../../../protocols/quorum/combinatorics.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumScenario } from '../typedRun.ts'
 
 /** Up to this N, all quorum pairs are enumerated. For larger N, the formula gives the same result. */
 const MAX_ENUMERATED_N = 7
@@ -9,8 +8,8 @@ const MAX_ENUMERATED_N = 7
 const LIST = new Intl.ListFormat('en-GB')
 
 /** Returns the additional conditions that the W + R > N guarantee needs in this scenario. */
-export function overlapGuaranteeConditions({ config, actions }: Pick<Scenario, 'config' | 'actions'>): string[] {
-  const { sloppy, unreachable } = config as QuorumConfig
+export function overlapGuaranteeConditions({ config, actions }: Pick<QuorumScenario, 'config' | 'actions'>): string[] {
+  const { sloppy, unreachable } = config
   return [
     ...(sloppy ? ['no fallback node is used'] : []),
     ...(unreachable === 'answerLocal' ? ['every operation reaches its quorum'] : []),

@@ -1,8 +1,8 @@
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { withQuorumConfig } from '../actions/scenarioEdits.ts'
+import { editQuorumScenario } from '../typedRun.ts'
 
 const READS = {
   none: 'Off',
@@ -25,7 +25,7 @@ const SCHEMES_WITH_VOTES = { quorum: SCHEMES.quorum } as typeof SCHEMES
 const QUORUMS_WITH_VOTES = { strict: QUORUMS.strict, hints: QUORUMS.hints } as typeof QUORUMS
 
 const edit = (description: string, change: Partial<QuorumConfig>) =>
-  editScenario(description, (old) => withQuorumConfig(old, change))
+  editQuorumScenario(description, (old) => withQuorumConfig(old, change))
 
 /** Only the quorum scheme supports these policies. The other schemes require the values given here. */
 const NON_QUORUM_POLICIES = {

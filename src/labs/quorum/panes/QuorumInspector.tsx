@@ -7,7 +7,6 @@ import {
   type QuorumClientState,
   type QuorumGetState,
   type QuorumNodeName,
-  type QuorumNodeState,
   type QuorumPutState,
   type QuorumReplicaState,
 } from '../../../protocols/quorum/messages.ts'
@@ -22,7 +21,6 @@ import {
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
@@ -34,16 +32,18 @@ import { createStoredByBothPredicate, merkleComparisonAt } from '../merkle/merkl
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
 import { formatGetResult, formatPutStatus, formatVersion } from '../text.ts'
+import { useQuorumRun } from '../typedRun.ts'
 
 /** Shows the state of one replica or client before and after the current event. */
 export function QuorumInspector() {
-  const opened = useTypedLabRun<QuorumNodeState, QuorumConfig>()
+  const opened = useQuorumRun()
   const name = useSelectedNode() as QuorumNodeName | undefined
   // Whether the user has clicked a node. Otherwise the inspector shows the node of the current event, without action
   // buttons.
   const isChosen = useView((view) => view.selected !== undefined)
   if (opened === undefined) return null
-  const { frame, config } = opened
+  const { frame } = opened
+  const { config } = opened.scenario
   const state = name === undefined ? undefined : frame.state(name)
   if (name === undefined || state === undefined) {
     return (

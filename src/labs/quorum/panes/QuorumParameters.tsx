@@ -1,26 +1,23 @@
 import type { LatencyDistribution } from '../../../engine/network/latency.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { editScenarioConfig } from '../../../store/session/editConfig.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
+import type { QuorumScenario } from '../typedRun.ts'
+import { editQuorumConfig, editQuorumScenario, useQuorumScenario } from '../typedRun.ts'
 import { QuorumPolicyFields } from './PolicyFields.tsx'
 
 /** Edits the write delay if the scenario defines one, and otherwise the delay of all messages. */
-function DelayStepper({ scenario: { config, network } }: { scenario: Scenario }) {
-  const writeDelay = (config as QuorumConfig).legs.W
+function DelayStepper({ scenario: { config, network } }: { scenario: QuorumScenario }) {
+  const writeDelay = config.legs.W
   const value = meanOf(writeDelay ?? network.latency_ms)
   if (value === undefined) return null
   const setMean = (mean: number) => {
     if (writeDelay === undefined)
-      editScenario('the delay', (old) => ({
+      editQuorumScenario('the delay', (old) => ({
         ...old,
         network: { ...old.network, latency_ms: withMean(network.latency_ms, mean) },
       }))
     else
-      editScenarioConfig<QuorumConfig>('the delay', ({ legs }) => ({
+      editQuorumConfig('the delay', ({ legs }) => ({
         legs: { ...legs, W: withMean(writeDelay, mean) },
       }))
   }
@@ -53,11 +50,11 @@ function withMean(latency: LatencyDistribution, mean: number) {
 
 /** Form fields for the parameters other than N, W and R. A change reruns the scenario immediately. */
 export function QuorumParameters() {
-  const scenario = useSession((session) => session.opened?.scenario)
+  const scenario = useQuorumScenario()
   if (scenario === undefined) return null
   return (
     <>
-      <QuorumPolicyFields config={scenario.config as QuorumConfig} />
+      <QuorumPolicyFields config={scenario.config} />
       <DelayStepper scenario={scenario} />
       <SeedStepper />
     </>

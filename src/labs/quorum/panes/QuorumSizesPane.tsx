@@ -4,8 +4,6 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
 import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { usePlayer } from '../../../store/player/player.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
@@ -23,6 +21,7 @@ import {
 } from '../model/guarantee.ts'
 import { overlapGuaranteeConditions } from '../model/stalenessText.ts'
 import { isWorstCaseQuorumRun } from '../sliders/sliderRun.ts'
+import { editQuorumScenario, useQuorumRun } from '../typedRun.ts'
 import styles from './QuorumSizesPane.module.css'
 import box from './Verdict.module.css'
 
@@ -31,13 +30,13 @@ import box from './Verdict.module.css'
  * the scenario.
  */
 export function QuorumSizesPane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useQuorumRun()
   const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
   const isCompared = use(ComparedRunNameContext) !== undefined
   if (opened === undefined) return null
   const { scenario, frame } = opened
   const anomaly = isLow ? consistencyAnomalyAt(opened, displayedOperationsAt(frame)) : undefined
-  const config = scenario.config as QuorumConfig
+  const { config } = scenario
   const { scheme, votes } = config
   const shown = displayedOperationsAt(frame)
   const ownLevels = describeOwnLevels(shown)
@@ -116,7 +115,9 @@ function FollowerAcksSlider({ config }: { config: QuorumConfig }) {
       min={0}
       value={requiredFollowerAcks(config)}
       max={config.n - 1}
-      onChange={(to) => editScenario('the number of follower acks', (old) => withQuorumConfig(old, { ackAfter: to }))}
+      onChange={(to) =>
+        editQuorumScenario('the number of follower acks', (old) => withQuorumConfig(old, { ackAfter: to }))
+      }
     />
   )
 }

@@ -1,19 +1,18 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import { countToleratedFailures } from '../../../protocols/quorum/combinatorics.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { editQuorumSizes } from '../actions/editSizes.ts'
 import { explainWhyNoStalenessTable } from '../model/guarantee.ts'
 import { explainStaleReadChance } from '../model/stalenessText.ts'
+import { useQuorumScenario } from '../typedRun.ts'
 import { LatencyAndFreshnessCharts } from './plots/LatencyAndFreshnessCharts.tsx'
 import { StalenessGrid } from './StalenessGrid.tsx'
 import styles from './StalenessPane.module.css'
 
 /** Shows the chance of a stale read for every W and R. */
 export function StalenessPane() {
-  const scenario = useSession((session) => session.opened?.scenario)
+  const scenario = useQuorumScenario()
   if (scenario === undefined) return null
-  const config = scenario.config as QuorumConfig
+  const { config } = scenario
   const { n, w, r, scheme } = config
   const why = explainWhyNoStalenessTable(scheme, config.votes)
   return (

@@ -1,12 +1,11 @@
 import { Play } from 'lucide-react'
 import type { MouseEvent, ReactNode } from 'react'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Narration } from '../../../ui/narration/Narration.tsx'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
+import { useQuorumRun } from '../typedRun.ts'
 import { LargeQuorumSlider } from './LargeSlider.tsx'
 import { QuorumOverlapRule } from './OverlapRule.tsx'
 import { QuorumSizeConsequences } from './QuorumSizeConsequences.tsx'
@@ -32,9 +31,9 @@ function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
 
 /** The first screen of the lab: N, W and R on sliders, their worst case, and a button that plays it. */
 export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
-  const opened = useSession((session) => session.opened)
+  const opened = useQuorumRun()
   if (opened === undefined) return null
-  const sizes = opened.scenario.config as QuorumConfig
+  const sizes = opened.scenario.config
   // A lecture's own headline stays until the lecturer moves a slider.
   const lectureHeadline = lectureKeyStepsOf(opened) && currentKeyStepHeadline(opened)
   return (

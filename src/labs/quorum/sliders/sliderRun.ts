@@ -1,10 +1,10 @@
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../../store/player/steppingMode.ts'
 import { producesSameRun } from '../../../store/session/editDescription.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
+import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
+import type { QuorumRun, QuorumScenario } from '../typedRun.ts'
+import { editQuorumScenario } from '../typedRun.ts'
 import { buildWorstCaseScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO } from './sliderScenario.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
@@ -12,10 +12,10 @@ import type { QuorumSizes } from './worstCase.ts'
  * Whether the open run is the one that the N, W and R sliders create: the worst case for those sizes. It is false after
  * any other edit or any user action.
  */
-export function isWorstCaseQuorumRun(opened: LoadedRun): boolean {
+export function isWorstCaseQuorumRun(opened: QuorumRun): boolean {
   const { scenario, branch } = opened
   if (builtInScenarioNameOf(opened) !== QUORUM_SLIDER_SCENARIO || branch !== 0) return false
-  const config = scenario.config as QuorumConfig
+  const { config } = scenario
   return config.n <= MAX_REPLICAS_ON_SLIDER && producesSameRun(scenario, buildWorstCaseScenario(config))
 }
 
@@ -25,10 +25,10 @@ export function isWorstCaseQuorumRun(opened: LoadedRun): boolean {
  * @param cursor The step to show. By default, the step number does not change.
  */
 export function setQuorumSizesFromSliders(change: Partial<QuorumSizes>, cursor?: number): void {
-  editScenario(
+  editQuorumScenario(
     formatChangedQuorumParameters(change),
     (old) => {
-      const { n, w, r } = { ...(old.config as QuorumConfig), ...change }
+      const { n, w, r } = { ...old.config, ...change }
       const { config, actions, beats = [] } = buildWorstCaseScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
       return { ...old, config, actions, beats }
     },
@@ -41,7 +41,7 @@ export function playWorstCaseQuorumRun(): void {
   void whenRunIsFullyRecorded(({ scenario }) => {
     const { setSteppingMode, seek, play } = usePlayer.getState()
     setSteppingMode('events')
-    seek(lastStepOfInitialWrite((scenario.config as QuorumConfig).n))
+    seek(lastStepOfInitialWrite((scenario as QuorumScenario).config.n))
     play()
   })
 }

@@ -1,7 +1,7 @@
 import { validateScenario } from '../../../engine/scenario/parse.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import {
   SCENARIO_SCHEMA_VERSION,
-  type Scenario,
   type ScenarioAction,
   type ScenarioKeyStep,
 } from '../../../engine/scenario/scenario.ts'

@@ -1,12 +1,13 @@
-import { MAX_RAFT_SERVERS, type RaftConfig } from '../../../protocols/raft/config.ts'
+import { MAX_RAFT_SERVERS } from '../../../protocols/raft/config.ts'
 import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { getMinRaftServerCount, withRaftServerCount } from '../model/scenarioEdits.ts'
+import type { RaftRun } from '../typedRun.ts'
+import { editRaftScenario } from '../typedRun.ts'
 
 const NUMERIC_PARAMETERS = [
   ['timeout_ms', 'Minimum election timeout', [12, 25, 50, 100, 150, 300, 800], (ms: number) => `${ms} ms`],
@@ -28,9 +29,9 @@ const SWITCHES = [
 
 /** The controls for Raft's parameters. Each change reruns the scenario immediately. */
 export function RaftParameters() {
-  const scenario = useSession(({ opened }) => opened && scenarioOfCurrentBranch(opened))
+  const scenario = useSession(({ opened }) => opened && scenarioOfCurrentBranch(opened as RaftRun))
   if (scenario?.lab !== 'raft') return null
-  const config = scenario.config as RaftConfig
+  const { config } = scenario
   const bind = createConfigFieldBinder(config)
   return (
     <>
@@ -40,7 +41,7 @@ export function RaftParameters() {
         value={config.servers.length}
         min={getMinRaftServerCount(scenario)}
         max={MAX_RAFT_SERVERS}
-        onChange={(count) => editScenario('servers', (old) => withRaftServerCount(old, count))}
+        onChange={(count) => editRaftScenario('servers', (old) => withRaftServerCount(old, count))}
       />
       {NUMERIC_PARAMETERS.map(([field, label, presets, format]) => (
         <LabeledSelect

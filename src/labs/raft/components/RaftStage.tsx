@@ -4,7 +4,6 @@ import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -13,6 +12,7 @@ import { layOutRaftStage, type MaxLogLengthAndTerm } from '../layout/raftLayout.
 import { RAFT_LAYERS } from '../model/layers.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
 import { useRaftViewModel } from '../model/useRaftViewModel.ts'
+import { useRaftRun } from '../typedRun.ts'
 import styles from './figure.module.css'
 import { getRaftNodeActions } from './menuItems.ts'
 import { RaftActions } from './RaftActions.tsx'
@@ -28,7 +28,7 @@ export function RaftStage() {
 }
 
 function useRunExtent(): MaxLogLengthAndTerm {
-  const { recording, length, scenario } = useSession(({ opened }) => opened) ?? {}
+  const { recording, length, scenario } = useRaftRun() ?? {}
   return useMemo(() => {
     const states = recording
       ? [

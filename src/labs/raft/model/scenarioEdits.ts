@@ -1,9 +1,8 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { RaftConfig } from '../../../protocols/raft/config.ts'
+import type { RaftScenario } from '../typedRun.ts'
 
 /** Returns the smallest server count that still includes every server that the scenario refers to. */
-export function getMinRaftServerCount({ config, actions }: Scenario): number {
-  const { servers, leader, members } = config as RaftConfig
+export function getMinRaftServerCount({ config, actions }: RaftScenario): number {
+  const { servers, leader, members } = config
   const named = [
     leader,
     members?.[0],
@@ -16,8 +15,8 @@ export function getMinRaftServerCount({ config, actions }: Scenario): number {
  * Adds or removes servers at the end of the list. In a network partition, a new server joins the group of the last
  * server.
  */
-export function withRaftServerCount(scenario: Scenario, count: number): Scenario {
-  const old = scenario.config as RaftConfig
+export function withRaftServerCount(scenario: RaftScenario, count: number): RaftScenario {
+  const old = scenario.config
   const stem = /^([A-Za-z]{1,4})\d+$/.exec(old.servers[0] ?? '')?.[1] ?? 'S'
   const added: string[] = []
   for (let i = old.servers.length + 1; old.servers.length + added.length < count; i++)

@@ -1,11 +1,9 @@
 import { useMemo } from 'react'
-import type { RaftConfig } from '../../../protocols/raft/config.ts'
-import type { RaftNodeState } from '../../../protocols/raft/state.ts'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import { useRaftRun } from '../typedRun.ts'
 import { buildRaftViewModel, type RaftViewModel } from './raftViewModel.ts'
 
 /** Returns the view model of the current frame, or undefined if no Raft scenario is open. */
 export function useRaftViewModel(): RaftViewModel | undefined {
-  const { frame, config } = useTypedLabRun<RaftNodeState, RaftConfig>('raft') ?? {}
-  return useMemo(() => frame && config && buildRaftViewModel(frame, config), [frame, config])
+  const { frame, scenario } = useRaftRun() ?? {}
+  return useMemo(() => frame && scenario && buildRaftViewModel(frame, scenario.config), [frame, scenario])
 }

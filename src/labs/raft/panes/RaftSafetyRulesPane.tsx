@@ -1,9 +1,9 @@
 import { setPseudocodeLineVariant } from '../../../features/model-check/codeMutations.ts'
 import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { getPseudocodeLineVariant } from '../../../ui/panes/lineVariant.ts'
+import { useRaftRun } from '../typedRun.ts'
 import styles from './panes.module.css'
 
 const RULES = [
@@ -17,7 +17,7 @@ const RULES = [
  * disable a line even while the code pane shows another procedure.
  */
 export function RaftSafetyRulesPane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useRaftRun()
   if (opened === undefined) return null
   const lines = opened.listing.flatMap((procedure) => procedure.lines)
   const rules = RULES.map((rule) => ({

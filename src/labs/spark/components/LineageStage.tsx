@@ -1,9 +1,7 @@
 import { useMemo, useState } from 'react'
-import type { Recording } from '../../../engine/record/recording.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { SPARK_DRIVER, type SparkState } from '../../../protocols/spark/state.ts'
+import { SPARK_DRIVER } from '../../../protocols/spark/state.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
-import { type RunWithLabTypes, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -13,6 +11,8 @@ import { RequestedProgramEditor } from '../editor/ProgramEditorButton.tsx'
 import { layOutSparkMessages, layOutSparkNodes } from '../layout/clusterRow.ts'
 import { layOutLineage } from '../layout/lineageLayout.ts'
 import { buildLineageModel, buildLineageOutline } from '../model/lineageModel.ts'
+import type { SparkRun } from '../typedRun.ts'
+import { useSparkRun } from '../typedRun.ts'
 import { FoldButtons } from './FoldButtons.tsx'
 import { LineageGraph } from './LineageGraph.tsx'
 import { LineageTables } from './LineageTables.tsx'
@@ -30,7 +30,7 @@ const SIZING: FigureSizingRule = ({ presenting, isPhone }) => ({
 
 /** The figure of the Spark lab: the lineage graph above the driver and the executors. */
 export function LineageStage() {
-  const run = useTypedLabRun<SparkState>('spark')
+  const run = useSparkRun()
   useProgramWarningNotice()
   return (
     run && (
@@ -42,14 +42,11 @@ export function LineageStage() {
   )
 }
 
-function Stage({ run: { frame, recording, length } }: { run: RunWithLabTypes<SparkState, unknown> }) {
+function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
   const stage = useStage(LINEAGE_LAYERS)
   const space = useFigureSpace(stage, SIZING)
   const model = useMemo(() => buildLineageModel(frame), [frame])
-  const lastOutline = useMemo(
-    () => buildLineageOutline((recording as Recording<SparkState>).frame(length)),
-    [recording, length],
-  )
+  const lastOutline = useMemo(() => buildLineageOutline(recording.frame(length)), [recording, length])
   // A second submission starts the lineage again, so the run may end with fewer RDDs than this frame has.
   const outline = lastOutline.rdds.length < model.driver.rdds.length ? buildLineageOutline(frame) : lastOutline
   // An opened fold stays open until the user moves to another step.

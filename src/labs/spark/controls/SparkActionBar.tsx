@@ -1,24 +1,25 @@
-import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
-import { SPARK_DRIVER, type SparkState, sparkDriverOf } from '../../../protocols/spark/state.ts'
+import { sparkExecutorNames } from '../../../protocols/spark/config.ts'
+import { SPARK_DRIVER, sparkDriverOf } from '../../../protocols/spark/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useView } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
 import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
 import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
 import styles from '../panes/panes.module.css'
+import { useSparkRun } from '../typedRun.ts'
 import { planCacheSwitch } from './cacheSwitch.ts'
 
 /** The buttons under the figure. They inject a fault at the current step, or change the program. */
 export function SparkActionBar({ layers = [] }: { layers?: readonly ToggleableFigureLayer[] }) {
-  const run = useTypedLabRun<SparkState, SparkConfig>('spark')
+  const run = useSparkRun()
   const selected = useView((view) => view.selected)
   if (run === undefined) return null
-  const { frame, config, scenario } = run
+  const { frame, scenario } = run
+  const { config } = scenario
   const executors = sparkExecutorNames(config)
   const renderExecutorForm = (label: string, action: string, status: 'up' | 'crashed') => {
     const names = executors.filter((name) => frame.status(name) === status)

@@ -1,10 +1,9 @@
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { MAX_SPARK_EXECUTORS } from '../../../protocols/spark/format.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { withSparkConfig } from '../editor/editedSparkScenario.ts'
 import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
+import { editSparkScenario, useSparkRun } from '../typedRun.ts'
 
 /** Keeps the names that a scenario gives to its executors, because its actions may refer to them. */
 function resizeExecutors({ executors }: SparkConfig, count: number): SparkConfig['executors'] {
@@ -13,13 +12,15 @@ function resizeExecutors({ executors }: SparkConfig, count: number): SparkConfig
 }
 
 export function SparkParameters() {
-  const run = useTypedLabRun<unknown, SparkConfig>('spark')
+  const run = useSparkRun()
   if (run === undefined) return null
-  const names = sparkExecutorNames(run.config)
+  const names = sparkExecutorNames(run.scenario.config)
   // An executor cannot be removed while an action, such as a crash, names it.
   const named = new Set(run.scenario.actions.flatMap(({ node, groups }) => [node, groups].flat(2)))
   const setCount = (count: number) =>
-    editScenario('executors', (old) => withSparkConfig(old, { executors: resizeExecutors(run.config, count) }))
+    editSparkScenario('executors', (old) =>
+      withSparkConfig(old, { executors: resizeExecutors(run.scenario.config, count) }),
+    )
   return (
     <>
       <NumberStepper

@@ -1,8 +1,10 @@
-import { type SparkConfig, withoutCacheCalls } from '../../../protocols/spark/config.ts'
+import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
+import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { withSparkConfig } from '../editor/editedSparkScenario.ts'
+import type { SparkRun } from '../typedRun.ts'
+import { editSparkScenario } from '../typedRun.ts'
 
 /** Each of these lessons has a counterpart with its own key steps, which is better than an edited run. */
 const COUNTERPARTS: Readonly<Record<string, string>> = {
@@ -11,16 +13,16 @@ const COUNTERPARTS: Readonly<Record<string, string>> = {
 }
 
 /** Returns the button that removes `cache()` from the program or puts it back, if the program allows either. */
-export function planCacheSwitch(opened: LoadedRun): { readonly label: string; run(): void } | undefined {
+export function planCacheSwitch(opened: SparkRun): { readonly label: string; run(): void } | undefined {
   const { lab, config } = opened.scenario
-  const { program } = config as SparkConfig
+  const { program } = config
   const uncached = withoutCacheCalls(program)
   const label = uncached === program ? 'Run with cache()' : 'Run without cache()'
   const counterpart = COUNTERPARTS[opened.source.builtIn ?? '']
   if (counterpart !== undefined) return { label, run: () => location.assign(`#/${lab}/${counterpart}`) }
-  const lesson = getCachedBuiltInScenario(builtInScenarioNameOf(opened))
-  const original = lesson?.lab === lab ? (lesson.config as SparkConfig).program : program
+  const lesson = getCachedBuiltInScenario<SparkConfig>(builtInScenarioNameOf(opened))
+  const original = lesson?.lab === lab ? lesson.config.program : program
   const next = uncached === program && withoutCacheCalls(original) === program ? original : uncached
   if (next === program) return undefined
-  return { label, run: () => editScenario('the program', (old) => withSparkConfig(old, { program: next }), 0) }
+  return { label, run: () => editSparkScenario('the program', (old) => withSparkConfig(old, { program: next }), 0) }
 }

@@ -1,19 +1,20 @@
 import { lazy, Suspense, useEffect, useState } from 'react'
 import { create } from 'zustand'
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { recordTrialRun } from '../../../store/session/trialRun.ts'
 import { useViewStore } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import type { SparkRun } from '../typedRun.ts'
+import { useSparkScenario } from '../typedRun.ts'
 import { programDrafts } from './programDrafts.ts'
 
 const LazyEditor = lazy(async () => ({ default: (await import('./ProgramEditorDialog.tsx')).ProgramEditorDialog }))
 
 /** Opens the editor for the program and its input files. */
 export function ProgramEditorButton({ label }: { label: string }) {
-  const scenario = useSession(({ opened }) => opened?.scenario)
+  const scenario = useSparkScenario()
   // The editor belongs to one scenario, so it closes if a link or the Back button opens another.
   const [edited, setEdited] = useState<typeof scenario>()
   if (edited !== undefined && edited !== scenario) setEdited(undefined)
@@ -37,17 +38,17 @@ export const useProgramEditorRequest = create<string | undefined>()(() => undefi
 /** Shows the editor on request, and when the run of a file or link stops at an error in its program. */
 export function RequestedProgramEditor() {
   const requested = useProgramEditorRequest()
-  const scenario = useSession(({ opened }) => opened?.scenario)
+  const scenario = useSparkScenario()
   const stoppedScenario = useSession(({ opened, undoHistory }) =>
     opened && !opened.isRecording && !opened.recording.complete && undoHistory.entries.length === 0
-      ? opened.scenario
+      ? (opened as SparkRun).scenario
       : undefined,
   )
   const view = useViewStore()
   useEffect(() => {
     const { presenting, page } = view.getState()
     if (stoppedScenario?.lab !== 'spark' || isEmbedded || presenting || page !== undefined) return
-    const { program } = stoppedScenario.config as SparkConfig
+    const { program } = stoppedScenario.config
     const trial = new AbortController()
     // A run also stops at the step limit or when the user cancels it. Only an error rejects the trial.
     recordTrialRun(stoppedScenario, trial.signal).catch(() => {
@@ -57,7 +58,7 @@ export function RequestedProgramEditor() {
     return () => trial.abort()
   }, [stoppedScenario, view])
   if (requested === undefined || scenario === undefined) return null
-  if ((scenario.config as SparkConfig).program !== requested) return null
+  if (scenario.config.program !== requested) return null
   return (
     <Suspense>
       <LazyEditor

@@ -1,10 +1,7 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
 import { DEFAULT_INPUT_NAME } from '../../../protocols/textInput.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
 import { EarlierDraftOptions } from '../../../ui/code-editor/EarlierDraftOptions.tsx'
@@ -19,18 +16,20 @@ import {
 import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { userManualUrl } from '../../../ui/manualUrl.ts'
+import type { SparkScenario } from '../typedRun.ts'
+import { editSparkScenario } from '../typedRun.ts'
 import { findSparkProgramError } from './checkProgram.ts'
 import { withSparkConfig } from './editedSparkScenario.ts'
 import { type ProgramDraft, programDrafts } from './programDrafts.ts'
 
-function listInputFiles({ config, files }: Scenario): readonly InputFileDraft[] {
-  const { input } = config as SparkConfig
+function listInputFiles({ config, files }: SparkScenario): readonly InputFileDraft[] {
+  const { input } = config
   if (input === undefined) return []
   if ('files' in input) return input.files
   return [{ name: DEFAULT_INPUT_NAME, text: 'text' in input ? input.text : (files?.[input.file] ?? '') }]
 }
 
-function applyDraft(scenario: Scenario, { program, files }: ProgramDraft): Scenario {
+function applyDraft(scenario: SparkScenario, { program, files }: ProgramDraft): SparkScenario {
   if (files === undefined) return withSparkConfig(scenario, { program })
   // With other input, the run is no longer a variant of a lesson.
   const input = files.length > 0 ? { files: [...files] } : { text: '' }
@@ -39,7 +38,7 @@ function applyDraft(scenario: Scenario, { program, files }: ProgramDraft): Scena
 }
 
 interface ProgramEditorProps {
-  readonly scenario: Scenario
+  readonly scenario: SparkScenario
   /** Runs the draft at once, to show its error. */
   readonly checksOnOpen?: boolean
   onClose(): void
@@ -47,7 +46,7 @@ interface ProgramEditorProps {
 
 /** The editor for the program and its input files. The run changes only when the edited program works. */
 export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: ProgramEditorProps) {
-  const original = (scenario.config as SparkConfig).program
+  const original = scenario.config.program
   const drafts = useCodeDraft(programDrafts, original, { program: original })
   const { draft, earlierDrafts, removal, storageWarning } = drafts
   const [error, setError] = useState<UserCodeError>()
@@ -90,7 +89,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
     setChecking(false)
     setError(found)
     if (found !== undefined) return
-    drafts.finish(() => editScenario('the program', (old) => applyDraft(old, draft), 0))
+    drafts.finish(() => editSparkScenario('the program', (old) => applyDraft(old, draft), 0))
     onClose()
   }
   const checkOnOpen = useEffectEvent(() => checksOnOpen && void run())

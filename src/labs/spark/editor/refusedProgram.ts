@@ -1,10 +1,9 @@
 import { validateScenario } from '../../../engine/scenario/parse.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import { SPARK_PROGRAM_LIMITS } from '../../../protocols/spark/program/limits.ts'
 import { prepareScenarioInBrowser } from '../../../store/loading/scenarioFiles.ts'
 import type { StandInForRefusedCode } from '../../lab.ts'
+import type { SparkScenario } from '../typedRun.ts'
 import { useProgramEditorRequest } from './ProgramEditorButton.tsx'
 import { programDrafts } from './programDrafts.ts'
 
@@ -18,8 +17,8 @@ export async function prepareRefusedProgram({
   beats: _keySteps,
   basedOn: _lesson,
   ...refused
-}: Scenario): Promise<StandInForRefusedCode | undefined> {
-  const config = refused.config as SparkConfig
+}: SparkScenario): Promise<StandInForRefusedCode | undefined> {
+  const { config } = refused
   const program = (HEADING + config.program.replace(/^/gm, '// ')).slice(0, SPARK_PROGRAM_LIMITS.sourceCharacters)
   const checked = validateScenario(
     { ...refused, config: { ...config, program }, summary: '', expect: [] },

@@ -1,14 +1,13 @@
 import { useEffect, useState } from 'react'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { useSparkScenario } from '../typedRun.ts'
 import { findByteComparisonKind } from './comparedRuns.ts'
 import type { ByteComparison } from './measureBytes.ts'
 import styles from './panes.module.css'
 
 /** Compares the bytes that a lesson's program reads with the bytes that its alternatives read. */
 export function ByteComparisonPane() {
-  const scenario = useSession(({ opened }) => opened?.scenario)
+  const scenario = useSparkScenario()
   const kind = scenario && findByteComparisonKind(scenario)
   const [measured, setMeasured] = useState<Readonly<Record<string, ByteComparison | 'failed'>>>({})
   useEffect(() => {
@@ -42,9 +41,7 @@ export function ByteComparisonPane() {
       {runs.map(({ label, program, inputBytes, shuffleBytes }) => (
         <div key={label} data-compared-run>
           <p className={styles.heading}>
-            <span className={program === (scenario.config as SparkConfig).program ? styles.current : undefined}>
-              {label}
-            </span>
+            <span className={program === scenario.config.program ? styles.current : undefined}>{label}</span>
             <span>
               {inputBytes.toLocaleString('en')} + {shuffleBytes.toLocaleString('en')} ={' '}
               <b>{formatCountWithSeparators(inputBytes + shuffleBytes, 'byte')}</b>

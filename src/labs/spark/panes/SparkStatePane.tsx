@@ -12,12 +12,12 @@ import {
 } from '../../../protocols/spark/state.ts'
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { SparkActionBar } from '../controls/SparkActionBar.tsx'
 import { buildSparkNodeMenu } from '../controls/sparkNodeMenu.ts'
 import { findLaunchedActions } from '../model/lineageModel.ts'
 import { formatRecordForFigure } from '../model/recordText.ts'
+import { useSparkRun } from '../typedRun.ts'
 import styles from './panes.module.css'
 
 const MAX_LISTED_ITEMS = 6
@@ -29,7 +29,7 @@ const shorten = (text: string, maxLength: number): string =>
 
 /** The selected or acting node, followed by the values that the program's actions have returned. */
 export function SparkStatePane() {
-  const frame = useTypedLabRun<SparkState>('spark')?.frame
+  const frame = useSparkRun()?.frame
   const selected = useSelectedNode() ?? SPARK_DRIVER
   const isChosen = useView((view) => view.selected === selected)
   if (frame === undefined) return null

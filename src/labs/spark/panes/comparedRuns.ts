@@ -1,6 +1,7 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { type SparkConfig, withoutCacheCalls } from '../../../protocols/spark/config.ts'
+import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
+import type { SparkScenario } from '../typedRun.ts'
 
 export type ByteComparisonKind = 'pageRank' | 'wordCount'
 
@@ -11,13 +12,13 @@ const KIND_BY_LESSON: Readonly<Record<string, ByteComparisonKind>> = {
   'spark-group-by-key': 'wordCount',
 }
 
-const serializeWork = ({ config }: Scenario): string =>
-  JSON.stringify([withoutCacheCalls((config as SparkConfig).program), (config as SparkConfig).input])
+const serializeWork = ({ config }: SparkScenario): string =>
+  JSON.stringify([withoutCacheCalls(config.program), config.input])
 
 /** Returns the comparison that fits a scenario: none, unless it has the program and the input of a lesson. */
-export function findByteComparisonKind(scenario: Scenario): ByteComparisonKind | undefined {
+export function findByteComparisonKind(scenario: SparkScenario): ByteComparisonKind | undefined {
   return Object.entries(KIND_BY_LESSON).find(([name]) => {
-    const lesson = getCachedBuiltInScenario(name)
+    const lesson = getCachedBuiltInScenario<SparkConfig>(name)
     return lesson !== undefined && serializeWork(lesson) === serializeWork(scenario)
   })?.[1]
 }

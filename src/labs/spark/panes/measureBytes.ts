@@ -24,10 +24,10 @@ interface ChainedJobResult {
   readonly counters: { readonly REDUCE_SHUFFLE_BYTES: number }
 }
 
-async function loadLesson(name: string): Promise<Scenario> {
+async function loadLesson<Config = SparkConfig>(name: string) {
   const loaded = await loadBuiltInScenario(name)
   if (!loaded.ok) throw new Error(loaded.lines.join(' '))
-  return loaded.scenario
+  return loaded.scenario as Scenario<Config>
 }
 
 const runScenario = (scenario: Scenario) => simulate(getLoadedProtocol(scenario.lab), scenario, { violations: false })
@@ -35,18 +35,21 @@ const runScenario = (scenario: Scenario) => simulate(getLoadedProtocol(scenario.
 async function measureSparkLesson(label: string, name: string): Promise<MeasuredRun> {
   const lesson = await loadLesson(name)
   const { bytes_read, bytes_shuffled } = runScenario(lesson)
-  const { program } = lesson.config as SparkConfig
+  const { program } = lesson.config
   return { label, program, inputBytes: bytes_read as number, shuffleBytes: bytes_shuffled as number }
 }
 
 /** Returns the MapReduce lab's PageRank chain, changed to the links and the number of iterations of a Spark lesson. */
-export function toMapReducePageRank(chain: Scenario, { input, program, executors }: SparkConfig): Scenario {
+export function toMapReducePageRank(
+  chain: Scenario<{ readonly job: object }>,
+  { input, program, executors }: SparkConfig,
+): Scenario {
   const lines = input && 'files' in input ? input.files.flatMap(({ text }) => text.trim().split('\n')) : []
   const links = lines.map((line) => line.split(' ').map(Number))
   const text = [...new Set(links.map(([page]) => page))]
     .map((page) => `${page}\t[1,[${links.flatMap(([from, to]) => (from === page ? [to] : [])).join(',')}]]\n`)
     .join('')
-  const config = chain.config as { readonly job: object }
+  const { config } = chain
   const repeat = Number(/i < (\d+)/.exec(program)?.[1])
   // Each block of a shuffle file has a fixed overhead, so both engines must divide their data into as many parts.
   const reducers = sparkExecutorNames({ executors }).length
@@ -55,12 +58,12 @@ export function toMapReducePageRank(chain: Scenario, { input, program, executors
 
 async function comparePageRank(): Promise<ByteComparison> {
   const [chain, lesson, uncached, cached] = await Promise.all([
-    loadLesson('mapreduce-pagerank'),
+    loadLesson<{ readonly job: object }>('mapreduce-pagerank'),
     loadLesson('spark-pagerank'),
     measureSparkLesson('Spark without cache()', 'spark-pagerank-no-cache'),
     measureSparkLesson('Spark with cache()', 'spark-pagerank'),
   ])
-  const jobs = runScenario(toMapReducePageRank(chain, lesson.config as SparkConfig)).jobs as ChainedJobResult[]
+  const jobs = runScenario(toMapReducePageRank(chain, lesson.config)).jobs as ChainedJobResult[]
   const mapReduce = {
     label: 'MapReduce',
     inputBytes: jobs.reduce((sum, job) => sum + job.hdfs_read_bytes, 0),

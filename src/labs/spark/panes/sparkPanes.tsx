@@ -2,12 +2,13 @@ import { useMemo } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { sparkProgramLineId } from '../../../narration/spark/phrases.ts'
+import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import { type SparkState, sparkDriverOf } from '../../../protocols/spark/state.ts'
-import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
 import type { SidebarPane } from '../../../ui/panes/sidebarPane.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../../sidebarPanes.tsx'
+import { useSparkRun } from '../typedRun.ts'
 import { ByteComparisonPane } from './ByteComparisonPane.tsx'
 import { findByteComparisonKind } from './comparedRuns.ts'
 import styles from './panes.module.css'
@@ -27,7 +28,7 @@ function findCurrentLines(frame: Frame<SparkState>): Pick<Step<unknown>, 'node' 
 
 /** Shows the program in every step, also if none of its lines runs. */
 function ProgramPane() {
-  const run = useTypedLabRun<SparkState>('spark')
+  const run = useSparkRun()
   const toneOf = useNodeChipStyle()
   const lines = useMemo(() => run && findCurrentLines(run.frame), [run])
   if (run === undefined) return null
@@ -38,7 +39,7 @@ function ProgramPane() {
   )
 }
 
-export const sparkPanes: readonly SidebarPane[] = [
+export const sparkPanes: readonly SidebarPane<SparkConfig>[] = [
   createCodePane(ProgramPane),
   createSidebarPane('State', SparkStatePane),
   createSidebarPane('Load', ByteComparisonPane, {

@@ -6,7 +6,6 @@ import type { Point } from '../../../scene/graphics/geometry.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
@@ -21,6 +20,7 @@ import type { WholeStackViewModel } from '../model/stackViewModel.ts'
 import { describeLayerOnMachine, describeLayerStatuses } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { stackNodeActions } from '../nodeActions.ts'
+import { useWholeStackRun } from '../typedRun.ts'
 import { STACK_VIEW_OPTIONS } from '../viewOptions.ts'
 import { openLayerInLab } from '../zoom/openLayerInLab.ts'
 import styles from './figure.module.css'
@@ -43,7 +43,7 @@ const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
 /** Draws the machines as columns and the layers as rows. */
 export function StackStage() {
   const model = useStackViewModel()
-  const { recording, length } = useSession(({ opened }) => opened) ?? {}
+  const { recording, length } = useWholeStackRun() ?? {}
   const capacity = useMemo(() => findMaxItemsPerMachine(recording?.steps.slice(0, length) ?? []), [recording, length])
   const stage = useStage(STACK_VIEW_OPTIONS)
   const { chosen, layers } = stage

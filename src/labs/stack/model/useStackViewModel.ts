@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
-import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
+import { useWholeStackRun } from '../typedRun.ts'
 import { machineHostingNode } from './layerNodes.ts'
 import { machineOutagesOf } from './outages.ts'
 import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewModel.ts'
@@ -11,11 +10,11 @@ import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewM
  * machine, or else the latest crash.
  */
 export function useStackViewModel(): WholeStackViewModel | undefined {
-  const { frame, scenario, recording } = useSession(({ opened }) => opened) ?? {}
+  const { frame, scenario, recording } = useWholeStackRun() ?? {}
   const chosen = useView((view) => view.selected)
   return useMemo(() => {
-    if (scenario?.lab !== 'stack' || !frame || !recording) return undefined
-    const config = scenario.config as WholeStackConfig
+    if (!scenario || !frame || !recording) return undefined
+    const { config } = scenario
     const past = machineOutagesOf(recording).filter(({ crashStep }) => crashStep.index <= frame.cursor)
     const outage = past.findLast(({ machine }) => machine === machineHostingNode(chosen, config)) ?? past.at(-1)
     return buildWholeStackViewModel(frame, config, outage)

@@ -1,20 +1,18 @@
 import type { SubprotocolName } from '../../../protocols/stack/addresses.ts'
-import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { minMachineCount, withMachineCount, withSubprotocolConfig } from '../edits.ts'
+import { editWholeStackScenario, useWholeStackScenario } from '../typedRun.ts'
 
 const setting = (label: string, part: SubprotocolName, field: string) => (value: number | string) =>
-  editScenario(`“${label}”`, (old) => withSubprotocolConfig(old, part, { [field]: Number(value) }))
+  editWholeStackScenario(`“${label}”`, (old) => withSubprotocolConfig(old, part, { [field]: Number(value) }))
 
 /** Form fields for the stack's parameters. A change reruns the scenario immediately. */
 export function StackParameters() {
-  const scenario = useSession(({ opened }) => opened?.scenario)
-  if (scenario?.lab !== 'stack') return null
-  const { machines, parts } = scenario.config as WholeStackConfig
+  const scenario = useWholeStackScenario()
+  if (scenario === undefined) return null
+  const { machines, parts } = scenario.config
   const { count } = machines
   const { mapreduce, mesos, chord, quorum } = parts
   const sizes = [
@@ -44,7 +42,7 @@ export function StackParameters() {
         value={count}
         min={minMachineCount(scenario)}
         max={8}
-        onChange={(to) => editScenario('machines', (old) => withMachineCount(old, to))}
+        onChange={(to) => editWholeStackScenario('machines', (old) => withMachineCount(old, to))}
       />
       {sizes.map(([label, title, part, field, value, max]) => (
         <NumberStepper

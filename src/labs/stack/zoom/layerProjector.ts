@@ -9,7 +9,6 @@ import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts
 import { HDFS_LISTING } from '../../../protocols/mapreduce/listing.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME, type SubprotocolName } from '../../../protocols/stack/addresses.ts'
-import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
 import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
 import { pseudocodeForSubprotocol } from '../../../protocols/stack/listing.ts'
@@ -17,6 +16,7 @@ import { scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
 import type { BranchTree } from '../../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { layerOfNode } from '../model/layerNodes.ts'
+import type { WholeStackScenario } from '../typedRun.ts'
 
 export const subprotocolOfLayer = (layer: WholeStackLayer): SubprotocolName => (layer === 'hdfs' ? 'mapreduce' : layer)
 
@@ -90,8 +90,8 @@ function describeHandover({ kind, node, input }: StepEvent): string | undefined 
 function layerScenario(full: Scenario, layer: WholeStackLayer): Scenario {
   const own = { ...scenarioForSubprotocol(full, subprotocolOfLayer(layer)), lab: full.lab, summary: full.summary }
   if (layer === 'hdfs') {
-    const timeout_s = (full.config as WholeStackConfig).parts.mapreduce.datanode_timeout_s
-    return { ...own, config: { ...(own.config as object), input: undefined, timeout_s } }
+    const timeout_s = (full as WholeStackScenario).config.parts.mapreduce.datanode_timeout_s
+    return { ...own, config: { ...(own as Scenario<object>).config, input: undefined, timeout_s } }
   }
   // The quorum figure draws a client as a writer if the scenario has a put for it. Add a dummy put, so that the store's
   // client is drawn from the first step.

@@ -2,17 +2,16 @@ import { useMemo } from 'react'
 import type { InterleavingGroup, InterleavingSummary } from '../../../engine/checker/interleavings.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { formatThreadsOutcome } from '../../../narration/threads/outcomeText.ts'
 import { narratedThreadsProtocol } from '../../../narration/threads/protocol.ts'
 import { programSetupOf, ThreadProgramCode } from '../../../protocols/threads/code.ts'
 import { parseThreadsOutcome } from '../../../protocols/threads/releasedCodes.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { threadTurnsOf } from '../model/threadsViewModel.ts'
 import { applyInterleaving } from '../scheduling.ts'
+import type { ThreadsRun, ThreadsScenario } from '../typedRun.ts'
+import { useThreadsRun } from '../typedRun.ts'
 import styles from './InterleavingList.module.css'
 import { ReachableStatesChart } from './ReachableStatesChart.tsx'
 import { MAX_THREAD_STATES_TO_EXPLORE, useInterleavings } from './useInterleavings.ts'
@@ -25,11 +24,11 @@ function formatLargeCount(count: bigint): string {
 
 /** Lists all interleavings of the threads, grouped by result. */
 export function InterleavingList() {
-  const opened = useSession((session) => session.opened)
-  return opened?.scenario.lab === 'threads' && <InterleavingCounts opened={opened} />
+  const opened = useThreadsRun()
+  return opened && <InterleavingCounts opened={opened} />
 }
 
-function InterleavingCounts({ opened }: { opened: LoadedRun }) {
+function InterleavingCounts({ opened }: { opened: ThreadsRun }) {
   const { all, states } = useInterleavings(opened.scenario)
   const setLayer = useView((view) => view.setLayer)
   const isTooLarge = states > MAX_THREAD_STATES_TO_EXPLORE
@@ -57,7 +56,7 @@ function Results({
   opened: { scenario, recording, frame, cursor },
 }: {
   all: InterleavingSummary
-  opened: LoadedRun
+  opened: ThreadsRun
 }) {
   const turns = threadTurnsOf(recording.steps)
   const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)
@@ -134,7 +133,7 @@ function ResultHeader({ result: { words: code, isWrong, count, chance = 0, order
 }
 
 /** Runs an interleaving and returns one tile for each line that it executes. */
-function tilesOf(scenario: Scenario, order: readonly Address[]) {
+function tilesOf(scenario: ThreadsScenario, order: readonly Address[]) {
   const code = ThreadProgramCode.of(programSetupOf(scenario))
   const recorder = new Recorder(narratedThreadsProtocol, {
     ...scenario,
@@ -148,7 +147,7 @@ function tilesOf(scenario: Scenario, order: readonly Address[]) {
 }
 
 interface InterleavingRowProps {
-  scenario: Scenario
+  scenario: ThreadsScenario
   order: readonly Address[]
   /** The threads that have run so far, in order. */
   taken: readonly string[]

@@ -1,8 +1,8 @@
 import { useEffect, useReducer } from 'react'
 import type { InterleavingSummary } from '../../../engine/checker/interleavings.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { programSetupOf } from '../../../protocols/threads/code.ts'
 import { threadInterleavingsOf } from '../../../protocols/threads/interleavings.ts'
+import type { ThreadsScenario } from '../typedRun.ts'
 
 /**
  * The maximum number of interleavings that are listed one by one. If there are more, the page shows only their number
@@ -27,7 +27,7 @@ const resultCache = new Map<string, InterleavingSummary>()
  */
 let latest: { readonly key: string; readonly search: ReturnType<typeof threadInterleavingsOf> } | undefined
 
-function searchOf(key: string, scenario: Scenario): ReturnType<typeof threadInterleavingsOf> {
+function searchOf(key: string, scenario: ThreadsScenario): ReturnType<typeof threadInterleavingsOf> {
   if (latest?.key === key) return latest.search
   const search = threadInterleavingsOf(scenario)
   latest = { key, search }
@@ -39,7 +39,7 @@ function searchOf(key: string, scenario: Scenario): ReturnType<typeof threadInte
  * Counts all interleavings of a scenario's program in short time slices, while the component is mounted. Until the
  * result is ready, `states` reports the progress.
  */
-export function useInterleavings(scenario: Scenario): {
+export function useInterleavings(scenario: ThreadsScenario): {
   readonly all: InterleavingSummary | undefined
   readonly states: number
 } {

@@ -6,12 +6,12 @@ import {
   type ThreadsConfig,
 } from '../../../protocols/threads/config.ts'
 import { SHARED_MEMORY_ADDRESS, type SharedMemoryState } from '../../../protocols/threads/state.ts'
-import { editScenario, getRunBeingEdited } from '../../../store/session/editScenario.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
 import { threadTurnsOf } from '../model/threadsViewModel.ts'
+import { editThreadsScenario, useThreadsScenario } from '../typedRun.ts'
 
 const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THREAD_PROGRAMS[name].title])) as Record<
   ThreadProgramName,
@@ -24,10 +24,10 @@ const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THRE
  * actions. Actions of removed threads are dropped.
  */
 function edit(description: string, change: (config: ThreadsConfig) => ThreadsConfig): void {
-  editScenario(description, (old) => {
+  editThreadsScenario(description, (old) => {
     const recording = getRunBeingEdited()?.recording
     if (recording === undefined) return old
-    const before = old.config as ThreadsConfig
+    const before = old.config
     const { scheduler } = recording.stateAt(SHARED_MEMORY_ADDRESS, recording.length) as SharedMemoryState
     const config = change({ ...before, scheduler })
     if (config.program !== before.program) return { ...old, config, actions: [], without: [] }
@@ -51,8 +51,8 @@ function edit(description: string, change: (config: ThreadsConfig) => ThreadsCon
 
 /** Form fields for the program's parameters. A change reruns the scenario immediately. */
 export function ThreadsParameters() {
-  const scenario = useSession((session) => session.opened?.scenario)
-  if (scenario?.lab !== 'threads') return null
+  const scenario = useThreadsScenario()
+  if (scenario === undefined) return null
   const setup = programSetupOf(scenario)
   const {
     variants,

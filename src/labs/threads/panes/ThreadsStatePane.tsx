@@ -1,16 +1,16 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { programSetupOf } from '../../../protocols/threads/code.ts'
 import type { ThreadProgramSetup } from '../../../protocols/threads/state.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { describeThreadStatus } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
+import type { ThreadsScenario } from '../typedRun.ts'
 import { InterleavingPathGrid } from './InterleavingPathGrid.tsx'
 import styles from './ThreadsStatePane.module.css'
 
 const fitsGrid = ({ program, threads, rounds }: ThreadProgramSetup) =>
   program === 'counter' && threads === 2 && rounds === 1
 
-export const hasInterleavingPathGrid = (scenario: Scenario): boolean => fitsGrid(programSetupOf(scenario))
+export const hasInterleavingPathGrid = (scenario: ThreadsScenario): boolean => fitsGrid(programSetupOf(scenario))
 
 /**
  * Lists the locks and the next line of each thread. For two threads that each add once, shows the interleaving grid

@@ -12,8 +12,9 @@ import { layOutTiers } from '../layout/tiersLayout.ts'
 import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
 import { startLoadTests, stopLoadTests, useLoadTestGroupId } from '../load-test/loadTestStore.ts'
 import { buildTiersViewModel } from '../model/tiersViewModel.ts'
-import { type CurrentTiersRun, useTiersRun } from '../model/useTiersRun.ts'
 import { tiersNodeActions } from '../nodeActions.ts'
+import type { TiersRun } from '../typedRun.ts'
+import { useTiersRun } from '../typedRun.ts'
 import styles from './figure.module.css'
 import { LoadTestLatencyDistribution } from './LatencyDistribution.tsx'
 import { ReplyTimeBars } from './ReplyTimeBars.tsx'
@@ -44,11 +45,12 @@ const SIZING: FigureSizingRule = ({ presenting, margin }) => ({
 const BAR_LABEL_WIDTH = 32
 
 /** Returns the end of the time axis for the whole run, rounded up to a multiple of 120 ms. */
-function getTimeAxisEnd(operations: CurrentTiersRun['frame']['operations']): number {
+function getTimeAxisEnd(operations: TiersRun['frame']['operations']): number {
   return 120 * Math.ceil(Math.max(1, ...operations.map((item) => getRequestLatency_ms(item) ?? 0)) / 120)
 }
 
-function Stage({ scenario, config, frame, recording, length }: CurrentTiersRun) {
+function Stage({ scenario, frame, recording, length }: TiersRun) {
+  const { config } = scenario
   const stage = useStage(TIERS_VIEW_LAYERS)
   const { chosen, layers } = stage
   const { zoom, origin, width, height, transform } = useFigureSpace(stage, SIZING)

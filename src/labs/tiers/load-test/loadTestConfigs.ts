@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { DATA_CENTER_NETWORK, type MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
-import { createTiersConfig, TIERS_USERS, type TiersConfig } from '../../../protocols/tiers/config.ts'
+import { createTiersConfig, TIERS_USERS } from '../../../protocols/tiers/config.ts'
+import type { TiersScenario } from '../typedRun.ts'
 
 /** The maximum number of shard reads in one load test. Simulating this many reads takes one or two seconds. */
 const MAX_SHARD_READS = 500_000
@@ -11,10 +11,10 @@ const MAX_SHARD_READS = 500_000
  * uses it.
  */
 export function loadTestsForScenario(
-  { network, seed, without = [], ...scenario }: Scenario,
+  { network, seed, without = [], ...scenario }: TiersScenario,
   world: World<unknown>,
 ): MultiTierLoadTestConfig[] {
-  const config = scenario.config as TiersConfig
+  const { config } = scenario
   const down = world.addresses.filter(
     (name) => world.status(name) !== 'up' && !TIERS_USERS.some((user) => user === name),
   )

@@ -3,7 +3,7 @@ import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
 import { useLoadTests } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
-import { useTiersRun } from '../model/useTiersRun.ts'
+import { useTiersRun } from '../typedRun.ts'
 import { LoadTestControls } from './LoadTestControls.tsx'
 import styles from './panes.module.css'
 

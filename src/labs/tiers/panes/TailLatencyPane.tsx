@@ -7,7 +7,7 @@ import { DataTable } from '../../../ui/stage/TableView.tsx'
 import { tailAtScaleLoadTests } from '../load-test/loadTestConfigs.ts'
 import { useLoadTests } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
-import { useTiersRun } from '../model/useTiersRun.ts'
+import { useTiersRun } from '../typedRun.ts'
 import { LoadTestControls } from './LoadTestControls.tsx'
 import styles from './panes.module.css'
 
@@ -25,7 +25,7 @@ export function TailLatencyPane() {
       <DataTable
         caption={`Requests that take ≥ ${SLOW_REPLY_THRESHOLD_ms} ms, without hedging`}
         titles={['k', 'p', 'Predicted', 'Measured']}
-        rows={[run, ...examples].map(({ config }, i) => [
+        rows={[run.scenario, ...examples].map(({ config }, i) => [
           `${formatChartNumber(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
           formatProbabilityAsOneInN(config.slow),
           formatPercentOneDecimal(slowRequestProbability(config)),

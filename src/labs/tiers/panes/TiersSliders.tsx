@@ -1,9 +1,7 @@
 import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
-
 import { minShardAndReplicaCounts, withTiersConfig } from '../edits.ts'
-import { useTiersRun } from '../model/useTiersRun.ts'
+import { editTiersScenario, useTiersRun } from '../typedRun.ts'
 import styles from './panes.module.css'
 
 const COUNTS = [1, 2, 3, 4, 6, 8, 12, 16, 32, 50, 100, 200]
@@ -52,7 +50,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
   return (
     <div className={styles.sliders}>
       {settings.map(({ name, letter, description, stops, text }) => {
-        const value = run.config[name]
+        const value = run.scenario.config[name]
         const values = [...new Set([...stops, value])]
           .filter((item) => item >= (minimums[name] ?? 0))
           .sort((a, b) => a - b)
@@ -64,7 +62,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
             stops={values}
             value={value}
             text={text(value)}
-            onChange={(to) => editScenario(description, (old) => withTiersConfig(old, { [name]: to }))}
+            onChange={(to) => editTiersScenario(description, (old) => withTiersConfig(old, { [name]: to }))}
           />
         )
       })}

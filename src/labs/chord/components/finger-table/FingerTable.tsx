@@ -1,6 +1,7 @@
 import { sum } from 'd3-array'
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import type { DisplayedFingerRow, FingerColumn, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
 import { firstFingerNumberOf, formatFingerStartFormula, isFingerChanged } from '../../model/fingerRows.ts'
@@ -21,7 +22,7 @@ export function FingerTable({
 }: {
   view: FingerTableState
   layout: FingerTableLayout
-  frame: Frame<unknown>
+  frame: Frame<ChordState>
 }) {
   const { owner, rows, search } = table
   const bits = rows.length
@@ -132,7 +133,7 @@ export function FingerTable({
   )
 }
 
-function Entry({ line, frame, isChip }: { line: DisplayedFingerRow; frame: Frame<unknown>; isChip: boolean }) {
+function Entry({ line, frame, isChip }: { line: DisplayedFingerRow; frame: Frame<ChordState>; isChip: boolean }) {
   const { before, after } = line
   const isDown = after !== undefined && frame.status(after) !== 'up'
   return (

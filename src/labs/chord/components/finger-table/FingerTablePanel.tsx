@@ -1,5 +1,6 @@
 import { type ReactNode, use } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { ComparedRunNameContext } from '../../../../store/compareSide.ts'
 import { usePlayer } from '../../../../store/player/player.ts'
 import { useView } from '../../../../store/view.ts'
@@ -33,7 +34,7 @@ export function FingerTablePanel({
   expectsNotice,
 }: {
   view: FingerTableState
-  frame: Frame<unknown>
+  frame: Frame<ChordState>
   panel: RingSidePanelLayout
   notice: ReactNode
   /** Whether a later step will show a notice. Presenter mode then reserves space for the notice from the start. */

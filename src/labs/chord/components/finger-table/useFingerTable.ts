@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import {
@@ -23,7 +24,7 @@ export interface FingerTableState {
  * is cleared when the step or the node changes.
  */
 export function useFingerTable(
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
   clicked: DhtId | undefined,
   bits: number,
 ): FingerTableState | undefined {

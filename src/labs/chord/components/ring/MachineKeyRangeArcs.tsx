@@ -1,12 +1,12 @@
 import { useMemo } from 'react'
 import type { World } from '../../../../engine/kernel/world.ts'
-import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { machinesOfVirtualNodes } from '../../../../protocols/chord/virtualNodes.ts'
 import { formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath } from '../../../dht/ring/ringGeometry.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import { formatMachineLabel, layOutMachineLabels, machineColorIndex } from '../../layout/virtualNodeMachines.ts'
+import type { ChordScenario } from '../../typedRun.ts'
 import styles from './MachineKeyRangeArcs.module.css'
 
 /** With more nodes, the machine letters are not drawn. */
@@ -15,7 +15,7 @@ const MAX_LETTERED_NODES = 64
 interface MachineKeyRangeArcsProps {
   world: World<ChordState>
   scene: RingViewport
-  scenario: Scenario
+  scenario: ChordScenario
 }
 
 /** Fills each virtual node's key range with the color and pattern of its machine, and adds the machine's letter. */

@@ -1,4 +1,3 @@
-import type { World } from '../../../../engine/kernel/world.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
@@ -11,7 +10,7 @@ import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import styles from './RingAnnotations.module.css'
 
 interface RingOverlayProps {
-  frame: Frame<unknown>
+  frame: Frame<ChordState>
   focus: DisplayedStepDetails
   marks: ChordRingShapes
   config: ChordConfig
@@ -28,12 +27,11 @@ interface RingOverlayProps {
  * Draws annotations on the ring: the compared lookups, the start of a finger, and the stored keys beside their nodes.
  */
 export function RingAnnotations({ frame, focus, marks, config, keys, hasFingerStart }: RingOverlayProps) {
-  const world = frame as World<ChordState>
   const { nodes, paths = [], scene } = marks
   const { layout } = scene
   const ids = nodes.map(({ id }) => id)
   const covered = new Set(marks.keys.filter((key) => key.covered).map(({ key }) => key))
-  const copies = keys ? layOutKeysBesideNodes(world, focus, layout, ids, config.replicas, covered) : []
+  const copies = keys ? layOutKeysBesideNodes(frame, focus, layout, ids, config.replicas, covered) : []
   return (
     <g pointerEvents="none">
       <LookupPaths paths={paths} zoom={layout.zoom} />
@@ -74,7 +72,7 @@ function LookupPaths({ paths, zoom }: { paths: readonly LookupHopShape[]; zoom: 
   )
 }
 
-function FingerStart({ frame, marks }: { frame: Frame<unknown>; marks: ChordRingShapes }) {
+function FingerStart({ frame, marks }: { frame: Frame<ChordState>; marks: ChordRingShapes }) {
   const { layout } = marks.scene
   const marker = layOutFingerStartMarker(frame, layout, marks)
   if (marker === undefined) return null

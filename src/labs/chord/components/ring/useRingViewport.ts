@@ -1,6 +1,7 @@
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useState } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import type { Camera } from '../../../../scene/graphics/camera.ts'
@@ -15,9 +16,10 @@ import { isRingDense } from '../../../dht/ring/ringNodes.ts'
 import { adjustCameraToResizedRing, keepRingVisible, maxRingZoom } from '../../../dht/ring/ringViewport.ts'
 import { computeRingViewport, MAX_SVG_RING_ITEMS } from '../../layout/ringViewport.ts'
 import { buildRingSnapshot, isSameRingSnapshot, listStoredRingKeys } from '../../model/ringSnapshot.ts'
+import { useChordRun } from '../../typedRun.ts'
 
 interface ViewportInput {
-  readonly frame: Frame<unknown>
+  readonly frame: Frame<ChordState>
   readonly focus: DisplayedStepDetails
   readonly selected: DhtId | undefined
   readonly layout: RingLayout | undefined
@@ -82,7 +84,7 @@ function framed({ layout, size }: LayoutWithSize<RingLayout>) {
  */
 export function useKeepRingNodeVisible(activeNode: DhtId | undefined, layout: RingLayout | undefined): void {
   const { controls, following } = useCamera()
-  const frame = useSession((session) => session.opened?.frame)
+  const frame = useChordRun()?.frame
   const chosen = useView((view) => view.selected) as DhtId | undefined
   // biome-ignore lint/correctness/useExhaustiveDependencies: run at every step, even if the user has moved the camera
   useLayoutEffect(() => {

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import type { World } from '../../../../engine/kernel/world.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
@@ -14,7 +13,7 @@ import styles from './SuccessorListPanel.module.css'
 const MAX_ROWS = 8
 
 interface SuccessorListPanelProps {
-  frame: Frame<unknown>
+  frame: Frame<ChordState>
   focus: DisplayedStepDetails
   /** All nodes of the ring in ascending order. */
   ids: readonly DhtId[]
@@ -25,8 +24,7 @@ interface SuccessorListPanelProps {
  * concatenates its new list instead (CS162 slide 30).
  */
 export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProps) {
-  const world = frame as World<ChordState>
-  const listOf = (id: DhtId) => getSuccessorListChange(id, world.state(id) as ChordState, focus)
+  const listOf = (id: DhtId) => getSuccessorListChange(id, frame.state(id) as ChordState, focus)
   const chips = (list: readonly DhtId[]) =>
     // A small ring can have the same node twice in a list, so the React key is the index.
     list.map((id, i) => (

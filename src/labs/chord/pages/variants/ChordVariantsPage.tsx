@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'react'
-import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../../narration/registry.ts'
-import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import type { LabPageProps } from '../../../lab.ts'
+import type { ChordScenario } from '../../typedRun.ts'
 import styles from './ChordVariantsPage.module.css'
 import { recordChordVariantRuns } from './recordVariants.ts'
 import { summarizeVariantsAt } from './summarizeVariants.ts'
@@ -26,8 +25,8 @@ type VariantRecordingState =
 const INITIAL_STATE: VariantRecordingState = { state: 'recording', message: 'Simulating the three versions…' }
 
 /** Records the three runs of a scenario without blocking the page. Leaving the page cancels the recording. */
-function useVariantComparison(scenario: Scenario | undefined): VariantRecordingState {
-  const [recorded, setRecorded] = useState<{ of: Scenario; what: VariantRecordingState }>()
+function useVariantComparison(scenario: ChordScenario | undefined): VariantRecordingState {
+  const [recorded, setRecorded] = useState<{ of: ChordScenario; what: VariantRecordingState }>()
   useEffect(() => {
     if (scenario === undefined) return
     const set = (what: VariantRecordingState) => setRecorded({ of: scenario, what })
@@ -55,8 +54,8 @@ function useVariantComparison(scenario: Scenario | undefined): VariantRecordingS
   return recorded === undefined || recorded.of !== scenario ? INITIAL_STATE : recorded.what
 }
 
-function countNodes({ config }: Scenario): number {
-  const { nodes, virtualNodes } = config as ChordConfig
+function countNodes({ config }: ChordScenario): number {
+  const { nodes, virtualNodes } = config
   return Array.isArray(nodes) ? nodes.length : (nodes as { count: number }).count * virtualNodes
 }
 

@@ -1,7 +1,6 @@
 import { ArrowUpRight } from 'lucide-react'
 import { useMemo } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
-import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { captionForFrame } from '../../../../scene/caption.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
@@ -43,7 +42,7 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
   if (column === undefined || variant === undefined || frame === undefined) return null
 
   const waits = alignment.isWaitingAt(index, position)
-  const { bits, successors } = column.scenario.config as ChordConfig
+  const { bits, successors } = column.scenario.config
   // The scenario's summary was written for the variant that the scenario specifies. The other two columns show a
   // description of their variant instead.
   const isOriginalVariant = column.scenario === scenario

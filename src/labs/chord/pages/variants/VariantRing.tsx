@@ -1,5 +1,6 @@
 import { useMemo, useRef } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { type ElementSize, useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { AnimatedMessagesLayer } from '../../../../ui/stage/AnimatedMessagesLayer.tsx'
@@ -18,7 +19,7 @@ const NORMAL_SIZE = 400
 const ZOOM = { min: 0.87, max: 1.3 } as const
 
 interface VariantRingProps {
-  frame: Frame<unknown>
+  frame: Frame<ChordState>
   bits: number
   /** The description for screen readers. */
   label: string

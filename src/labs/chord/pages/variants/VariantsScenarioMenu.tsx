@@ -1,8 +1,9 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { useSession } from '../../../../store/session/session.ts'
+import { scenarioOfCurrentBranch } from '../../../../store/session/openRun.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import menu from '../../../../ui/menus/ContextMenu.module.css'
+import { useChordRun } from '../../typedRun.ts'
 import styles from './ChordVariantsPage.module.css'
 import { VARIANTS_PRESETS } from './presets.ts'
 import {
@@ -18,11 +19,11 @@ interface VariantsScenarioMenuProps {
 
 /** A menu for choosing the scenario to compare: a preset, or the scenario that is open in the lab. */
 export function VariantsScenarioMenu({ chosen, onChoose }: VariantsScenarioMenuProps) {
-  const opened = useSession((session) => session.opened)
+  const opened = useChordRun()
   const current = opened?.scenario.lab === 'chord' ? opened : undefined
   const compareCurrent = () => {
     if (current === undefined) return
-    const { scenario } = current.tree.branch(current.branch)
+    const scenario = scenarioOfCurrentBranch(current)
     const source = current.branch === 0 ? current.source : { builtIn: undefined }
     onChoose(Promise.resolve({ ok: true, chosen: { scenario, source }, position: 0 }))
   }

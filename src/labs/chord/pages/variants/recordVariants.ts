@@ -1,13 +1,14 @@
 import { Recorder } from '../../../../engine/record/recorder.ts'
 import type { Recording } from '../../../../engine/record/recording.ts'
-import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
-import type { ChordConfig } from '../../../../protocols/chord/config.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { ChordVariant } from '../../../../protocols/chord/settings.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
 import { splitRunByActions } from '../../../../scene/timeline/runAlignment.ts'
 import { recordRunIncrementally } from '../../../../store/session/recordInSlices.ts'
 import { describeUserAction } from '../../../../ui/timeline/actionText.ts'
+import type { ChordScenario } from '../../typedRun.ts'
 import { mapUserActionToOtherRun, type RunSplitByAction } from './translateAction.ts'
 import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
 
@@ -49,20 +50,20 @@ export interface VariantRecordingListener {
  */
 export function recordChordVariantRuns(
   protocol: AnyProtocol,
-  scenario: Scenario,
+  scenario: ChordScenario,
   listener: VariantRecordingListener,
   maxSteps = MAX_VARIANT_STEPS,
 ): () => void {
   let stop = () => {}
   let stopped = false
 
-  function record(variant: ChordVariant, recorder: AnyRecorder): Promise<Recording<unknown>> {
+  function record(variant: ChordVariant, recorder: AnyRecorder): Promise<Recording<ChordState>> {
     return new Promise((resolve, reject) => {
       stop = recordRunIncrementally(recorder, maxSteps, {
         onProgress(isRecording) {
           if (stopped) return
           listener.progress(variant, recorder.recording.length)
-          if (!isRecording) resolve(recorder.recording)
+          if (!isRecording) resolve(recorder.recording as Recording<ChordState>)
         },
         onError: reject,
       })
@@ -99,7 +100,7 @@ export function recordChordVariantRuns(
   }
 
   async function all(): Promise<void> {
-    const originalRun = await run((scenario.config as ChordConfig).variant, undefined)
+    const originalRun = await run(scenario.config.variant, undefined)
     const runs: VariantRun[] = []
     for (const { id } of CHORD_VARIANTS)
       runs.push(id === originalRun.variant ? originalRun : await run(id, originalRun))
@@ -118,7 +119,7 @@ export function recordChordVariantRuns(
 type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
 
 /** Returns the user's actions in the order in which they happened. */
-function getUserActions({ actions }: Scenario): ScenarioAction[] {
+function getUserActions({ actions }: ChordScenario): ScenarioAction[] {
   return actions
     .filter(({ at_step }) => at_step !== undefined)
     .sort((a, b) => (a.at_step as number) - (b.at_step as number))

@@ -1,8 +1,9 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../../engine/record/step.ts'
-import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
-import type { ChordMessage } from '../../../../protocols/chord/messages.ts'
+import type { ScenarioAction } from '../../../../engine/scenario/scenario.ts'
+import type { ChordMessage, ChordState } from '../../../../protocols/chord/messages.ts'
 import type { StepsGroupedByAction } from '../../../../scene/timeline/runAlignment.ts'
+import type { ChordScenario } from '../../typedRun.ts'
 import { chordMessageComparisonKey } from './messageSignature.ts'
 
 /**
@@ -10,8 +11,8 @@ import { chordMessageComparisonKey } from './messageSignature.ts'
  * from one action up to the next.
  */
 export interface RunSplitByAction {
-  readonly scenario: Scenario
-  readonly recording: Recording<unknown>
+  readonly scenario: ChordScenario
+  readonly recording: Recording<ChordState>
   readonly parts: StepsGroupedByAction
 }
 

@@ -1,14 +1,16 @@
 import { isPropertyViolated, type Property } from '../../../../engine/checker/property.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
-import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { InvariantStatus } from '../../../../scene/invariantStatus.ts'
 import { findPropertyStatusChanges, type PropertyStatusChange } from '../../../../scene/timeline/propertyHistory.ts'
 import { alignRuns, type SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'
 import { findViolationRanges, type ViolationRange } from '../../../../scene/timeline/violationRanges.ts'
 import { findStepByEventHash } from '../../../../store/url/eventHash.ts'
 import { inapplicableChordProperties } from '../../model/hiddenProperties.ts'
+import type { ChordScenario } from '../../typedRun.ts'
 import type { VariantRun } from './recordVariants.ts'
 
 /** The run of one variant, with precomputed data about its invariants. */
@@ -22,7 +24,7 @@ export interface ComparedVariant extends VariantRun {
 /** The three runs of a scenario, aligned on one timeline. */
 export interface VariantComparison {
   readonly protocol: AnyProtocol
-  readonly scenario: Scenario
+  readonly scenario: ChordScenario
   readonly columns: readonly ComparedVariant[]
   readonly alignment: SharedTimelineOfRuns
   /**
@@ -35,7 +37,7 @@ export interface VariantComparison {
 /** Aligns the recorded runs of the variants on one timeline. */
 export function compareVariants(
   protocol: AnyProtocol,
-  scenario: Scenario,
+  scenario: ChordScenario,
   runs: readonly VariantRun[],
 ): VariantComparison {
   const alignment = alignRuns(runs.map(({ parts }) => parts))
@@ -97,7 +99,7 @@ export interface VariantInvariantStatus {
 export function getVariantInvariantStatuses(
   { protocol }: VariantComparison,
   { turns, scenario }: ComparedVariant,
-  frame: Frame<unknown>,
+  frame: Frame<ChordState>,
 ): readonly VariantInvariantStatus[] {
   const hidden = inapplicableChordProperties(scenario.config)
   return propertySuiteOf(protocol, scenario).properties.flatMap((property, i): VariantInvariantStatus[] => {

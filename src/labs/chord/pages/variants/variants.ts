@@ -1,6 +1,5 @@
-import type { Scenario } from '../../../../engine/scenario/scenario.ts'
-import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { ChordVariant } from '../../../../protocols/chord/settings.ts'
+import type { ChordScenario } from '../../typedRun.ts'
 
 /** The three versions of the protocol, in the order of the page's columns. */
 export const CHORD_VARIANTS = [
@@ -36,8 +35,8 @@ const MIN_CORRECTED_SUCCESSORS = 2
  * because they describe the original variant's run. Also drops the user's actions, because they refer to steps and
  * messages of that run. `mapUserActionToOtherRun` maps them to the new run. `notes` describes the other changes.
  */
-export function adaptScenarioToVariant(scenario: Scenario, variant: ChordVariant) {
-  const config = scenario.config as ChordConfig
+export function adaptScenarioToVariant(scenario: ChordScenario, variant: ChordVariant) {
+  const { config } = scenario
   if (config.variant === variant) return { scenario, notes: [] }
   const isShort = variant === 'corrected' && config.successors < MIN_CORRECTED_SUCCESSORS
   const successors = isShort ? MIN_CORRECTED_SUCCESSORS : config.successors

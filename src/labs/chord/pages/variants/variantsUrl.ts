@@ -1,18 +1,19 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
-import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { loadProtocol } from '../../../../narration/registry.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.ts'
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
 import { hashEventName } from '../../../../store/url/eventHash.ts'
 import { formatLink, parseLink } from '../../../../store/url/link.ts'
 import { loadNamesForLegacyNumbers } from '../../../../upgrade/firstReleaseNames.ts'
+import type { ChordScenario } from '../../typedRun.ts'
 import { VARIANTS_PRESETS } from './presets.ts'
 
 const LAB = 'chord'
 
 /** The scenario to compare, and its source. */
 export interface VariantComparisonScenario {
-  readonly scenario: Scenario
+  readonly scenario: ChordScenario
   readonly source: ScenarioSource
 }
 
@@ -44,7 +45,7 @@ export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadRes
   if (!parsed.ok) return failure(parsed.problem.title, parsed.problem.lines)
   const { scenario, cursor, usesV1Numbering } = parsed.link
   if (scenario.kind === 'own') {
-    const chosen = { scenario: scenario.scenario, source: { builtIn: undefined } }
+    const chosen = { scenario: scenario.scenario as ChordScenario, source: { builtIn: undefined } }
     return { ok: true, chosen, position: cursor }
   }
   const name = scenario.kind === 'builtIn' ? scenario.name : VARIANTS_PRESETS[0].name
@@ -61,7 +62,7 @@ export async function loadVariantComparisonScenario(name: string, position: numb
   if (loaded.scenario.lab !== LAB) {
     return failure(`${name} cannot be compared`, ['This page compares only Chord scenarios.'])
   }
-  return { ok: true, chosen: { scenario: loaded.scenario, source: { builtIn: name } }, position }
+  return { ok: true, chosen: { scenario: loaded.scenario as ChordScenario, source: { builtIn: name } }, position }
 }
 
 /**
@@ -79,10 +80,10 @@ export function formatVariantsUrlState({ scenario, source }: VariantComparisonSc
  * @param recording the scenario's run. If given, the link also identifies the step by its event.
  */
 export function formatLinkToChordStep(
-  scenario: Scenario,
+  scenario: ChordScenario,
   source: ScenarioSource,
   cursor: number,
-  recording?: Recording<unknown>,
+  recording?: Recording<ChordState>,
 ): string | undefined {
   return formatLink({ scenario, source, tree: { branches: [] }, branch: 0, cursor, recording })
 }

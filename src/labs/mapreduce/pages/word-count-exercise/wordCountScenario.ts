@@ -1,5 +1,4 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
-import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
 import { createScenarioFromText } from '../../textScenario.ts'
 import type { WordCountAnswer, WordCountExercise } from './wordCountExercise.ts'
 
@@ -53,7 +52,7 @@ export function createWordCountScenario(exercise: WordCountExercise, answer: Wor
   const { splits, reducers, combiner, partitioner, words } = exercise
   const base = createScenarioFromText('Your word count exercise', splits.join('\n'), undefined)
   // With the default block size, each file is exactly one split.
-  const { split_bytes: _split, block_bytes: _block, ...cluster } = base.config as MapReduceConfig
+  const { split_bytes: _split, block_bytes: _block, ...cluster } = base.config
   const files = splits.map((text, i) => ({ name: `split${i}`, text }))
   return {
     ...base,

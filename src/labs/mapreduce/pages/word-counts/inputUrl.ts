@@ -1,9 +1,9 @@
 import * as v from 'valibot'
-import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { type MapReduceConfig, mapReduceConfigSchema } from '../../../../protocols/mapreduce/config.ts'
 import { mainSession } from '../../../../store/session/session.ts'
 import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
 import { BUILT_IN_TEXTS } from '../../textScenario.ts'
+import type { MapReduceScenario } from '../../typedRun.ts'
 
 /** The job settings that decide which text is counted and which reducer sums each word. */
 export type WordCountJobConfig = Pick<
@@ -63,8 +63,8 @@ export function isWordCountJob({ input, job }: MapReduceConfig): boolean {
  * Returns the URL segment for a word count scenario. It contains the compressed job, or a placeholder if the job is too
  * large.
  */
-export function urlSegmentForJob({ title, config, files }: Scenario): string {
-  const { input, split_bytes, block_bytes, reducers, partitioner, words } = config as MapReduceConfig
+export function urlSegmentForJob({ title, config, files }: MapReduceScenario): string {
+  const { input, split_bytes, block_bytes, reducers, partitioner, words } = config
   const counted = { input, split_bytes, block_bytes, reducers, partitioner, words }
   const size = input !== undefined && 'text' in input ? input.text.length : 0
   const packed = size > MAX_PACKED_CHARS ? '' : tryPack({ v: 1, name: title, job: counted })
@@ -85,8 +85,8 @@ function tryPack(content: object): string {
 
 /** Returns the URL segment for the open word count scenario, or an empty string if none is open. */
 export function urlSegmentForCurrentJob(): string {
-  const scenario = mainSession.getState().opened?.scenario
-  const isCounted = scenario?.lab === 'mapreduce' && isWordCountJob(scenario.config as MapReduceConfig)
+  const scenario = mainSession.getState().opened?.scenario as MapReduceScenario | undefined
+  const isCounted = scenario?.lab === 'mapreduce' && isWordCountJob(scenario.config)
   return isCounted ? urlSegmentForJob(scenario) : ''
 }
 

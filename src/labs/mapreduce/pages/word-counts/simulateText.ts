@@ -1,5 +1,4 @@
 import { decodeTextFile } from '../../../../engine/text/decode.ts'
-import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../../store/notices.ts'
 import { formatLink } from '../../../../store/url/link.ts'
 import { createScenarioFromText, truncateToFitFigure } from '../../textScenario.ts'
@@ -10,7 +9,7 @@ export function simulateWordCount(title: string, text: string, words: WordMatchi
   const scenario = createScenarioFromText(title, truncateToFitFigure(text), undefined)
   const path = formatLink({
     source: { builtIn: undefined },
-    scenario: { ...scenario, config: { ...(scenario.config as MapReduceConfig), words } },
+    scenario: { ...scenario, config: { ...scenario.config, words } },
     tree: { branches: [{ origin: undefined }] },
     branch: 0,
     cursor: 0,

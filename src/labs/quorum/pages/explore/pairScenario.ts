@@ -1,4 +1,5 @@
-import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../engine/scenario/scenario.ts'
+import type { Scenario } from '../../../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
 import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
 import { formatLink } from '../../../../store/url/link.ts'
 import { formatReplicaIndices, type QuorumPair, replicaNameAt, replicasInBothQuorums } from './quorumPair.ts'

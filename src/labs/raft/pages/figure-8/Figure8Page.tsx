@@ -7,6 +7,7 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { runCancelable } from '../../../runCancelable.ts'
+import type { RaftScenario } from '../../typedRun.ts'
 import styles from './Figure8.module.css'
 import { Figure8Outcomes } from './Figure8Outcomes.tsx'
 import { Figure8Panel, Figure8Table } from './Figure8Panel.tsx'
@@ -90,7 +91,7 @@ function useFigure8Runs(): Figure8RunsByRuleSetting | undefined {
         useNotices
           .getState()
           .show({ kind: 'error', clearsOnNavigation: true, title: 'Figure 8 could not be loaded', lines: failed.lines })
-      else setRunsByRule(recordFigure8Runs(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
+      else setRunsByRule(recordFigure8Runs(files.flatMap((file) => (file.ok ? [file.scenario as RaftScenario] : []))))
     })
   }, [])
   return runsByRule

@@ -2,10 +2,10 @@ import type { Frame } from '../../../../engine/record/frame.ts'
 import { Recorder } from '../../../../engine/record/recorder.ts'
 import type { Recording } from '../../../../engine/record/recording.ts'
 import type { Step } from '../../../../engine/record/step.ts'
-import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
 import type { RaftNodeState } from '../../../../protocols/raft/state.ts'
 import { formatLink } from '../../../../store/url/link.ts'
+import type { RaftScenario } from '../../typedRun.ts'
 import { type CurrentTermRuleSetting, FIGURE8_PARTS, type Figure8Part } from './urlState.ts'
 
 export const CURRENT_TERM_RULE_LINE_ID = 'commit.ownTerm'
@@ -15,7 +15,7 @@ export type Figure8Ending = (typeof FIGURE8_ENDINGS)[number]
 export const FIGURE8_SCENARIOS = ['raft-figure-8', 'raft-figure-8-lost', 'raft-figure-8-kept'] as const
 
 export interface Figure8Run {
-  readonly scenario: Scenario
+  readonly scenario: RaftScenario
   readonly recording: Recording<RaftNodeState>
   /**
    * A link that opens the run at the step where the leader of panel (c) counts a majority and decides whether to
@@ -33,7 +33,7 @@ export type Figure8RunsByRuleSetting = Readonly<Record<CurrentTermRuleSetting, F
  *
  * @param scenarios The scenarios named in `FIGURE8_SCENARIOS`, in that order.
  */
-export function recordFigure8Runs(scenarios: readonly Scenario[]): Figure8RunsByRuleSetting {
+export function recordFigure8Runs(scenarios: readonly RaftScenario[]): Figure8RunsByRuleSetting {
   const [d, lost, e] = scenarios.map((scenario, i) => recordRun(scenario, FIGURE8_SCENARIOS[i])) as [
     Figure8Run,
     Figure8Run,
@@ -48,7 +48,7 @@ export function recordFigure8Runs(scenarios: readonly Scenario[]): Figure8RunsBy
   }
 }
 
-function recordRun(scenario: Scenario, builtIn?: string): Figure8Run {
+function recordRun(scenario: RaftScenario, builtIn?: string): Figure8Run {
   const recorder = new Recorder(narratedRaftProtocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder

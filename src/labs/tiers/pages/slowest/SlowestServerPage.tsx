@@ -1,6 +1,5 @@
 import { ArrowRight, Play } from 'lucide-react'
 import { useDeferredValue, useMemo } from 'react'
-import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { slowRequestProbability } from '../../../../experiments/tiers/loadTest.ts'
 import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
 import { formatLink } from '../../../../store/url/link.ts'
@@ -13,6 +12,7 @@ import { CalculatorPage, CalculatorSection } from '../../../../ui/page/Calculato
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
+import type { TiersScenario } from '../../typedRun.ts'
 import { formatChanceOfSlowRequest, slowestServerHeadline } from './headline.ts'
 import { SampledRequestRows } from './SampledRequestRows.tsx'
 import styles from './Slowest.module.css'
@@ -45,7 +45,7 @@ function chanceOfSlowRequestChart(fanOut: number): ChartModel {
   }
 }
 
-const pathOf = (scenario: Scenario) => {
+const pathOf = (scenario: TiersScenario) => {
   const tree = { branches: [{ origin: undefined }] }
   return formatLink({ source: { builtIn: undefined }, scenario, tree, branch: 0, cursor: 0 }, undefined, 'beats')
 }

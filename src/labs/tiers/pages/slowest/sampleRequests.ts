@@ -1,11 +1,12 @@
 import { Recorder } from '../../../../engine/record/recorder.ts'
-import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
 import { DATA_CENTER_NETWORK } from '../../../../experiments/tiers/loadTest.ts'
 import { narratedTiersProtocol } from '../../../../narration/tiers/protocol.ts'
 import { createTiersConfig, type TiersConfig } from '../../../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../../protocols/tiers/latencies.ts'
 import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
 import { buildTiersViewModel } from '../../model/tiersViewModel.ts'
+import type { TiersScenario } from '../../typedRun.ts'
 
 export const SLOW_REPLY_PROBABILITY = 0.01
 
@@ -22,7 +23,7 @@ export interface SampledRequest {
   /** The request's position in the sample, starting at 1. */
   readonly number: number
   /** The scenario that reproduces exactly this request. */
-  readonly scenario: Scenario
+  readonly scenario: TiersScenario
   readonly replies_ms: readonly number[]
   readonly slowest_ms: number
   readonly isSlow: boolean
@@ -48,7 +49,7 @@ export function simulateSampleRequests(fanOut: number): SampledRequest[] {
 export const pickExampleRequest = (requests: readonly SampledRequest[]): SampledRequest =>
   (requests.find(({ isSlow }) => isSlow) ?? requests[0]) as SampledRequest
 
-function scenarioOf(config: TiersConfig, number: number): Scenario {
+function scenarioOf(config: TiersConfig, number: number): TiersScenario {
   const servers = config.fanOut === 1 ? '1 server' : `${config.fanOut} servers`
   return {
     schema: SCENARIO_SCHEMA_VERSION,

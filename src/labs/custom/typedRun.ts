@@ -1,0 +1,7 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { CustomConfig, CustomNodeState } from '../../protocols/custom/state.ts'
+import { useTypedLabRun } from '../../ui/hooks/useTypedLabRun.ts'
+
+export type CustomScenario = Scenario<CustomConfig>
+
+export const useCustomRun = () => useTypedLabRun<CustomNodeState, CustomConfig>('custom')
