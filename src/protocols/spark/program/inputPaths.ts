@@ -28,8 +28,8 @@ export function matchInputFiles(path: string, names: readonly string[], line: nu
     if (patterns.length > MAX_ALTERNATIVES) throw fail(`A path can have at most ${MAX_ALTERNATIVES} alternatives.`)
     const found = [...new Set(patterns.flatMap((pattern) => matchPattern(pattern, names)))].sort()
     files.push(...found.map((name) => names.indexOf(name)))
-    if (found.length > 1 && /[^./]\/\*?$/.test(part) && !names.some((name) => name.includes('/')))
-      warning = `The input has no folders, so the path "${part}" reads all input files: ${found.join(', ')}.`
+    if (found.length > 1 && /[^./]\//.test(part) && !names.some((name) => name.includes('/')))
+      warning = `The input has no folders, so the path "${part}" ignores its folder and reads ${found.join(', ')}.`
     if (found.length > 0) continue
     if (names.length > 1 || part !== path)
       throw fail(`No input file matches the path "${part}". The input files are: ${names.join(', ')}.`)
@@ -64,8 +64,11 @@ function matchPattern(pattern: string, names: readonly string[]): string[] {
   const tests = segments.map(compileSegment)
   const files = names.map((name) => ({ name, parts: splitPath(name) }))
   for (const [skipped, first] of segments.entries()) {
-    // The path names a folder that the input lacks, so it does not mean the files of another folder.
-    const isAmbiguous = WILDCARD.test(first) || (skipped === segments.length - 1 && names.includes(first))
+    // A folder is not skipped if the input has it, or if the rest of the path could mean the files of another folder.
+    const isAmbiguous =
+      WILDCARD.test(first) ||
+      names.some((name) => name.startsWith(`${segments[skipped - 1]}/`)) ||
+      (skipped === segments.length - 1 && names.includes(first) && names.some((name) => name.endsWith(`/${first}`)))
     if (skipped > 0 && hasFolders && isAmbiguous) break
     spendQuickWork(WORK_PER_PATTERN * names.length)
     const rest = tests.slice(skipped)

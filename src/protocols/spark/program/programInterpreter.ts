@@ -174,6 +174,7 @@ export class SparkInterpreter {
 
 interface SparkFailure extends SandboxFailure {
   readonly unknownOperation?: { readonly name: string; readonly known: readonly string[] }
+  readonly causeOfUndefined?: string
 }
 
 function withLine<T extends { readonly stack: string }>({ stack, ...rest }: T, fallbackLine: number) {
@@ -187,7 +188,7 @@ function toSparkCodeError(
   fallbackLine?: number,
 ): UserCodeError {
   const sourceLine = source.split('\n')[withLine(failure, fallbackLine ?? 1).line - 1] ?? ''
-  const advice = adviseOnProgramError(failure.problem, sourceLine) ?? adviceFor(failure)
+  const advice = adviseOnProgramError(failure.problem, sourceLine, failure.causeOfUndefined) ?? adviceFor(failure)
   // A column would refer to the code with its inserted checks.
   const stack = failure.stack.replace(/(:\d+):\d+/g, '$1')
   return toUserCodeError({ ...failure, advice, stack }, SPARK_PROGRAM_FILE_NAME, location, fallbackLine)

@@ -1,6 +1,7 @@
 import { SANDBOX_FAILURE_SCRIPT, SANDBOX_FREEZE_SCRIPT } from '../../../sandbox/guardScripts.ts'
 import { SANDBOX_JSON_SCRIPT } from '../../../sandbox/jsonScript.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
+import { PRINT_ADVICE } from './source/errorAdvice.ts'
 import { VALUE_CHECKS_SCRIPT } from './source/valueChecksScript.ts'
 
 /** The name of the user's program in stack traces. */
@@ -25,13 +26,6 @@ const begin = (operation) => {
 }
 const checkFunction = (operation, value, example) => {
   if (typeof value !== 'function') refuse(operation + ' needs a function', 'For example: ' + operation + '(' + example + ')')
-  const isMerge = operation.startsWith('reduce')
-  // A built-in function such as parseInt has optional parameters.
-  if (value.length > (isMerge ? 2 : 1) && !String(value).includes('[native code]'))
-    refuse(
-      operation + ' passes ' + (isMerge ? 'two values' : 'one value') + ' to its function, but the function has ' + value.length + ' parameters',
-      'To unpack a pair, put its parts in brackets: ' + (isMerge ? '([a, b], [c, d])' : '([key, value])') + ' => ….',
-    )
   return value
 }
 const transform = (operation, parents, { partitions, apply, ...details } = {}) => {
@@ -176,6 +170,13 @@ const isAssociative = (f, json) => {
   }
 }
 
+// The extra parameters may be optional, so this is only a warning. A built-in function such as parseInt has some.
+const checkParameterCount = (f, isMerge) => {
+  if (f.length > (isMerge ? 2 : 1) && !String(f).includes('[native code]'))
+    warnOfUndefined('parameterCount', 'The function has ' + f.length + ' parameters, but it gets only ' + (isMerge ? 'two values' : 'one value') +
+      '. To unpack a pair, put its parts in brackets: ' + (isMerge ? '([a, b], [c, d])' : '([key, value])') + ' => ….')
+}
+
 const appliers = {
   map: (f, records) => records.map((record) => copyRecord(f(record))),
   test(f, records) {
@@ -229,15 +230,17 @@ export const SPARK_SETUP_SCRIPT = `'use strict'
 const LIMITS = ${JSON.stringify(SPARK_PROGRAM_LIMITS)}
 // The program's top-level variables may hide globals.
 const { Array, Error, JSON, Map, Math, Number, Object, Reflect, Set, String, isFinite } = globalThis
-let unknownOperation
-const failureDetails = () => ({ unknownOperation })
+let unknownOperation, causeOfUndefined
+const failureDetails = () => ({ unknownOperation, causeOfUndefined })
 let warnings = new Map()
 const warn = (code, text) => warnings.has(code) || warnings.set(code, { code, text, stack: new Error().stack.slice(0, 500) })
+// The undefined value often causes an error later, and a call that fails returns no warnings.
+const warnOfUndefined = (code, text) => warn(code, (causeOfUndefined = text))
 ${SANDBOX_FAILURE_SCRIPT}${SANDBOX_FREEZE_SCRIPT}${SANDBOX_JSON_SCRIPT}${TASK_SCRIPT}${DRIVER_SCRIPT}${VALUE_CHECKS_SCRIPT}
 const REPEATABLE = 'A lost partition is recomputed, so the program must give the same records every time.'
 deny(Math, ['random'], REPEATABLE, 'Math.')
 deny(globalThis, ['Date', 'performance'], REPEATABLE)
-deny(globalThis, ['console'], 'The lab shows the result of every action, such as rdd.collect().')
+deny(globalThis, ['console'], '${PRINT_ADVICE}')
 deny(globalThis, ['setTimeout', 'Promise', 'Proxy', 'fetch', 'require'])
 // The built-in objects are frozen, because this script calls them. The global object is not, because it holds the
 // program's functions.
@@ -260,7 +263,10 @@ const operations = {
   apply([mode, rdd, items]) {
     isInTask = true
     warnings.clear()
-    const output = appliers[mode](rdd === null ? actionFunction : functions[rdd], items)
+    causeOfUndefined = undefined
+    const f = rdd === null ? actionFunction : functions[rdd]
+    checkParameterCount(f, mode === 'fold')
+    const output = appliers[mode](f, items)
     return { output, warnings: [...warnings.values()] }
   },
 }

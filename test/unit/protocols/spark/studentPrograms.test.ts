@@ -43,8 +43,14 @@ const sorted = (value) => (Array.isArray(value) ? value.map((item) => JSON.strin
 const PROGRAMS = [
   ['a pair in parentheses', `${NUMBERS}numbers.map((x) => (x, x * x)).take(1)`, '(x, x * x)', '[x, x * x]', [[1, 1]]],
   ['a pair that starts with a call', `${LINES}lines.map((s) => (s.trim(), 1)).take(1)`, '(s.trim(), 1)', '[s.trim(), 1]', [['to be  or', 1]]],
+  ['a pair that starts with a helper', `${NUMBERS}const f = (x) => -x; numbers.map((x) => (f(x), 1)).take(1)`, '(f(x), 1)', '[f(x), 1]', [[-1, 1]], 'suspiciousSyntax'],
+  ['a pair as two parameters in map', `${AMOUNTS}amounts.map((name, amount) => amount * 2).take(1)`, '(name, amount)', '([name, amount])', [18]],
+  ['a record from a negative index', `${LINES}lines.map((s) => s[-1]).take(1)`, 's[-1]', 's.at(-1)', ['r']],
+  ['a record from a missing field', `${AMOUNTS}amounts.map((x) => x.value).take(1)`, 'x.value', 'x[1]', [9]],
+  ['print from Python', `${NUMBERS}print(numbers.count())`, 'print', ';', 4],
+  ['println from Scala', `${NUMBERS}println(numbers.count())`, 'println', ';', 4],
   ['a tuple field from Scala', `${AMOUNTS}amounts.filter((x) => x._2 > 6).count()`, 'x._2', 'x[1]', 2],
-  ['size from Scala', `${SALES}sales.groupByKey().filter(([, all]) => all.size > 1).count()`, 'size', 'length', 1],
+  ['size from Scala', `${SALES}sales.groupByKey().filter(([, all]) => all.size > 1).count()`, 'size', 'length', 1, 'missingField'],
   ['a method without parentheses', `${LINES}lines.filter((s) => s.trim).count()`, 's.trim', 's.trim()', 2],
   ['cache without parentheses', `${LINES}lines.cache; lines.count()`, 'cache;', 'cache();', 2],
   ['count without parentheses', `${NUMBERS}const n = numbers.count; numbers.filter((x) => x < n).count()`, 'count;', 'count();', 3],
@@ -53,7 +59,7 @@ const PROGRAMS = [
   ['placeholders from Scala', `${NUMBERS}numbers.reduce(_ + _)`, '_ + _', '(a, b) => a + b', 16],
   ['len from Python', `${LINES}lines.map((s) => len(s)).collect()`, 'len(s)', 's.length', [9, 9]],
   ['split() from Python', `${LINES}lines.flatMap((s) => s.split()).count()`, 'split()', 'split(/\\s+/)', 6],
-  ['a pair as two parameters', `${AMOUNTS}amounts.filter((name, amount) => amount > 6).count()`, '(name, amount)', '([name, amount])', 2],
+  ['a pair as two parameters', `${AMOUNTS}amounts.filter((name, amount) => amount > 6).count()`, '(name, amount)', '([name, amount])', 2, 'parameterCount'],
   ['two values as one pair', `${NUMBERS}numbers.map((x) => [x, 1]).reduce(([a, b]) => [a + b, 0])`, '([a, b])', '([a], [b])', [16, 0]],
   ['braces without return in filter', `${LINES}lines.filter((s) => { s.startsWith('to') }).count()`, '{ s.', '{ return s.', 1],
   ['braces without return in map', `${NUMBERS}numbers.map((x) => { x * 2 }).take(1)`, '{ x', '{ return x', [2]],
@@ -109,6 +115,8 @@ describe.each(PROGRAMS)('%s', (_, program, mistake, correction, answer, code) =>
 
 test.each([
   ['numbers.map((x) => [x]).reduce((a, b) => (a.push(...b), a))', [1, 2, 3, 10]],
+  ['numbers.map((x) => [x, 0].reduce((all, y) => (y && all.push(y), all), [])).take(1)', [[1]]],
+  ['numbers.map((x) => { const all = []; all.sum = x; return all.sum }).take(1)', [1]],
   ["numbers.map((x) => 'n' + x + x).take(1)", ['n11']],
   ['numbers.map(String).map(parseInt).reduce(Math.max)', 10],
   ['numbers.map((x) => x / 10).map((x) => Math.round(x * 10)).reduce(function(a,b){return(a)+/* + */(b)})', 16],
@@ -117,6 +125,16 @@ test.each([
   ['numbers.map((x) => ({ size: x, value: 1 })).filter((x) => x.size > x.value && x.name === undefined).count()', 3],
 ])('%s has no warning', (line, answer) => {
   expect(run(NUMBERS + line)).toMatchObject({ results: [answer], warnings: [] })
+})
+
+test.each([
+  ["function words(line, sep) { return line.split(sep || ' ') } sc.parallelize(['a b']).flatMap(words).collect()"],
+  ["sc.parallelize(['a', { value: 'b' }]).map((x) => x.value ?? x).collect()"],
+  [
+    "const add = (all, x) => all.push(x); sc.parallelize(['ab']).flatMap((s) => [...s].reduce((all, x) => (add(all, x), all), [])).collect()",
+  ],
+])('%s looks like a mistake, but runs', (program) => {
+  expect(run(program).results).toEqual([['a', 'b']])
 })
 
 test.each([
@@ -185,7 +203,8 @@ describe('paths', () => {
   test.each([
     ['my users.txt', FLAT, ['my users.txt']],
     ['hdfs://namenode:9000/user/ann/a.csv', FLAT, ['a.csv']],
-    ['./data/*.csv', FLAT, ['a.csv', 'b.csv']],
+    ['data/pets.csv', filesOf('pets.csv', 'logs/a.txt'), ['pets.csv']],
+    ['./*.csv', FLAT, ['a.csv', 'b.csv']],
     ['b.csv,a.csv,b.csv', FLAT, ['b.csv', 'a.csv', 'b.csv']],
     ['{b,c}.csv,?.c*v', FLAT, ['b.csv', 'a.csv', 'b.csv']],
     ['[^a].csv', FLAT, ['b.csv']],
@@ -208,6 +227,7 @@ describe('paths', () => {
     ['', FLAT],
     ['logz/*', NESTED],
     ['logz/a.txt', NESTED],
+    ['logs/pets.csv', filesOf('pets.csv', 'logs/a.txt')],
   ])('%j gives an error that lists the files', (path, files) => {
     expect(readPath(path, files).error).toContain(Object.keys(files).join(', '))
   })
@@ -215,6 +235,8 @@ describe('paths', () => {
   test.each([
     ["sc.textFile('other.txt').count()", filesOf('a.txt'), 1],
     ["sc.textFile('data/').count()", FLAT, 3],
+    ["sc.textFile('./data/*.csv').count()", FLAT, 2],
+    ["sc.textFile('2023/*.txt').count()", filesOf('2023.txt', '2024.txt'), 2],
     ["sc.textFile('users').union(sc.textFile('orders')).count()", filesOf('input'), 2],
     ["sc.textFile('2023/a.csv').union(sc.textFile('2024/a.csv')).count()", FLAT, 2],
   ])('%s warns that the files are a guess', (program, files, count) => {

@@ -16,19 +16,32 @@ const REPLACEMENTS: Readonly<Record<string, string>> = {
   spark: 'sc',
 }
 
+export const PRINT_ADVICE = 'The lab shows the result of every action, such as rdd.collect().'
+
 const SYNTAX_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/\bval\s+[\w(]/, 'The program must be JavaScript, so write const instead of val.'],
   [/\blambda\b[\w, ]*:/, 'The program must be JavaScript, so write (x) => … instead of lambda x: ….'],
   [/\bcase\s*\(|\(\s*\(\w+,\s*\w+\)\s*\)\s*=>/, 'To unpack a pair, write ([key, value]) => ….'],
 ]
 
-/** Returns advice for an error of the interpreter that a habit from Python or Scala has probably caused. */
-export function adviseOnProgramError(problem: string, sourceLine: string): string | undefined {
+/**
+ * Returns advice for an error of the interpreter that a habit from Python or Scala has probably caused.
+ *
+ * @param causeOfUndefined the latest warning of the failed call about code that gives undefined.
+ */
+export function adviseOnProgramError(
+  problem: string,
+  sourceLine: string,
+  causeOfUndefined?: string,
+): string | undefined {
+  if (causeOfUndefined !== undefined && /^(TypeError|(undefined|NaN) is not JSON|The result must)/.test(problem))
+    return causeOfUndefined
   if (problem === 'undefined is not JSON: record') return 'Look for a missing return statement or a missing field.'
   if (problem.startsWith('A function is not JSON')) return 'To call a function, add ().'
   if (problem.startsWith('SyntaxError')) return SYNTAX_ADVICE.find(([pattern]) => pattern.test(sourceLine))?.[1]
   const name = /^ReferenceError: '?(\w+)'? is not defined/.exec(problem)?.[1]
   if (name === undefined) return undefined
+  if (/^(p?print|println|printf)$/.test(name)) return PRINT_ADVICE
   if (Object.hasOwn(REPLACEMENTS, name) && !new RegExp(`\\b${name}\\s*=[^=>]`).test(sourceLine))
     return `Write ${REPLACEMENTS[name]} instead.`
   return `Check its spelling, or declare it where it gets its first value: const ${name} = … (or let, if it changes later).`

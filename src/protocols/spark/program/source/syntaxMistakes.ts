@@ -1,5 +1,5 @@
 import type { AnyNode } from 'acorn'
-import { calledMethodOf, changedTargetOf, type SyntaxPath } from './syntaxTree.ts'
+import { calledMethodOf, changedTargetOf, listSyntaxPaths, type SyntaxPath } from './syntaxTree.ts'
 
 /** Valid JavaScript that cannot mean what its author intended. A fatal mistake stops the program. */
 export interface SyntaxMistake {
@@ -16,14 +16,30 @@ const VALUES_WITHOUT_EFFECT = /^(Identifier|(Member|Binary|Array|ArrowFunction)E
 const REGULAR_EXPRESSION = /\\[sSWd|.t]|^\[.+\][+*]?$|^ \+$/
 
 const hasEffect = (node: AnyNode): boolean =>
-  changedTargetOf(node) !== undefined || /^(sort|reverse|forEach)$/.test(calledMethodOf(node) ?? '')
+  changedTargetOf(node) !== undefined ||
+  (node.type === 'UnaryExpression' && node.operator === 'delete') ||
+  /^(sort|reverse|forEach|fill|clear|assign)$/.test(calledMethodOf(node) ?? '')
+
+/** The methods of a string change nothing. */
+const mayHaveEffect = (node: AnyNode): boolean =>
+  /^(Call|New|Yield)Expression$/.test(node.type) && !((calledMethodOf(node) ?? '') in String.prototype)
+
+/** In `(x, y)`, the expression `x` makes sense only if it changes something. */
+function findIgnoredValue(expressions: readonly AnyNode[]): SyntaxMistake | undefined {
+  const text = 'In JavaScript, (x, y) is only y, and x is ignored. Write a pair as [x, y].'
+  const ignored = expressions
+    .slice(0, -1)
+    .map((expression) => listSyntaxPaths(expression).map(({ node }) => node))
+    .filter((nodes) => !nodes.some(hasEffect))
+  if (ignored.length === 0) return undefined
+  return ignored.every((nodes) => nodes.some(mayHaveEffect)) ? warning(text) : fatal(text)
+}
 
 /** Finds the habits from Python and Scala that JavaScript would accept with another meaning. */
 export function findSyntaxMistake({ node, parent }: SyntaxPath): SyntaxMistake | undefined {
   if ('async' in node && node.async)
     return fatal('A program cannot use async or await. An action returns its value, so remove both words.')
-  if (node.type === 'SequenceExpression' && !node.expressions.slice(0, -1).every(hasEffect))
-    return fatal('In JavaScript, (x, y) is only y, and x is ignored. Write a pair as [x, y].')
+  if (node.type === 'SequenceExpression') return findIgnoredValue(node.expressions)
   if (node.type === 'ExpressionStatement') return findUnusedValue(node.expression)
   if (
     node.type === 'AssignmentExpression' &&

@@ -34,7 +34,7 @@ const defineOperators = (operators: readonly string[], check: string) =>
 
 /**
  * JavaScript source that warns where JavaScript silently converts a value, and Python or Scala would fail or give
- * another result. It never changes a result. It needs `refuse`, `warn` and `isInTask`.
+ * another result. It never changes a result. It needs `refuse`, `warn`, `warnOfUndefined` and `isInTask`.
  */
 export const VALUE_CHECKS_SCRIPT = `
 const isObject = (value) => Object(value) === value
@@ -138,8 +138,14 @@ for (const [name, replacement] of Object.entries(${JSON.stringify(MISSING_FIELDS
   for (const [prototype, owner] of [[Array.prototype, 'An array'], [String.prototype, 'A string']])
     Object.defineProperty(prototype, name, {
       get() {
-        if (name < 0) warn('negativeIndex', 'In JavaScript, x[' + name + '] is undefined. To count from the end, write ' + replacement + '.')
-        else refuse(owner + ' has no field ' + name + ' in JavaScript', 'Instead of x.' + name + ', write ' + replacement + '.')
+        const [problem, advice] = [owner + ' has no field ' + name + ' in JavaScript', 'Instead of x.' + name + ', write ' + replacement + '.']
+        if (name < 0) warnOfUndefined('negativeIndex', 'In JavaScript, x[' + name + '] is undefined. To count from the end, write ' + replacement + '.')
+        else if (name[0] === '_') refuse(problem, advice)
+        // Correct code also reads such a field, as in x.value ?? x.
+        else warnOfUndefined('missingField', problem + '. ' + advice)
+      },
+      set(value) {
+        Object.defineProperty(this, name, { value, writable: true, enumerable: true, configurable: true })
       },
     })
 `
