@@ -4,7 +4,7 @@
  */
 export const PROTOCOL_LOST_UPDATE_SCRIPT = `
 const CHANGE_IN_PLACE = 'Change the state in place, as in state.count++ or Object.assign(state, changes).'
-const RESULT_FIELD = /^(to|type|messages?|sends?|out(box)?|effects|(new|next)?state)$/i
+const MESSAGE_LIST_FIELD = /^(messages|sends?|out(box)?|effects)$/i
 const isRecord = (value) => typeof value === 'object' && value !== null && !isArray(value)
 let currentState, copies
 
@@ -44,7 +44,12 @@ const refuseLostUpdates = (result, inputJson, outputJson) => {
   const records = [result, ...values(result)].filter(isNew)
   const hasLostField = (value) => fields.some((field) => Object.hasOwn(value, field) && isLost(value, field))
   if (hasAllFields(result) || records.some(hasLostField)) refuse('A handler cannot return a new state', CHANGE_IN_PLACE)
-  if (records.some((value) => Object.keys(value).some((key) => RESULT_FIELD.test(key))))
+  // A helper that sends may return a receipt, such as { to, sent: true }.
+  const isUnsentMessage = (value) =>
+    typeof value.to === 'string' && !('sent' in value) && !outputJson.includes('"to":' + stringify(value.to) + ',"message":')
+  const hasUnsentList = (value) =>
+    !outputJson.includes('{"kind":"send"') && Object.keys(value).some((key) => MESSAGE_LIST_FIELD.test(key) && isArray(value[key]))
+  if (records.some((value) => isUnsentMessage(value) || hasUnsentList(value)))
     refuse('A handler cannot return a new state or messages', CHANGE_IN_PLACE + ' Send messages with ctx.send.')
 }
 `

@@ -7,6 +7,7 @@ import { assertDurableFieldsExist, parseProtocolDescription, type SandboxValueOu
 import { nameChangedConstant, PROTOCOL_FILE_NAME, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { type InstrumentedModule, instrumentProtocol } from './instrument.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
+import { createMissingFieldExplainer } from './missingField.ts'
 import { PROTOCOL_SETUP_SCRIPT } from './setupScript.ts'
 import { findSourceWarnings } from './sourceWarnings.ts'
 import { listSyntaxNodes, type SyntaxNode } from './syntaxTree.ts'
@@ -95,7 +96,8 @@ export class ProtocolInterpreter {
     const warnings = findSourceWarnings(syntax, fieldOrders.flat())
     const module = { ...description, initialStates, fieldOrders, warnings }
     assertDurableFieldsExist(module)
-    return { module, snapshot, locate }
+    const explainMissingField = createMissingFieldExplainer(syntax, fieldOrders.flat())
+    return { module, snapshot, locate: (failure) => explainMissingField(locate(failure)) }
   }
 
   /** Restores the memory first, so nothing that an earlier call did can affect this call. */

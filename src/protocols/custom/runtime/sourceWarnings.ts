@@ -1,5 +1,5 @@
 import type { AnyNode } from 'acorn'
-import { assignmentTargetOf, isFunctionNode, namesInPattern, type SyntaxNode } from './syntaxTree.ts'
+import { assignmentTargetOf, isFunctionNode, namesInPattern, propertyNameOf, type SyntaxNode } from './syntaxTree.ts'
 
 const MAX_WARNINGS = 5
 /** These methods return a new array and leave the old one unchanged. */
@@ -22,14 +22,14 @@ export function findSourceWarnings(nodes: readonly SyntaxNode[], stateFields: re
         warnOfWrongSize(item) ??
         warnOfAsyncFunction(item) ??
         warnOfForEachResult(item) ??
+        warnOfReturnedMessage(item) ??
         warnOfCopy(item, nodes, unwrittenFields) ??
+        warnOfUnstoredCopy(item, nodes) ??
+        warnOfSharedPattern(item, nodes) ??
         [],
     )
   return [...new Set(warnings)].slice(0, MAX_WARNINGS)
 }
-
-const propertyNameOf = (node: AnyNode | undefined): string | undefined =>
-  node?.type === 'MemberExpression' && !node.computed ? namesInPattern(node.property)[0] : undefined
 
 const calledMethodOf = (node: AnyNode | undefined) =>
   node?.type === 'CallExpression' ? propertyNameOf(node.callee) : undefined
@@ -87,5 +87,65 @@ function warnOfCopy({ node, owner, line }: SyntaxNode, nodes: readonly SyntaxNod
         })
   return isCopy
     ? `Line ${line} changes the variable ${name}, which is only a copy. To change the state, assign to state.${name}.`
+    : undefined
+}
+
+/** Finds `return { type: 'pong' }` in a handler. */
+function warnOfReturnedMessage({ node, parent, owner, line }: SyntaxNode): string | undefined {
+  const isReturned = parent?.node.type === 'ReturnStatement' || parent === owner
+  if (node.type !== 'ObjectExpression' || !isReturned || !/^on[A-Z]/.test(keyOf(owner?.parent?.node) ?? ''))
+    return undefined
+  return node.properties.some((property) => /^(type|message)$/.test(keyOf(property) ?? ''))
+    ? `Line ${line} returns an object, but the result of a handler is ignored. To send a message, use ctx.send.`
+    : undefined
+}
+
+const keyOf = (node: AnyNode | undefined) => (node?.type === 'Property' ? namesInPattern(node.key)[0] : undefined)
+
+/** Returns `x` for `{ ...x }`, `Object.assign({}, x)` and `JSON.parse(JSON.stringify(x))`. */
+function originalOf(copy: AnyNode | null | undefined): AnyNode | undefined {
+  if (copy?.type === 'ObjectExpression') return copy.properties.find((item) => item.type === 'SpreadElement')?.argument
+  if (copy?.type !== 'CallExpression') return undefined
+  const [method, [first, second]] = [calledMethodOf(copy), copy.arguments]
+  if (method === 'assign' && first?.type === 'ObjectExpression') return second
+  return method === 'parse' && first?.type === 'CallExpression' ? first.arguments[0] : undefined
+}
+
+/** Finds `const next = { ...state }; next.held = true` in a function that never stores `next` or its changed field. */
+function warnOfUnstoredCopy({ node, owner, line }: SyntaxNode, nodes: readonly SyntaxNode[]): string | undefined {
+  if (node.type !== 'VariableDeclarator' || node.id.type !== 'Identifier' || owner === undefined) return undefined
+  const [copy, [original]] = [node.id.name, namesInPattern(originalOf(node.init))]
+  if (original === undefined || !owner.node.params.flatMap(namesInPattern).includes(original)) return undefined
+  const usesOf = (name: string) =>
+    nodes.filter(
+      ({ node: use }) =>
+        use.type === 'Identifier' && use.name === name && node.end <= use.start && use.end <= owner.node.end,
+    )
+  const changedFields = (uses: readonly SyntaxNode[]) =>
+    uses.flatMap(({ parent }) =>
+      parent?.parent && assignmentTargetOf(parent.parent.node) === parent.node ? [propertyNameOf(parent.node)] : [],
+    )
+  const [uses, storedFields] = [usesOf(copy), changedFields(usesOf(original))]
+  if (uses.some(({ parent }) => parent?.node.type !== 'MemberExpression')) return undefined
+  return uses.length === 0 || changedFields(uses).some((field) => !storedFields.includes(field))
+    ? `Line ${line} copies ${original} to ${copy}, but nothing stores the copy, so its changes are lost. Change ${original} itself.`
+    : undefined
+}
+
+/** With the flag g or y, a regular expression remembers where its last match ended. The sandbox forgets this position. */
+function warnOfSharedPattern({ node, parent, owner, line }: SyntaxNode, nodes: readonly SyntaxNode[]) {
+  const isConstructor = 'callee' in node && namesInPattern(node.callee)[0] === 'RegExp'
+  const flags = isConstructor ? (node.arguments[1] as { value?: unknown })?.value : 'regex' in node && node.regex?.flags
+  if (typeof flags !== 'string' || !/[gy]/.test(flags)) return undefined
+  const name = parent?.node.type === 'VariableDeclarator' ? namesInPattern(parent.node.id)[0] : keyOf(parent?.node)
+  const uses = nodes.filter(
+    ({ node: use, owner: user }) =>
+      use.type === 'MemberExpression' &&
+      user !== owner &&
+      (propertyNameOf(use.object) ?? namesInPattern(use.object)[0]) === name,
+  )
+  const members = uses.map((use) => propertyNameOf(use.node) ?? '')
+  return name !== undefined && members.some((member) => /^(test|exec)$/.test(member)) && !members.includes('lastIndex')
+    ? `The regular expression in line ${line} has the flag g or y, so JavaScript continues after its last match. Here, each handler call starts at position 0. Remove the flag, or create the expression where you use it.`
     : undefined
 }

@@ -68,3 +68,7 @@ export function assignmentTargetOf(node: AnyNode): AnyNode | undefined {
     ? node.left
     : undefined
 }
+
+/** Returns `b` for the expression `a.b`. */
+export const propertyNameOf = (node: AnyNode | undefined): string | undefined =>
+  node?.type === 'MemberExpression' && !node.computed ? namesInPattern(node.property)[0] : undefined

@@ -58,7 +58,19 @@ describe('state outside the nodes', SLOW, () => {
     ['function* upTo(n) { for (let i = 0; i < n; i++) yield i } const used = upTo(2)', 'state.log = [...upTo(2)]'],
     ['class Tally { #n = 0; add() { this.#n++ } } const unused = new Tally()', 'new Tally().add()'],
     ['const TABLE = new Uint8Array([1]), NAMES = new Map([[1, 2]])', 'state.log = [NAMES.get(TABLE[0])]'],
-    ['const pattern = /a/g', "pattern.test('aa')"],
+    ['const pattern = /a/g', "'aa'.replace(pattern, '')"],
+    ['const pattern = /a/', "pattern.test('aa')"],
+    ['const pattern = /a/g', "pattern.lastIndex = 0; pattern.test('aa')"],
+    ['', "const pattern = /a/g; pattern.test('aa')"],
+    [
+      'const reply = (ctx, to) => { ctx.send(to, {}); return { to, sent: true } }',
+      "if (from === 'S') return reply(ctx, 'S')",
+    ],
+    [
+      'const reply = (ctx, to) => { ctx.send(to, {}); return { to, type: 1 } }',
+      "if (from === 'S') return reply(ctx, 'S')",
+    ],
+    ['const skip = (to) => ({ to, sent: false })', 'return skip(from)'],
     ['class Problem extends Error {}', 'try { throw new Problem() } catch {}'],
   ])('%s is harmless', async (top, use) => {
     const { outcome, warnings } = await check(withTop(top, use))
@@ -78,6 +90,7 @@ describe('updates that do not reach the state', SLOW, () => {
     ['return { held: true }', 5],
     ['return { state: grant(state), messages: [] }', 5],
     ['return [grant(state), []]', 5],
+    ["state.held = true; return { messages: ['release'] }", 5],
     ["state.held = true; return [{ to: 'S', type: 'release' }]", 5],
   ])('%s is an error', async (onGrant, line) => {
     await expect(check(brokenLock({ top, onGrant }))).rejects.toThrow(errorIn(line, /in place/))
@@ -87,6 +100,9 @@ describe('updates that do not reach the state', SLOW, () => {
     'Object.assign(state, grant(state))',
     'state = Object.assign(state, { held: true })',
     'const next = (s) => { s = grant(s); return s }; Object.assign(state, next(state))',
+    'const next = { ...state }; next.held = true; Object.assign(state, next)',
+    'const next = { ...state }; next.held = true; state.held = next.held',
+    'const old = { ...state }; state.held = !old.held',
     'state.held = true; return { ok: true }',
     'state.held = true; return message',
     "state.held = true; const last = { type: 'x', held: false }; state.log.push(last); return last",
@@ -103,6 +119,8 @@ test.for([
   [{ request: "ctx.broadcast('acquire', { n: 1 })" }, errorIn(4, /broadcast takes 1 argument/)],
   [{ request: "ctx.setTimer('t', 5, () => {})" }, errorIn(4, /setTimer takes 2 arguments/)],
   [{ onGrant: "state.held = ctx.id !== 'S'" }, errorIn(7, /no member id/)],
+  [{ onGrant: 'state.hold++' }, errorIn(7, /no field hold.*Did you mean held\?/)],
+  [{ onGrant: 'state.votes = state.votes + 1' }, errorIn(7, /no field votes.*init/)],
   [{ parameters: 'state, from, message, ctx' }, errorIn(6, /onMessage\(state, message, from, ctx\)/)],
   [{ parameters: 'state, message, ctx, from' }, errorIn(6, /onMessage\(state, message, from, ctx\)/)],
   [{ invariant: '(state) => !state.held' }, errorIn(9, /field held .*array/)],
@@ -135,6 +153,15 @@ describe('a verdict that may prove nothing', SLOW, () => {
     [{ invariant: '(all) => { all.forEach((s) => { if (s.held) return false }); return true }' }, /^Line 9 .*forEach/],
     [{ onGrant: `${onGrant}; state.held == true` }, /^Line 7 /],
     [{ onGrant: `${onGrant}; let { held } = state; held = true` }, /^Line 7 .*state\.held/],
+    [{ onGrant: 'const next = { ...state }; next.held = true' }, /^Line 7 copies state/],
+    [{ onGrant: 'const next = Object.assign({}, state); next.held = true' }, /^Line 7 copies state/],
+    [{ onGrant: 'const next = JSON.parse(JSON.stringify(state)); next.held = true' }, /^Line 7 copies state/],
+    [{ onGrant: "return { type: 'release' }" }, /^Line 7 .*ctx\.send/],
+    [{ top: 'const RE = /x/g', onGrant: "state.held = !RE.test('x')" }, /regular expression in line 1/],
+    [
+      { top: "const all = { x: new RegExp('x', 'y') }", onGrant: "state.held = !all.x.exec('x')" },
+      /expression in line 1/,
+    ],
   ])('%j has a warning', async (parts, warning) => {
     const { outcome, warnings, summary } = await check(brokenLock(parts))
     expect(outcome).toBe('holds')
