@@ -1,5 +1,6 @@
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument, withScenarioFiles } from '../../../engine/scenario/scenario.ts'
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { formatErrorSentences, type ValidationError } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
@@ -11,6 +12,7 @@ import {
   type JobTrialFailure,
   tryJobs,
 } from '../../../protocols/mapreduce/user-functions/tryJobs.ts'
+import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
 import { precomputeUserFunctions } from '../../../store/user-code/precompute.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { EDITOR_FUNCTIONS } from './functionTemplates.ts'
@@ -61,7 +63,7 @@ export async function checkDraft(
     await precomputeUserFunctions(scenario, controller)
     if (controller.signal.aborted) return undefined
     const failure = tryJobs(scenario.config, scenario.files)
-    return failure && describeTrialFailure(failure)
+    return failure && describeTrialFailure(explainLoadFailure(failure, draft))
   } catch (thrown) {
     return generalError(thrownErrorMessage(thrown))
   }
@@ -88,6 +90,14 @@ function formatValidationError(error: ValidationError): string {
   const sentence = formatErrorSentences([error]).join(' ')
   const file = /^config\.input\.files\[(\d+)\]/.exec(error.path)?.[1]
   return file === undefined ? sentence : `File ${Number(file) + 1}: ${sentence}`
+}
+
+/** A function that fails without an input has failed to load. The job's failure has no name of the error. */
+function explainLoadFailure(failure: JobTrialFailure, { jobs }: JobEditorDraft): JobTrialFailure {
+  if (failure.record !== undefined) return failure
+  const error = new UserCodeError(`SyntaxError: ${failure.message}.`, { line: failure.line })
+  const explained = explainPastedCode(jobs[failure.job]?.[failure.function] ?? '', error)
+  return explained === error ? failure : { ...failure, line: explained.line, message: explained.reason }
 }
 
 function describeTrialFailure({

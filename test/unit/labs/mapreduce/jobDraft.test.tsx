@@ -75,3 +75,11 @@ describe('checking a draft', { tags: ['slow'] }, () => {
     expect(await check({ jobs: [counting], files: [file, file] })).toMatchObject({ kind: 'general' })
   })
 })
+
+test.for([
+  ['(file, line) =>\n  [[‘a’, 1]]', 2, /curly quotes/],
+  ['(file: string, line: string) => []', 1, /TypeScript/],
+  ['```js\n(file, line) => []\n```', 1, /Markdown/],
+])('the error for the pasted function %j names the cause', { tags: ['slow'] }, async ([map, line, cause]) => {
+  expect(await check({ jobs: [{ ...counting, map }] })).toMatchObject({ line, message: expect.stringMatching(cause) })
+})
