@@ -76,6 +76,7 @@ for (const [name, editor] of Object.entries({ Spark: SPARK, job: JOB })) {
     await editor.openEditor(other)
     await editor.earlierDrafts(other).selectOption('0')
     await expect(editor.code(other)).toHaveText(editor.version('latest'))
+    await expect(jobEditor.fileName(other, editor === JOB ? 1 : 2)).toHaveValue('large.txt')
   })
 }
 

@@ -21,7 +21,7 @@ const MAX_EARLIER_DRAFTS = 15
  */
 const MAX_INLINE_INPUT_LENGTH = 100_000
 
-const hasLargeInput = ({ files = [] }: CodeDraft): boolean =>
+export const hasLargeInput = ({ files = [] }: CodeDraft): boolean =>
   files.reduce((sum, { text }) => sum + text.length, 0) > MAX_INLINE_INPUT_LENGTH
 
 type Stored<Draft> = Draft & { readonly hasSeparateInput?: true }
@@ -102,12 +102,5 @@ export class CodeDraftStore<Draft extends CodeDraft> {
     let time_ms = savedAt_ms
     while (this.#earlier.read(String(time_ms)) !== undefined) time_ms++
     return this.#earlier.write(String(time_ms), kept)
-  }
-
-  /** Writes a draft. A different draft with this id becomes an earlier draft. */
-  replace(id: string, draft: Draft): void {
-    const before = this.read(id)
-    if (before !== undefined && JSON.stringify(before) !== JSON.stringify(draft)) this.keepAsEarlier(before)
-    this.write(id, draft)
   }
 }

@@ -1,5 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
-import type { CodeDraft, CodeDraftStore, EarlierDraft } from '../../store/drafts/CodeDraftStore.ts'
+import {
+  type CodeDraft,
+  type CodeDraftStore,
+  type EarlierDraft,
+  hasLargeInput,
+} from '../../store/drafts/CodeDraftStore.ts'
 import { getRunBeingEdited } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
@@ -60,7 +65,10 @@ export function useCodeDraft<Draft extends CodeDraft>(
   const unsavedPart = store.findUnsavedPart(id)
   return {
     draft,
-    earlierDrafts,
+    // An earlier draft holds no large input, so restoring its code must not delete the editor's.
+    earlierDrafts: hasLargeInput(draft)
+      ? earlierDrafts.map((item) => ({ ...item, draft: { ...item.draft, files: item.draft.files ?? draft.files } }))
+      : earlierDrafts,
     storageWarning: unsavedPart && STORAGE_WARNINGS[unsavedPart],
     removal,
     edit(change, removed) {
@@ -79,7 +87,8 @@ export function useCodeDraft<Draft extends CodeDraft>(
       // The draft stays if the edit was refused, or if the user typed in another tab while the code was being checked.
       if (run === undefined || run.scenario === before?.scenario || latest.current !== draft) return
       const isInUrl = run === mainSession.getState().opened && fitsInLink(run)
-      store.delete(id)
+      // An earlier draft holds no large input, so this draft is the only copy that outlasts the tab.
+      if (isInUrl || !hasLargeInput(draft)) store.delete(id)
       if (!isInUrl && JSON.stringify(draft) !== JSON.stringify(unedited)) store.keepAsEarlier(draft)
     },
   }

@@ -57,10 +57,9 @@ test('if the input does not fit, the code survives, no older input returns, and 
   expect([programDrafts.read('id'), programDrafts.findUnsavedPart('id')]).toEqual([{ program: 'latest' }, 'lostInput'])
 })
 
-test('a replaced draft becomes an earlier draft, and the 15 newest of those are kept', () => {
+test('the 15 newest earlier drafts are kept', () => {
   for (let n = 0; n <= 20; n++) programDrafts.keepAsEarlier({ program: `${n}` }, n)
-  programDrafts.write('id', { program: 'mine' })
-  programDrafts.replace('id', { program: 'other' })
+  programDrafts.keepAsEarlier({ program: 'mine' })
   const programs = programDrafts.listEarlier().map(({ draft }) => draft.program)
   expect([programs.length, programs[0], programs.at(-1)]).toEqual([15, 'mine', '7'])
 })

@@ -30,7 +30,8 @@ export async function prepareRefusedProgram({
     scenario: prepared.scenario,
     showEditor() {
       // A draft of an earlier release may belong to the refused program. This is the only way to open that draft.
-      programDrafts.replace(program, programDrafts.read(config.program) ?? { program: config.program })
+      const first = programDrafts.read(config.program) ?? { program: config.program }
+      if (programDrafts.read(program) === undefined) programDrafts.write(program, first)
       useProgramEditorRequest.setState(program)
     },
   }

@@ -1,0 +1,44 @@
+import { createHash } from 'node:crypto'
+import { act, renderHook } from '@testing-library/react'
+import { beforeEach, expect, test } from 'vitest'
+import { programDrafts } from '../../../../src/labs/spark/editor/programDrafts.ts'
+import { prepareRefusedProgram } from '../../../../src/labs/spark/editor/refusedProgram.ts'
+import { mainSession } from '../../../../src/store/session/session.ts'
+import { useCodeDraft } from '../../../../src/ui/code-editor/useCodeDraft.ts'
+import { scenarioOf } from '../../app/testLab.ts'
+
+const blank = scenarioOf('spark-new')
+const openEditor = () => renderHook(() => useCodeDraft(programDrafts, 'original', { program: 'original' })).result
+
+/** Runs the draft in an editor, as far as the drafts can tell. */
+function runDraft(draft) {
+  const editor = openEditor()
+  const scenario = { ...blank, config: { ...blank.config, program: draft.program, input: { files: draft.files } } }
+  act(() => editor.current.edit(() => draft))
+  editor.current.finish(() => mainSession.setState({ opened: { source: {}, scenario } }))
+}
+
+beforeEach(() => localStorage.clear())
+
+test('an input that is too large for a link stays stored after the run, also with an earlier draft', () => {
+  const text = Array.from({ length: 2920 }, (_, n) => createHash('sha512').update(`${n}`).digest('base64')).join('\n')
+  const draft = { program: 'edited', files: [{ name: 'large.txt', text }] }
+  runDraft(draft)
+  const { current } = openEditor()
+  expect([current.draft, current.earlierDrafts[0].draft]).toEqual([draft, draft])
+})
+
+test('a draft is deleted once a link holds its run', () => {
+  runDraft({ program: 'edited', files: [{ name: 'small.txt', text: 'a' }] })
+  expect(programDrafts.read('original')).toBeUndefined()
+})
+
+test('opening a refused program again keeps the unfinished fix', { tags: ['slow'] }, async () => {
+  const standIn = await prepareRefusedProgram({ ...blank, config: { ...blank.config, program: 'count(=' } })
+  const id = standIn.scenario.config.program
+  standIn.showEditor()
+  expect(programDrafts.read(id)).toEqual({ program: 'count(=' })
+  programDrafts.write(id, { program: 'count(' })
+  standIn.showEditor()
+  expect(programDrafts.read(id)).toEqual({ program: 'count(' })
+})
