@@ -4,7 +4,7 @@ import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/sc
 import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
 import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
 import { mapReduceScenarioFormat } from '../../protocols/mapreduce/format.ts'
-import { formatEncodedFailure } from '../../protocols/mapreduce/text/failureCodes.ts'
+import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 
 const STEPS_PER_YIELD = 2000
 
@@ -30,6 +30,6 @@ export async function runMapReduceJob(
   while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD))
     await onProgress(currentJob() ?? { mapsDone: 0, reducesDone: 0 })
   const job = currentJob()
-  if (job?.phase !== 'done') throw new Error(job?.why ? formatEncodedFailure(job.why) : 'The job did not finish')
+  if (job?.phase !== 'done') throw new Error(job?.why ? formatJobFailure(job.why) : 'The job did not finish')
   return { job, operations: run.kernel.operations }
 }

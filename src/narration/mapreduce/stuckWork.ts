@@ -6,8 +6,7 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import { isBlockMaintenanceActive } from '../../protocols/hdfs/namenode/reReplication.ts'
 import { isJobRunning, mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { decodeFailure, formatEncodedFailure } from '../../protocols/mapreduce/text/failureCodes.ts'
-import { rootCauseOfFailure } from '../../protocols/mapreduce/text/failures.ts'
+import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { findCombinerOutputMismatch } from '../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { describeUnavailableBlocks } from '../hdfs/unavailableBlocks.ts'
@@ -18,7 +17,7 @@ import { describeUnavailableBlocks } from '../hdfs/unavailableBlocks.ts'
  */
 export function findStuckMapReduceWork(world: World<MapReduceState>, { actions, until_ms }: Scenario): StuckWork[] {
   const cluster = mapReduceClusterOf(world)
-  const { client, master, namenode } = cluster
+  const { client, namenode } = cluster
   // A scenario with only HDFS has no job to wait for.
   if (isBlockMaintenanceActive(namenode) && !namenode.isOnDemand) return describeUnavailableBlocks(cluster)
   const isDown = (address: Address) => world.status(address) === 'crashed'
@@ -36,7 +35,7 @@ export function findStuckMapReduceWork(world: World<MapReduceState>, { actions, 
     return mismatch === undefined ? describeUnavailableBlocks(cluster) : [{ says: say`${mismatch.change}` }]
   }
   if (isDown(MAPREDUCE_CLIENT)) return [waitsForClient]
-  if (client.phase === 'failed') return [failedJob(formatEncodedFailure(client.why ?? master.job?.why ?? null), world)]
+  if (client.phase === 'failed') return [failedJob(formatJobFailure(client.why as JobFailure), world)]
   if (client.phase !== 'waiting') return []
   if (isDown(MAPREDUCE_MASTER)) return [waitsForMaster]
   return [
@@ -51,9 +50,9 @@ export function findStuckMapReduceWork(world: World<MapReduceState>, { actions, 
 export function findUserFunctionFailure(end: World<MapReduceState>): StuckWork | undefined {
   const { job } = mapReduceClusterOf(end).master
   if (job?.phase !== 'failed' || job.why === null) return undefined
-  const { kind } = rootCauseOfFailure(decodeFailure(job.why))
+  const { kind } = rootCauseOfFailure(job.why)
   if (kind !== 'functionThrew' && kind !== 'functionStopped' && kind !== 'chainLimit') return undefined
-  return { says: say`The job has failed: ${formatEncodedFailure(job.why)}` }
+  return { says: say`The job has failed: ${formatJobFailure(job.why)}` }
 }
 
 /** Describes a job that never started, because the client was down when it should have submitted the job. */

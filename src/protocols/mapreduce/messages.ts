@@ -8,7 +8,7 @@ import type {
   ReduceTaskReport,
   TaskAttemptId,
 } from './state.ts'
-import type { EncodedJobFailure } from './text/failureCodes.ts'
+import type { JobFailure } from './text/failures.ts'
 import { formatPartitionPreview } from './text/phrases.ts'
 
 /** The size and the datanodes of each block of a file. The master builds input splits from this. */
@@ -77,7 +77,7 @@ type UntaggedJobMessage =
     }
   | { readonly kind: 'mapDone'; readonly task: number; readonly attempt: number; readonly report: MapTaskReport }
   | { readonly kind: 'reduceDone'; readonly task: number; readonly attempt: number; readonly report: ReduceTaskReport }
-  | { readonly kind: 'attemptFailed'; readonly attempt: TaskAttemptId; readonly why: EncodedJobFailure }
+  | { readonly kind: 'attemptFailed'; readonly attempt: TaskAttemptId; readonly why: JobFailure }
   /** Master to worker: stop an attempt that is no longer needed. */
   | { readonly kind: 'kill'; readonly attempt: TaskAttemptId }
   /**
@@ -112,7 +112,7 @@ type UntaggedJobMessage =
   /** Reducer to master: the reducer has fetched all its input. */
   | { readonly kind: 'copied'; readonly attempt: TaskAttemptId }
   /** Master to client: the job is over. Answered by `noted`. */
-  | { readonly kind: 'jobEnded'; readonly run: number; readonly why: EncodedJobFailure | null }
+  | { readonly kind: 'jobEnded'; readonly run: number; readonly why: JobFailure | null }
   | { readonly kind: 'noted' }
 
 export type MapReduceMessage = JobMessage | HdfsMessage

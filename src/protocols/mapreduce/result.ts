@@ -20,7 +20,7 @@ import {
   type TrackedTaskAttempt,
   type ValueOfPair,
 } from './state.ts'
-import { formatEncodedFailure } from './text/failureCodes.ts'
+import { formatJobFailure } from './text/failures.ts'
 import { findCombinerOutputMismatch } from './user-functions/combinerMismatch.ts'
 
 /** Returns the result of a run as the command-line tool prints it. The field names are part of the result format. */
@@ -33,7 +33,7 @@ export function mapReduceResult(world: World<MapReduceState>): Record<string, un
   const failure = job?.why ?? cluster.client.why
   return {
     status,
-    why: failure ? formatEncodedFailure(failure) : mismatch ? `${mismatch.change}. ${mismatch.reason}` : null,
+    why: failure ? formatJobFailure(failure) : mismatch ? `${mismatch.change}. ${mismatch.reason}` : null,
     output: readJobOutput(world),
     grouped: job === null ? {} : grouped(job, cluster),
     counters: hadoopJobCounters(job),
@@ -177,6 +177,6 @@ function attempt(task: string, id: TaskAttemptId, record: TrackedTaskAttempt, wo
     ended_us: times?.returned_us ?? null,
     locality,
     backup,
-    why: why && formatEncodedFailure(why),
+    why: why && formatJobFailure(why),
   }
 }

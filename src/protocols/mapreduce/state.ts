@@ -9,7 +9,7 @@ import type {
   NamenodeState,
   StoredBlock,
 } from '../hdfs/state.ts'
-import type { EncodedJobFailure } from './text/failureCodes.ts'
+import type { JobFailure } from './text/failures.ts'
 
 /**
  * The addresses of the nodes that are not workers. Hadoop calls the master the jobtracker. The MapReduce paper calls
@@ -113,7 +113,7 @@ export interface MapReduceClientState extends HdfsClientState {
   tries: number
   timer: TimerId | null
   /** The reason why the job failed, or null. */
-  why: EncodedJobFailure | null
+  why: JobFailure | null
 }
 
 // ---- The master (OSDI 2004, section 3.2)
@@ -149,7 +149,7 @@ export interface TrackedWorker {
 export interface MapReduceJob {
   /** In the `splitting` phase, the master is waiting for the input's block locations from the namenode. */
   phase: 'splitting' | 'running' | 'done' | 'failed'
-  why: EncodedJobFailure | null
+  why: JobFailure | null
   /** The run number of the client's job, starting at 1. */
   readonly run: number
   /** Absent for a single job. */
@@ -240,7 +240,7 @@ export interface TrackedTaskAttempt {
   /** Whether a reduce attempt has fetched all its input and no longer needs the map outputs. */
   copied: boolean
   /** The reason why the attempt failed, or null. */
-  why: EncodedJobFailure | null
+  why: JobFailure | null
 }
 
 /** The record counts and partition sizes that a finished map task reports. */
@@ -319,7 +319,7 @@ export interface MapAttempt {
   write?: FileWriteProgress
   /** The timers for the attempt's two steps: `mapped` and `worked`. */
   timers: TimerId[]
-  why: EncodedJobFailure | null
+  why: JobFailure | null
 }
 
 /** The sorted pairs of one partition, as `key\tvalue\n` lines. `parsePairs` reads them. */
@@ -370,7 +370,7 @@ export interface ReduceAttempt {
   write: FileWriteProgress | null
   report: ReduceTaskReport | null
   timer: TimerId | null
-  why: EncodedJobFailure | null
+  why: JobFailure | null
 }
 
 /**

@@ -3,7 +3,7 @@ import { say } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
-import { formatEncodedFailure } from '../mapreduce/text/failureCodes.ts'
+import { formatJobFailure, type JobFailure } from '../mapreduce/text/failures.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME } from './addresses.ts'
 import {
   getStoreClientState,
@@ -46,7 +46,7 @@ export function anyLayerHasPendingWork(world: World<unknown>): boolean {
 export function findStuckWorkInLayers(world: World<unknown>): StuckWork[] {
   const { phase, why } = mapReduceLayerOf(world).client
   if (phase === 'idle') return []
-  if (phase === 'failed') return [{ says: say`The job has failed: ${formatEncodedFailure(why)}` }]
+  if (phase === 'failed') return [{ says: say`The job has failed: ${formatJobFailure(why as JobFailure)}` }]
   const broken = WHOLE_STACK_LAYERS.find(
     (layer) => !wholeStackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES[layer]).holds,
   )

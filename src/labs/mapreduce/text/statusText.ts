@@ -8,7 +8,7 @@ import {
   type MapReduceWorkerState,
   type TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
-import { formatEncodedFailure } from '../../../protocols/mapreduce/text/failureCodes.ts'
+import { formatJobFailure, type JobFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 
 /** A short description of a worker's current activity, and whether the worker has failed. */
@@ -71,7 +71,7 @@ export function describeMapReduceNode(world: World<MapReduceState>, address: str
     case 'master': {
       const { job } = state
       if (job === null) return 'no job yet'
-      if (job.phase === 'failed') return `the job has failed: ${formatEncodedFailure(job.why)}`
+      if (job.phase === 'failed') return `the job has failed: ${formatJobFailure(job.why as JobFailure)}`
       if (job.phase === 'splitting') return 'looking up the input blocks'
       return `${job.mapsDone}/${job.maps.length} maps, ${job.reducesDone}/${job.reduces.length} reducers done`
     }

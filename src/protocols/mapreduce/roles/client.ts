@@ -22,8 +22,13 @@ import {
   MAPREDUCE_MASTER,
   type MapReduceClientState,
 } from '../state.ts'
-import { decodeFailure, encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
-import { failureInChain, formatJobFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
+import {
+  failureInChain,
+  formatJobFailure,
+  freezeFailure,
+  type JobFailure,
+  rootCauseOfFailure,
+} from '../text/failures.ts'
 import { formatJobInChain } from '../text/phrases.ts'
 
 /**
@@ -98,7 +103,7 @@ function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduc
 
 /** Whether the job failed because its input was deleted: either the master or a map did not find it. */
 function isInputGone({ why }: MapReduceClientState): boolean {
-  const cause = why && rootCauseOfFailure(decodeFailure(why)).kind
+  const cause = why && rootCauseOfFailure(why).kind
   return cause === 'inputMissing' || cause === 'noSuchFile'
 }
 
@@ -228,7 +233,7 @@ function onJobEnded(
     says:
       why === null
         ? say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(c.chain ? 'the last job is done' : 'the job is done')}. The output files are in HDFS`
-        : say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence('the job has failed')}: ${formatEncodedFailure(why)}`,
+        : say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence('the job has failed')}: ${formatJobFailure(why)}`,
   })
 }
 
@@ -238,7 +243,7 @@ function fail(c: MapReduceClientState, cause: JobFailure, ctx: MapReduceContext)
   if (c.write !== null) stopFileWrite(c.write, ctx)
   c.write = null
   c.phase = 'failed'
-  c.why = encodeFailure(failure)
+  c.why = freezeFailure(failure)
   ctx.announce?.({
     says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(failure)}`,
     milestone: mapReduceMilestones.jobFailed(),

@@ -20,8 +20,7 @@ import {
   type ReduceTask,
   type TrackedWorker,
 } from '../state.ts'
-import { encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
-import { failureInChain, type JobFailure } from '../text/failures.ts'
+import { failureInChain, formatJobFailure, freezeFailure, type JobFailure } from '../text/failures.ts'
 import { formatJobInChain } from '../text/phrases.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
@@ -156,7 +155,7 @@ export function endJob(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const why = failure && encodeFailure(failureInChain(failure, job.chain))
+  const why = failure && freezeFailure(failureInChain(failure, job.chain))
   clearTimer(job, ctx)
   job.phase = why === null ? 'done' : 'failed'
   job.why = why
@@ -183,7 +182,7 @@ export function endJob(
     ...(why === null
       ? {}
       : {
-          says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('aborts the job')}: ${formatEncodedFailure(why)}`,
+          says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`,
         }),
     sends: say`tells the ${nodeInSentence(MAPREDUCE_CLIENT)} that ${formatJobInChain(job.chain)} ${why === null ? 'is done' : 'has failed'}`,
     milestone: failure === null ? jobDoneMilestone(job) : mapReduceMilestones.jobFailed(),
@@ -218,6 +217,6 @@ export function onJobEndAcknowledged(job: MapReduceJob, { shape }: MapReduceSett
         ? say`The ${nodeInSentence(ctx.self)} has finished the job. It had no reducers, so no data was shuffled`
         : job.why === null
           ? say`The ${nodeInSentence(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, rowNoun)}`
-          : say`The ${nodeInSentence(ctx.self)} has ended the job, which failed: ${formatEncodedFailure(job.why)}`,
+          : say`The ${nodeInSentence(ctx.self)} has ended the job, which failed: ${formatJobFailure(job.why)}`,
   })
 }

@@ -25,8 +25,7 @@ import {
   type MapReduceWorkerState,
   type MapTaskReport,
 } from '../state.ts'
-import { encodeFailure } from '../text/failureCodes.ts'
-import type { JobFailure } from '../text/failures.ts'
+import { freezeFailure, type JobFailure } from '../text/failures.ts'
 import { formatEmittedPairs } from '../text/phrases.ts'
 import { checkMapOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
@@ -244,7 +243,7 @@ export function reportMapDone(a: MapAttempt, ctx: MapReduceContext): void {
 function failMap(a: MapAttempt, failure: JobFailure, ctx: MapReduceContext): void {
   stopMap(a, ctx)
   a.phase = 'failed'
-  a.why = encodeFailure(failure)
+  a.why = freezeFailure(failure)
   reportAttemptFailure(a.id, a.why, ctx)
 }
 

@@ -22,8 +22,7 @@ import {
   type ReduceAttempt,
   type ReduceTaskReport,
 } from '../state.ts'
-import { encodeFailure } from '../text/failureCodes.ts'
-import type { JobFailure } from '../text/failures.ts'
+import { freezeFailure, type JobFailure } from '../text/failures.ts'
 import { formatMapReduceTasks, formatPartitionBriefly } from '../text/phrases.ts'
 import { checkReduceOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
@@ -398,7 +397,7 @@ export function reportReduceDone(a: ReduceAttempt, ctx: MapReduceContext): void 
 function failReduce(a: ReduceAttempt, failure: JobFailure, ctx: MapReduceContext): void {
   stopReduce(a, ctx)
   a.phase = 'failed'
-  a.why = encodeFailure(failure)
+  a.why = freezeFailure(failure)
   reportAttemptFailure(a.id, a.why, ctx)
 }
 

@@ -15,7 +15,7 @@ import {
   type TrackedTaskAttempt,
   type TrackedWorker,
 } from '../state.ts'
-import { decodeFailure, encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
+import { formatJobFailure, freezeFailure } from '../text/failures.ts'
 import { formatMapReduceTasks } from '../text/phrases.ts'
 import { formatMapReduceTask } from '../text/taskNames.ts'
 import { endJob } from './jobLifecycle.ts'
@@ -113,10 +113,10 @@ export function onAttemptFailed(
   ctx.explain?.({
     line: 'tick.rerun',
     value: message.attempt,
-    says: say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`an attempt at ${formatMapReduceTask(message.attempt)} has failed`)}: ${formatEncodedFailure(message.why)}`,
+    says: say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`an attempt at ${formatMapReduceTask(message.attempt)} has failed`)}: ${formatJobFailure(message.why)}`,
   })
   if (countFailures(found) >= MAX_FAILURES) {
-    const cause = decodeFailure(message.why)
+    const cause = message.why
     return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
   }
   requeueTask(job, kind, task)
@@ -142,7 +142,7 @@ export function onFetchFailed(
   const record = found.attempts[attempt] as TrackedTaskAttempt
   record.state = 'failed'
   const cause = { kind: 'outputUnavailable' } as const
-  record.why = encodeFailure(cause)
+  record.why = freezeFailure(cause)
   if (countFailures(found) >= MAX_FAILURES) {
     return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
   }

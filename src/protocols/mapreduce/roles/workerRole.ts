@@ -36,7 +36,7 @@ import {
   type ReduceAttempt,
   type TaskAttemptId,
 } from '../state.ts'
-import type { EncodedJobFailure } from '../text/failureCodes.ts'
+import type { JobFailure } from '../text/failures.ts'
 import { formatMapReduceTask } from '../text/taskNames.ts'
 import {
   continueMapAttempt,
@@ -262,7 +262,7 @@ function answerPing(
     const reduce = findReduceAttempt(w, id)
     const phase = map?.phase ?? reduce?.phase
     if (phase === undefined) unknown.push(id)
-    if (phase === 'failed') reportAttemptFailure(id, (map?.why ?? reduce?.why) as EncodedJobFailure, ctx)
+    if (phase === 'failed') reportAttemptFailure(id, (map?.why ?? reduce?.why) as JobFailure, ctx)
     if (map?.phase === 'done') reportMapDone(map, ctx)
     if (reduce?.phase === 'done') reportReduceDone(reduce, ctx)
     else if (reduce !== undefined && phase !== 'failed') {

@@ -84,6 +84,10 @@ function formatLocation(failure: UserFunctionFailure): string {
   return isLoop ? `${name}, at or after line ${line}` : `${name}, line ${line}`
 }
 
+/** Returns a frozen copy, which states and messages can share like a string. */
+export const freezeFailure = (failure: JobFailure): JobFailure =>
+  Object.freeze('cause' in failure ? { ...failure, cause: freezeFailure(failure.cause) } : { ...failure })
+
 /** If a job failed because a task failed repeatedly, returns the failure of that task's last attempt. */
 export const rootCauseOfFailure = (failure: JobFailure): JobFailure =>
   'cause' in failure ? rootCauseOfFailure(failure.cause) : failure

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
-import { decodeFailure, encodeFailure } from '../../../../src/protocols/mapreduce/text/failureCodes.ts'
+import { formatJobFailure } from '../../../../src/protocols/mapreduce/text/failures.ts'
 import { checkMapOutputSize } from '../../../../src/protocols/mapreduce/user-functions/outputLimit.ts'
 import {
   catchUserFunctionError,
@@ -123,9 +123,9 @@ describe('the limits of the sandbox', () => {
   })
 
   test.each(['work', 'memory', 'nesting', 'output'])(
-    'a failure with the limit %s can be encoded and decoded',
+    'a failure with the limit %s names the function and the line',
     (limit) => {
-      expect(decodeFailure(encodeFailure(stopped(limit, 2)))).toEqual(stopped(limit, 2))
+      expect(formatJobFailure(stopped(limit, 2))).toMatch(/^map, line 2: stopped, because /)
     },
   )
 

@@ -13,7 +13,6 @@ import type {
   MapReduceState,
   MapReduceWorkerState,
 } from '../../../../src/protocols/mapreduce/state.ts'
-import { decodeFailure } from '../../../../src/protocols/mapreduce/text/failureCodes.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 
 /**
@@ -120,7 +119,7 @@ export function finalState(scenario: Scenario, node: string) {
 }
 
 /** Returns the reason for the job's failure, as reported to the client. */
-export const failureOf = (scenario: Scenario) => decodeFailure(finalState(scenario, 'client').why)
+export const failureOf = (scenario: Scenario) => finalState(scenario, 'client').why
 
 /** Returns the paths of a document's validation errors. */
 export function errorPaths(document: Document): string[] {
