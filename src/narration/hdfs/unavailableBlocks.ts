@@ -1,9 +1,10 @@
-import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { say } from '../../engine/kernel/role.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceCluster } from '../../protocols/mapreduce/cluster.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
+import { nodesInSentence } from './nodePhrases.ts'
 
 /** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
 export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluster): StuckWork[] {
@@ -22,7 +23,7 @@ export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluste
   const others = lost.length > 1 ? `. The same is true of ${formatCount(lost.length - 1, 'other block')}` : ''
   return [
     {
-      says: say`The ${formatBlockPositionInFile(first.index)} of ${first.file} is unavailable: it is stored only on ${nodes(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,
+      says: say`The ${formatBlockPositionInFile(first.index)} of ${first.file} is unavailable: it is stored only on ${nodesInSentence(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,
       remedy: {
         label: `Recover ${formatTruncatedList(needed)}`,
         actions: needed.map((name) => ({ do: 'recover', node: name })),
@@ -30,6 +31,3 @@ export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluste
     },
   ]
 }
-
-const nodes = (names: readonly string[]): Sentence =>
-  names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), nodeInSentence(name)])

@@ -1,4 +1,4 @@
-import type { HdfsFact } from '../../protocols/hdfs/facts.ts'
+import type { MapReduceFact } from '../../protocols/mapreduce/facts.ts'
 import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
 import { hdfsClientSentences } from '../hdfs/clientSentences.ts'
 import { datanodeSentences } from '../hdfs/datanodeSentences.ts'
@@ -6,10 +6,24 @@ import { hdfsMarks } from '../hdfs/milestones.ts'
 import { namenodeSentences } from '../hdfs/namenodeSentences.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
 import { outlineChainedJobs } from './chainKeySteps.ts'
+import { jobClientSentences } from './clientSentences.ts'
+import { jobMasterSentences } from './masterSentences.ts'
+import { mapReduceJobMarks } from './milestones.ts'
 import { findStuckMapReduceWork, findUserFunctionFailure } from './stuckWork.ts'
+import { jobWorkerSentences } from './workerSentences.ts'
 
 export const narratedMapReduceProtocol = withNarration(mapReduceProtocol, {
-  facts: narrateFacts<HdfsFact>({ ...namenodeSentences, ...datanodeSentences, ...hdfsClientSentences }, hdfsMarks),
+  facts: narrateFacts<MapReduceFact>(
+    {
+      ...namenodeSentences,
+      ...datanodeSentences,
+      ...hdfsClientSentences,
+      ...jobClientSentences,
+      ...jobMasterSentences,
+      ...jobWorkerSentences,
+    },
+    { ...hdfsMarks, ...mapReduceJobMarks },
+  ),
   lessonStartsAt: 'inputWritten',
   outline: outlineChainedJobs,
   stuck: findStuckMapReduceWork,

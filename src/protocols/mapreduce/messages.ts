@@ -20,6 +20,8 @@ export interface FileBlockLocations {
 /** Messages of the job, between the client, the master and the workers. In a chain, `chain` identifies the job. */
 export type JobMessage = UntaggedJobMessage & { readonly chain?: ChainTag }
 
+export type JobMessageOf<Kind extends JobMessage['kind']> = Extract<JobMessage, { kind: Kind }>
+
 type UntaggedJobMessage =
   /** Client to master: submits the job. This is step (1) in figure 1 of the MapReduce paper. */
   | { readonly kind: 'submit'; readonly run: number; readonly files: readonly string[] }

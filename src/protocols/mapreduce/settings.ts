@@ -2,17 +2,17 @@ import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import type { MessageDelaySource } from '../../engine/network/transit.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
-import type { HdfsFact } from '../hdfs/facts.ts'
 import { jobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { countInputFiles } from './data/inputFiles.ts'
 import type { JobProcessingOptions } from './data/taskExecution.ts'
+import type { MapReduceFact } from './facts.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
 import { recordedJobOf } from './recorded/schema.ts'
 import type { ChainPosition, MapInputMode } from './state.ts'
 
-export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer, HdfsFact>
-export type MapReduceRole<S> = Role<S, MapReduceMessage, MapReduceTimer, MapReduceCommand, HdfsFact>
+export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer, MapReduceFact>
+export type MapReduceRole<S> = Role<S, MapReduceMessage, MapReduceTimer, MapReduceCommand, MapReduceFact>
 
 export { MAX_REQUEST_TRIES } from './constants.ts'
 

@@ -221,6 +221,11 @@ export interface ReduceTask extends MapReduceTask {
   winner: { worker: string; attempt: number; report: ReduceTaskReport } | null
 }
 
+export interface TaskAssignment {
+  readonly task: MapReduceTaskId
+  readonly worker: string
+}
+
 /** The master's record of one execution of a task. */
 export interface TrackedTaskAttempt {
   readonly attempt: number

@@ -1,4 +1,4 @@
-import { changedValueInSentence, nodeInSentence, type StepNote, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { assignMapTask, assignReduceTask } from '../mapreduce/roles/assignTasks.ts'
 import { mapReduceMasterRole } from '../mapreduce/roles/master.ts'
 import { canStartReducers } from '../mapreduce/roles/scheduler.ts'
@@ -99,20 +99,16 @@ function onSlotLost(
     line: 'slots.lost',
     says: say`The ${nodeInSentence(ctx.self)} learns from Mesos that task ${slot} was lost`,
   })
-  // The MapReduce lab's narration says that the worker timed out. Replace it, because here Mesos reported the loss.
-  const { announce } = ctx
-  const lostNote: StepNote = {
+  if (!hasRun) return
+  ctx.announce?.({
     line: 'slots.lost',
     value: machine,
     says: say`It ${changedValueInSentence(`marks ${machine} dead`)}`,
     milestone: wholeStackMilestones.jobLosesMachine(machine),
-  }
-  const narratingContext = announce
-    ? { ...ctx, announce: (note: StepNote) => announce(note.line === 'tick.lost' ? lostNote : note) }
-    : ctx
-  if (hasRun) handleWorkerFailure(m, m.job as MapReduceJob, machine, settings, narratingContext)
+  })
+  handleWorkerFailure(m, m.job as MapReduceJob, machine, settings, ctx)
   // The other slots on that machine are also lost, and the scheduler requeues them too.
-  if (hasRun) for (const [other, on] of Object.entries(m.slots)) if (on === machine) m.slots[other] = null
+  for (const [other, on] of Object.entries(m.slots)) if (on === machine) m.slots[other] = null
 }
 
 function releaseUnusedSlots(m: StackJobtrackerState, job: MapReduceJob, ctx: LayerHandlerContext): void {

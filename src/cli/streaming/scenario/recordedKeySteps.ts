@@ -1,8 +1,8 @@
 import type { Milestone } from '../../../engine/kernel/milestone.ts'
 import type { Scenario, ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { mapReduceMilestones } from '../../../narration/mapreduce/milestones.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { mapReduceMilestones } from '../../../protocols/mapreduce/milestones.ts'
 import { recordedOutputLines } from '../../../protocols/mapreduce/recorded/replay.ts'
 import { type RecordedJob, recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 

@@ -1,7 +1,6 @@
 // The master and the workers run each job of a chain like a single job. The roles in this file select the settings of
 // the current job, and keep delayed messages of an earlier job away from it: every job has a map task 0, for example.
 
-import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { clearTimer } from '../clearTimer.ts'
 import { isJobRunning } from '../cluster.ts'
 import type { JobMessage, MapReduceMessage } from '../messages.ts'
@@ -47,8 +46,6 @@ function taggingContext(ctx: MapReduceContext, tag: ChainTag | undefined): MapRe
     stop: ctx.stop.bind(ctx),
     note: ctx.note?.bind(ctx),
     noteDetail: ctx.noteDetail?.bind(ctx),
-    explain: ctx.explain?.bind(ctx),
-    announce: ctx.announce?.bind(ctx),
     send: (to, message) =>
       ctx.send(to, TASK_MESSAGES.has(message.kind) ? { ...(message as JobMessage), chain: { ...tag } } : message),
   }
@@ -69,13 +66,6 @@ function roleOfCurrentJob<S>(
   }
 }
 
-function ignoreMessageOfEarlierJob(role: 'master' | 'worker', ctx: MapReduceContext): void {
-  ctx.announce?.({
-    routine: true,
-    says: say`${role === 'master' ? 'The' : 'Worker'} ${nodeInSentence(ctx.self)} ignores this message, because it belongs to a job that has ended`,
-  })
-}
-
 /** A worker in a chain. It discards the tasks of one job when the first message of the next job arrives. */
 export function chainWorkerRole(jobs: readonly MapReduceSettings[]): MapReduceRole<MapReduceWorkerState> {
   const current = roleOfCurrentJob(jobs.map(mapReduceWorkerRole), (w) => w.chain)
@@ -84,7 +74,7 @@ export function chainWorkerRole(jobs: readonly MapReduceSettings[]): MapReduceRo
     onMessage(w, message, from, ctx) {
       const tag = tagOf(message)
       const run = w.chain?.run ?? 0
-      if (tag !== undefined && tag.run < run) return ignoreMessageOfEarlierJob('worker', ctx)
+      if (tag !== undefined && tag.run < run) return ctx.note?.({ kind: 'earlierJobMessageIgnored' })
       if (tag !== undefined && tag.run > run) {
         for (const attempt of Object.values(w.maps)) killMapAttempt(attempt, ctx)
         for (const attempt of Object.values(w.reduces)) killReduceAttempt(attempt, ctx)
@@ -116,7 +106,7 @@ export function chainMasterRole(jobs: readonly MapReduceSettings[]): MapReduceRo
         message.kind === 'blocks'
           ? message.files !== null && message.files[0]?.file !== m.job?.files[0]
           : tag !== undefined && tag.run !== m.job?.run
-      if (isOfEarlierJob) return ignoreMessageOfEarlierJob('master', ctx)
+      if (isOfEarlierJob) return ctx.note?.({ kind: 'earlierJobMessageIgnored' })
       current.onMessage(m, message, from, ctx)
     },
     onTimer(m, timer, ctx) {

@@ -1,6 +1,4 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceOperation } from '../messages.ts'
-import { mapReduceMilestones } from '../milestones.ts'
 import type { MapReduceContext } from '../settings.ts'
 import {
   type DataLocality,
@@ -9,20 +7,14 @@ import {
   type MapOutputLocation,
   type MapReduceJob,
   type MapReduceMasterState,
-  type MapReduceTaskId,
   type MapReduceTaskKind,
   type MapTask,
   parseAttemptId,
   type ReduceTask,
+  type TaskAssignment,
   type TaskAttemptId,
   type TrackedTaskAttempt,
 } from '../state.ts'
-import { formatMapReduceTask } from '../text/taskNames.ts'
-
-export interface TaskAssignment {
-  readonly task: MapReduceTaskId
-  readonly worker: string
-}
 
 /** The master's decisions about a new task attempt. */
 interface AttemptPlan {
@@ -34,12 +26,6 @@ interface AttemptPlan {
   readonly backup: boolean
 }
 
-const LOCALITY_LABELS: Readonly<Record<DataLocality, string>> = {
-  node: 'data-local',
-  rack: 'same rack',
-  remote: 'other rack',
-}
-
 /** Assigns a map task to a worker. */
 export function assignMapTask(
   m: MapReduceMasterState,
@@ -47,14 +33,11 @@ export function assignMapTask(
   plan: AttemptPlan,
   ctx: MapReduceContext,
 ): TaskAssignment {
-  const { task, worker, locality } = plan
+  const { task, worker } = plan
   const found = job.maps[task] as MapTask
   const attempt = recordAttempt(found, 'map', plan, job, ctx)
   m.workers[worker]?.maps.push(formatAttemptId('map', task, attempt))
   ctx.send(worker, { kind: 'assignMap', task, attempt, split: cloneSplit(found.split) })
-  if (locality !== null)
-    ctx.explain?.({ line: 'schedule.near', value: `${found.id}: ${worker}, ${LOCALITY_LABELS[locality]}` })
-  explainAssigned(found.id, attempt, plan, 'schedule.map', ctx)
   return { task: found.id, worker }
 }
 
@@ -71,23 +54,7 @@ export function assignReduceTask(
   m.workers[worker]?.reduces.push(formatAttemptId('reduce', task, attempt))
   const { version } = job
   ctx.send(worker, { kind: 'assignReduce', task, attempt, version, sources: mapOutputLocations(job, task) })
-  explainAssigned(found.id, attempt, plan, 'schedule.reduce', ctx)
   return { task: found.id, worker }
-}
-
-function explainAssigned(
-  task: MapReduceTaskId,
-  attempt: number,
-  { worker, backup }: AttemptPlan,
-  line: string,
-  ctx: MapReduceContext,
-): void {
-  const milestone = backup
-    ? mapReduceMilestones.backupTask(task)
-    : attempt > 0
-      ? mapReduceMilestones.rerunTask(task)
-      : undefined
-  ctx.announce?.({ line: backup ? 'tick.backup' : line, value: `${task} on ${worker}`, milestone })
 }
 
 /** Resends an assignment that the worker never received. */
@@ -100,10 +67,7 @@ export function resendAssignment(job: MapReduceJob, id: TaskAttemptId, worker: s
   } else if (split !== undefined) {
     ctx.send(worker, { kind: 'assignMap', task, attempt, split: cloneSplit(split) })
   }
-  ctx.explain?.({
-    says: say`The ${nodeInSentence(ctx.self)} learns that worker ${nodeInSentence(worker)} never received ${formatMapReduceTask(id)}`,
-    sends: say`${changedValueInSentence('resends the task')}`,
-  })
+  ctx.note?.({ kind: 'assignmentResent', attempt: id, worker })
 }
 
 /**
@@ -143,6 +107,7 @@ function recordAttempt(
   }
   task.attempts.push(started)
   task.state = 'running'
+  ctx.note?.({ kind: 'attemptAssigned', task: task.id, attempt, worker, locality, backup })
   return attempt
 }
 

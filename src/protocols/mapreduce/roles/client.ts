@@ -1,5 +1,3 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import {
   onBlockAllocated,
@@ -12,8 +10,7 @@ import {
 import type { FileWriteProgress } from '../../hdfs/state.ts'
 import { inputFileNames } from '../chain/files.ts'
 import { clearTimer } from '../clearTimer.ts'
-import type { MapReduceMessage } from '../messages.ts'
-import { mapReduceMilestones } from '../milestones.ts'
+import type { JobMessageOf } from '../messages.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import {
   type ChainPosition,
@@ -22,14 +19,7 @@ import {
   MAPREDUCE_MASTER,
   type MapReduceClientState,
 } from '../state.ts'
-import {
-  failureInChain,
-  formatJobFailure,
-  freezeFailure,
-  type JobFailure,
-  rootCauseOfFailure,
-} from '../text/failures.ts'
-import { formatJobInChain } from '../text/phrases.ts'
+import { failureInChain, freezeFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
 
 /**
  * The user program: writes the input to HDFS, submits the job and waits for the result. It also performs users' HDFS
@@ -88,15 +78,8 @@ const positionInChain = ({ chain }: MapReduceClientState): ChainPosition | undef
   chain && { job: chain.job, jobCount: chain.jobs.length }
 
 function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
-  if (c.phase !== 'idle') {
-    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} has already submitted its job` })
-    return
-  }
-  ctx.explain?.({
-    line: 'submit.write',
-    value: formatCount(c.input.length, 'file'),
-    says: say`The ${nodeInSentence(ctx.self)} starts to ${changedValueInSentence('write the input to HDFS')}`,
-  })
+  if (c.phase !== 'idle') return ctx.note?.({ kind: 'alreadySubmitted' })
+  ctx.note?.({ kind: 'inputWriteStarted', fileCount: c.input.length })
   c.phase = 'writing'
   writeNext(c, settings, ctx)
 }
@@ -116,13 +99,10 @@ function resubmit(c: MapReduceClientState, settings: MapReduceSettings, ctx: Map
   if (c.phase === 'idle') return run(c, settings, ctx)
   c.tries = 0
   if (c.phase === 'waiting') {
-    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} does not know whether its job has succeeded` })
+    ctx.note?.({ kind: 'jobOutcomeUnknown' })
     return submit(c, settings, ctx)
   }
-  if (c.phase !== 'failed') {
-    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} has no failed job to run again` })
-    return
-  }
+  if (c.phase !== 'failed') return ctx.note?.({ kind: 'nothingToResubmit' })
   c.run++
   // A chain continues with the failed job, because the earlier jobs' output is still in HDFS. If that output has been
   // deleted, the chain starts again.
@@ -131,10 +111,7 @@ function resubmit(c: MapReduceClientState, settings: MapReduceSettings, ctx: Map
     if (c.chain !== undefined) c.chain.job = 1
   }
   c.why = null
-  ctx.announce?.({
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`runs ${c.chain ? formatJobInChain(positionInChain(c)) : 'the failed job'} again`)}`,
-    milestone: mapReduceMilestones.rerunJob(),
-  })
+  ctx.note?.({ kind: 'jobResubmitted', chain: positionInChain(c) })
   if (c.written === c.input.length) return submit(c, settings, ctx)
   c.phase = 'writing'
   writeNext(c, settings, ctx)
@@ -157,15 +134,10 @@ function continueInputWrite(c: MapReduceClientState, settings: MapReduceSettings
   c.written++
   c.write = null
   if (c.written < c.input.length) {
-    ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written file ${write.file}`)}`,
-    })
+    ctx.note?.({ kind: 'inputFileWritten', file: write.file })
     return writeNext(c, settings, ctx)
   }
-  ctx.announce?.({
-    says: say`The ${nodeInSentence(ctx.self)} has ${changedValueInSentence('written all the input')} to HDFS`,
-    milestone: mapReduceMilestones.inputWritten(),
-  })
+  ctx.note?.({ kind: 'inputWritten' })
   c.tries = 0
   submit(c, settings, ctx)
 }
@@ -177,37 +149,28 @@ function submit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapRe
   const files = inputFileNames(c, chain?.job ?? 1)
   ctx.send(MAPREDUCE_MASTER, { kind: 'submit', run, files, ...(chain && { chain: { run, job: chain.job } }) })
   c.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
-  ctx.explain?.({
-    line: 'submit.job',
-    value: 'job',
-    sends: say`submits ${formatJobInChain(positionInChain(c))} to the ${nodeInSentence(MAPREDUCE_MASTER)}`,
-  })
+  ctx.note?.({ kind: 'jobSubmitted', chain: positionInChain(c) })
 }
 
 function onSubmitted(c: MapReduceClientState, run: number, ctx: MapReduceContext): void {
   if (c.phase !== 'submitting' || run !== c.run) return
   clearTimer(c, ctx)
   c.phase = 'waiting'
-  ctx.explain?.({
-    line: 'submit.wait',
-    says: say`The ${nodeInSentence(ctx.self)} learns that the master has accepted the job, and waits for the job to finish`,
-  })
+  ctx.note?.({ kind: 'submissionConfirmed' })
 }
 
 function onSubmitTimeout(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   c.timer = null
   c.tries++
   if (c.phase !== 'submitting') return
-  ctx.explain?.({
-    says: say`The ${nodeInSentence(ctx.self)} times out waiting for the ${nodeInSentence(MAPREDUCE_MASTER)}`,
-  })
+  ctx.note?.({ kind: 'timedOut', waitingFor: MAPREDUCE_MASTER })
   if (c.tries >= MAX_REQUEST_TRIES) return fail(c, { kind: 'noAnswer', node: MAPREDUCE_MASTER }, ctx)
   submit(c, settings, ctx)
 }
 
 function onJobEnded(
   c: MapReduceClientState,
-  { run, why, chain }: Extract<MapReduceMessage, { kind: 'jobEnded' }>,
+  { run, why, chain }: JobMessageOf<'jobEnded'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
@@ -215,11 +178,7 @@ function onJobEnded(
   if (run !== c.run || c.phase === 'done' || c.phase === 'failed') return
   clearTimer(c, ctx)
   if (why === null && c.chain !== undefined && c.chain.job < c.chain.jobs.length) {
-    ctx.explain?.({
-      line: 'submit.wait',
-      value: 'done',
-      says: say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`the output of job ${c.chain.job} is in HDFS`)}`,
-    })
+    ctx.note?.({ kind: 'intermediateJobDone', job: c.chain.job })
     c.chain.job++
     c.run++
     c.tries = 0
@@ -227,25 +186,14 @@ function onJobEnded(
   }
   c.phase = why === null ? 'done' : 'failed'
   c.why = why
-  ctx.explain?.({
-    line: 'submit.wait',
-    value: why === null ? 'done' : 'failed',
-    says:
-      why === null
-        ? say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(c.chain ? 'the last job is done' : 'the job is done')}. The output files are in HDFS`
-        : say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence('the job has failed')}: ${formatJobFailure(why)}`,
-  })
+  ctx.note?.({ kind: 'jobOutcomeReceived', why, isChain: c.chain !== undefined })
 }
 
 function fail(c: MapReduceClientState, cause: JobFailure, ctx: MapReduceContext): void {
-  const failure = failureInChain(cause, positionInChain(c))
   clearTimer(c, ctx)
   if (c.write !== null) stopFileWrite(c.write, ctx)
   c.write = null
   c.phase = 'failed'
-  c.why = freezeFailure(failure)
-  ctx.announce?.({
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(failure)}`,
-    milestone: mapReduceMilestones.jobFailed(),
-  })
+  c.why = freezeFailure(failureInChain(cause, positionInChain(c)))
+  ctx.note?.({ kind: 'jobAbortedByClient', why: c.why })
 }

@@ -1,12 +1,8 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
 import { hdfsBytesOfJob } from '../chain/files.ts'
 import { findExceededChainLimit } from '../chain/limits.ts'
 import { clearTimer } from '../clearTimer.ts'
-import { hadoopTaskCounters } from '../counters.ts'
-import type { FileBlockLocations, JobMessage, MapReduceOperation } from '../messages.ts'
-import { mapReduceMilestones } from '../milestones.ts'
+import type { FileBlockLocations, JobMessageOf, MapReduceOperation } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   type InputSplit,
@@ -20,13 +16,12 @@ import {
   type ReduceTask,
   type TrackedWorker,
 } from '../state.ts'
-import { failureInChain, formatJobFailure, freezeFailure, type JobFailure } from '../text/failures.ts'
-import { formatJobInChain } from '../text/phrases.ts'
+import { failureInChain, freezeFailure, type JobFailure } from '../text/failures.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
 export function onJobSubmitted(
   m: MapReduceMasterState,
-  { run, files }: Extract<JobMessage, { kind: 'submit' }>,
+  { run, files }: JobMessageOf<'submit'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
@@ -36,12 +31,7 @@ export function onJobSubmitted(
   if (previous !== null && run <= previous.run) {
     const isOver = previous.phase === 'done' || previous.phase === 'failed'
     if (isOver) ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: previous.run, why: previous.why })
-    ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} has already accepted this job`,
-      sends: isOver
-        ? say`tells the ${nodeInSentence(MAPREDUCE_CLIENT)} how the job ended`
-        : say`sends the ${nodeInSentence(MAPREDUCE_CLIENT)} another confirmation`,
-    })
+    ctx.note?.({ kind: 'duplicateSubmissionAnswered', isOver })
     return
   }
   ctx.send(NAMENODE, { kind: 'listBlocks', files: [...files] })
@@ -68,12 +58,7 @@ export function onJobSubmitted(
     tries: 0,
     timer: ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground'),
   }
-  ctx.explain?.({
-    line: 'run.splits',
-    value: formatCount(files.length, 'file'),
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`accepts ${formatJobInChain(chain)}`)}`,
-    sends: say`asks the ${nodeInSentence(NAMENODE)} where the input blocks are stored`,
-  })
+  ctx.note?.({ kind: 'jobAccepted', fileCount: files.length, chain })
 }
 
 /** Creates one map task per input split, and the reduce tasks, once the namenode has listed the input blocks. */
@@ -110,19 +95,12 @@ export function createJobTasks(
   }
   if (m.isPinging !== true) ctx.setTimer({ kind: 'tick' }, settings.heartbeat_us, 'background')
   if (chain !== undefined) m.isPinging = true
-  const note = { line: 'run.tasks', value: `M = ${job.maps.length}, R = ${reducers}` }
-  if (chain !== undefined && chain.job > 1) {
-    const bytes = files.reduce((sum, file) => sum + sizeOfFile(file), 0)
-    ctx.announce?.({
-      ...note,
-      says: say`The ${nodeInSentence(ctx.self)} creates ${formatCount(job.maps.length, 'map task')} to ${changedValueInSentence(`read ${formatCount(bytes, 'byte')} back from HDFS`)}, because job ${chain.job - 1} kept no data in memory`,
-      milestone: mapReduceMilestones.chainedJobStarts(chain.job),
-    })
-    return
-  }
-  ctx.explain?.({
-    ...note,
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`creates ${formatCount(job.maps.length, 'map task')}`)}, one per input split, and ${formatCount(reducers, 'reducer')}`,
+  ctx.note?.({
+    kind: 'tasksCreated',
+    job: chain?.job ?? 1,
+    mapCount: job.maps.length,
+    reducerCount: reducers,
+    inputBytes: files.reduce((sum, file) => sum + sizeOfFile(file), 0),
   })
 }
 
@@ -176,47 +154,24 @@ export function endJob(
   ctx.reply(job.operation, { state: job.phase })
   ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why })
   job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
-  ctx.announce?.({
-    line: 'done.end',
-    value: job.phase,
-    ...(why === null
-      ? {}
-      : {
-          says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`,
-        }),
-    sends: say`tells the ${nodeInSentence(MAPREDUCE_CLIENT)} that ${formatJobInChain(job.chain)} ${why === null ? 'is done' : 'has failed'}`,
-    milestone: failure === null ? jobDoneMilestone(job) : mapReduceMilestones.jobFailed(),
-  })
+  ctx.note?.({ kind: 'jobEnded', why, chain: settings.chain })
 }
 
-const jobDoneMilestone = ({ chain }: MapReduceJob) =>
-  chain === undefined ? mapReduceMilestones.jobDone() : mapReduceMilestones.chainedJobDone(chain.job)
-
 /** Handles the client's acknowledgment of the result, which is the last message of a job. */
-export function onJobEndAcknowledged(job: MapReduceJob, { shape }: MapReduceSettings, ctx: MapReduceContext): void {
+export function onJobEndAcknowledged(
+  job: MapReduceJob,
+  { shape, chain }: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const isLate = job.timer === null
   clearTimer(job, ctx)
-  if (job.chain !== undefined && job.why === null) {
-    const { read, written } = hdfsBytesOfJob(job)
-    ctx.announce?.({
-      ...(isLate ? { routine: true } : {}),
-      says: say`The ${nodeInSentence(ctx.self)} has finished ${formatJobInChain(job.chain)}, which read ${formatCount(read, 'byte')} from HDFS and wrote ${formatCount(written, 'byte')} to HDFS`,
-    })
-    return
-  }
-  // A user's reducer may write several rows with the same key.
-  const rowNoun = shape.own === undefined && shape.recorded === undefined ? 'key' : 'row'
-  const { REDUCE_OUTPUT_RECORDS, SHUFFLED_BYTES } = hadoopTaskCounters(
-    [],
-    job.reduces.flatMap(({ winner }) => winner?.report ?? []),
-  )
-  ctx.announce?.({
-    ...(isLate ? { routine: true } : {}),
-    says:
-      job.why === null && job.reduces.length === 0
-        ? say`The ${nodeInSentence(ctx.self)} has finished the job. It had no reducers, so no data was shuffled`
-        : job.why === null
-          ? say`The ${nodeInSentence(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, rowNoun)}`
-          : say`The ${nodeInSentence(ctx.self)} has ended the job, which failed: ${formatJobFailure(job.why)}`,
+  if (job.why !== null) return ctx.note?.({ kind: 'failedJobClosed', isLate, why: job.why })
+  if (chain !== undefined) return ctx.note?.({ kind: 'chainedJobClosed', isLate, chain, ...hdfsBytesOfJob(job) })
+  ctx.note?.({
+    kind: 'jobClosed',
+    isLate,
+    hasReducers: job.reduces.length > 0,
+    isWordCount: shape.own === undefined && shape.recorded === undefined,
+    reports: job.reduces.flatMap(({ winner }) => (winner ? { ...winner.report } : [])),
   })
 }

@@ -1,21 +1,12 @@
 import { isLastRecordIncomplete, readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
-import {
-  changedValueInSentence,
-  nodeInSentence,
-  type Sentence,
-  type StepExplanation,
-  say,
-} from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
 import { extendFileRead, startFileRead, stopFileRead } from '../../hdfs/client/reader.ts'
 import { stopFileWrite } from '../../hdfs/client/writer.ts'
 import { contentsOfFileData } from '../../hdfs/fileData.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
-import { executeMapTask, mapEachRecord } from '../data/taskExecution.ts'
-import type { MapReduceMessage } from '../messages.ts'
-import { mapReduceMilestones } from '../milestones.ts'
-import { explainRecordedMapper, startMapOutputFile } from '../recorded/recordedAttempts.ts'
-import { replayMapTask } from '../recorded/replay.ts'
+import { executeMapTask, type JobProcessingOptions, mapEachRecord } from '../data/taskExecution.ts'
+import type { JobMessageOf } from '../messages.ts'
+import { startMapOutputFile } from '../recorded/recordedAttempts.ts'
+import { recordedMapperOutput, replayMapTask } from '../recorded/replay.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   formatAttemptId,
@@ -26,7 +17,6 @@ import {
   type MapTaskReport,
 } from '../state.ts'
 import { freezeFailure, type JobFailure } from '../text/failures.ts'
-import { formatEmittedPairs } from '../text/phrases.ts'
 import { checkMapOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
 import { reportAttemptFailure } from './reportAttemptFailure.ts'
@@ -40,24 +30,14 @@ const BUFFER_BYTES = 4096
  */
 export function startMapAttempt(
   w: MapReduceWorkerState,
-  message: Extract<MapReduceMessage, { kind: 'assignMap' }>,
+  message: JobMessageOf<'assignMap'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { task, attempt, split } = message
   const id = formatAttemptId('map', task, attempt)
-  if (Object.hasOwn(w.maps, id)) {
-    ctx.announce?.({
-      routine: true,
-      says: say`Worker ${nodeInSentence(ctx.self)} ignores the assignment, because it has already started map task ${task}`,
-    })
-    return
-  }
-  ctx.explain?.({
-    line: 'map.read',
-    value: `${split.length} B of ${split.file}`,
-    says: say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`starts map task ${task}`)} on an input split of ${split.length} ${split.length === 1 ? 'byte' : 'bytes'}`,
-  })
+  if (Object.hasOwn(w.maps, id)) return ctx.note?.({ kind: 'duplicateAssignmentIgnored', attempt: id })
+  ctx.note?.({ kind: 'mapStarted', task, file: split.file, bytes: split.length })
   const read = startFileRead(
     hdfsUserIdOfAttempt(id, w.chain),
     split.file,
@@ -100,12 +80,7 @@ export function continueMapAttempt(
   const needsMoreData =
     settings.lines.finishesRecords && isLastRecordIncomplete(split, contentsOfFileData(a.read.data), settings.shape.map)
   if (needsMoreData) {
-    ctx.explain?.({
-      line: 'map.finish',
-      value: 'the line continues',
-      outcome: true,
-      says: say`The split’s last line continues in the next block`,
-    })
+    ctx.note?.({ kind: 'lastLineIncomplete' })
     const blockEnd = (Math.floor(end / settings.blockBytes) + 1) * settings.blockBytes
     extendFileRead(a.read, Math.min(end + BUFFER_BYTES, blockEnd, split.fileBytes), settings, ctx)
     return
@@ -115,49 +90,30 @@ export function continueMapAttempt(
   a.timers = (['mapped', 'worked'] as const).map((kind) =>
     ctx.setTimer({ kind, attempt: a.id }, duration_us, 'background'),
   )
-  ctx.explain?.({
-    line: 'map.map',
-    value: `${a.read.data.length} B`,
-    sends: settings.shape.recorded ? say`starts the mapper` : say`starts running map()`,
+  ctx.note?.({
+    kind: 'mapFunctionStarted',
+    bytes: a.read.data.length,
+    isRecorded: settings.shape.recorded !== undefined,
   })
 }
 
 /**
- * Narrates the pairs that map emits, before they are combined. The pairs are not stored, because they can be recomputed
+ * Reports the pairs that map emits, before they are combined. The pairs are not stored, because they can be recomputed
  * from the input. A large text therefore needs no extra memory.
  */
-export function narratePairsEmittedByMap(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
+export function emitMapPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: MapReduceContext): void {
   a.phase = 'writing'
-  const { recorded } = settings.shape
-  ctx.explain?.(recorded ? explainRecordedMapper(recorded, a, ctx) : explainEmittedPairs(a, settings, ctx))
-  if (recorded) ctx.announce?.({ milestone: mapReduceMilestones.mapperRan(a.task) })
+  const { task } = a
+  if (shape.recorded) ctx.note?.({ kind: 'recordedMapperRan', task, pairs: recordedMapperOutput(shape.recorded, task) })
+  else ctx.noteDetail?.({ kind: 'mapFunctionRan', task, ...mapFirstLines(a, shape) })
 }
 
-function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: MapReduceContext): StepExplanation {
-  const records = readRecordsOfSplit(a.split, contentsOfFileData(a.read.data), shape.map)
+function mapFirstLines({ split, read }: MapAttempt, shape: JobProcessingOptions) {
+  const records = readRecordsOfSplit(split, contentsOfFileData(read.data), shape.map)
   const pairs = catchUserFunctionError(() =>
-    mapEachRecord(records.slice(0, PREVIEW_LINE_LIMITS.counted), shape, a.split.file).flat(),
+    mapEachRecord(records.slice(0, PREVIEW_LINE_LIMITS.counted), shape, split.file).flat(),
   )
-  if (pairs instanceof UserFunctionError) {
-    return {
-      line: 'map.map',
-      says: say`Worker ${nodeInSentence(ctx.self)} runs map task ${a.task}, but ${changedValueInSentence('map() fails')}`,
-    }
-  }
-  if (records.length > PREVIEW_LINE_LIMITS.counted) {
-    const lines = formatCount(records.length, 'line')
-    const first = formatEmittedPairs(pairs.slice(0, 3))
-    return {
-      line: 'map.map',
-      value: lines,
-      says: say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`runs map() on ${lines}`)} for map task ${a.task} and emits ${first} …`,
-    }
-  }
-  const says =
-    pairs.length === 0
-      ? say`Worker ${nodeInSentence(ctx.self)} runs map task ${a.task}, which ${changedValueInSentence('emits no pairs')}${records.length === 0 ? ', because no line starts in its input split' : ''}`
-      : say`Map task ${a.task} on worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`emits ${formatCount(pairs.length, 'pair')}`)}: ${formatEmittedPairs(pairs)}`
-  return { line: 'map.map', value: formatCount(pairs.length, 'pair'), says }
+  return { lineCount: records.length, pairs: pairs instanceof UserFunctionError ? null : pairs }
 }
 
 /**
@@ -166,7 +122,7 @@ function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: M
  */
 export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const records = readRecordsOfSplit(a.split, contentsOfFileData(a.read.data), settings.shape.map)
-  const { recorded } = settings.shape
+  const { recorded, own, combiner, reducers } = settings.shape
   const done = catchUserFunctionError(() =>
     recorded
       ? replayMapTask(recorded, a.task, records.length)
@@ -181,15 +137,16 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
     return continueMapOutputFile(a, ctx)
   }
   a.phase = 'done'
-  const written = output.reduce((sum, partition) => sum + partition.records, 0)
-  if (settings.shape.combiner)
-    ctx.explain?.({ line: 'map.combine', value: `${report.outputRecords} → ${formatCount(written, 'pair')}` })
-  ctx.explain?.({
-    line: 'map.write',
-    value: formatCount(written, 'pair'),
-    says: describeLocalWrite(report.outputRecords, written, settings, ctx),
+  ctx.note?.({
+    kind: 'mapOutputWritten',
+    task: a.task,
+    emitted: report.outputRecords,
+    written: output.reduce((sum, partition) => sum + partition.records, 0),
+    hasCombiner: combiner,
+    canCombinerEmitSeveral: own?.combine?.includes('emit') === true,
+    hasOwnPartitioner: own?.partition !== undefined && reducers > 1,
+    isRecorded: recorded !== undefined,
   })
-  if (recorded) ctx.announce?.({ milestone: mapReduceMilestones.mapOutputWritten(a.task) })
   reportMapDone(a, ctx)
 }
 
@@ -198,32 +155,8 @@ export function continueMapOutputFile(a: MapAttempt, ctx: MapReduceContext): voi
   if (a.write?.phase === 'failed') return failMap(a, a.write.why as JobFailure, ctx)
   if (a.write?.phase !== 'done') return
   a.phase = 'done'
-  ctx.explain?.({
-    says: say`Worker ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written output file ${a.task}`)} to HDFS`,
-  })
+  ctx.note?.({ kind: 'mapOutputFileWritten', task: a.task })
   reportMapDone(a, ctx)
-}
-
-/** Returns a sentence such as "Worker w1 combines 8 pairs into 3 and writes the result to its local disk". */
-function describeLocalWrite(
-  emitted: number,
-  written: number,
-  settings: MapReduceSettings,
-  ctx: MapReduceContext,
-): Sentence {
-  if (emitted === 0)
-    return say`Worker ${nodeInSentence(ctx.self)} has no pairs, so it ${changedValueInSentence('writes empty partitions')} to its local disk`
-  if (!settings.shape.combiner) {
-    return say`Worker ${nodeInSentence(ctx.self)} partitions ${formatCount(written, 'pair')} ${settings.shape.own?.partition !== undefined && settings.shape.reducers > 1 ? 'with partition()' : 'by key'} and ${changedValueInSentence('writes the partitions')} to its local disk`
-  }
-  // A user's combiner can emit several pairs for a key, so an unchanged count does not mean that no key is repeated.
-  if (written === emitted && settings.shape.own?.combine?.includes('emit')) {
-    return say`Worker ${nodeInSentence(ctx.self)} runs the combiner, which drops no pairs, and ${changedValueInSentence(`writes ${formatCount(written, 'pair')}`)} to its local disk`
-  }
-  if (written === emitted && settings.shape.recorded === undefined) {
-    return say`Worker ${nodeInSentence(ctx.self)} has no repeated keys to combine and ${changedValueInSentence(`writes ${formatCount(written, 'pair')}`)} to its local disk`
-  }
-  return say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`combines ${formatCount(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
 }
 
 /**
@@ -233,11 +166,7 @@ function describeLocalWrite(
 export function reportMapDone(a: MapAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
   ctx.send(MAPREDUCE_MASTER, { kind: 'mapDone', task, attempt, report: cloneReport(a.report as MapTaskReport) })
-  ctx.explain?.({
-    line: 'map.done',
-    value: `m${task}`,
-    sends: say`tells the ${nodeInSentence(MAPREDUCE_MASTER)} that map task ${task} is done`,
-  })
+  ctx.note?.({ kind: 'mapDoneReported', task })
 }
 
 function failMap(a: MapAttempt, failure: JobFailure, ctx: MapReduceContext): void {

@@ -1,7 +1,4 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import type { JobMessage } from '../messages.ts'
-import { mapReduceMilestones } from '../milestones.ts'
+import type { JobMessageOf } from '../messages.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import {
   MAPREDUCE_CLIENT,
@@ -12,7 +9,6 @@ import {
   type TaskAttemptId,
   type TrackedWorker,
 } from '../state.ts'
-import { formatTruncatedList } from '../text/phrases.ts'
 import { mapOutputLocations, resendAssignment } from './assignTasks.ts'
 import { createJobTasks, endJob, onJobEndAcknowledged, onJobSubmitted } from './jobLifecycle.ts'
 import { scheduleWaitingTasks, startBackupTasks } from './scheduler.ts'
@@ -75,11 +71,7 @@ export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<
       if (job === null) return
       if (timer.kind === 'noAnswer') onRequestTimeout(m, job, settings, ctx)
       else if (timer.kind === 'tick' && job.phase === 'running') checkWorkers(m, job, settings, ctx)
-      else
-        ctx.announce?.({
-          routine: true,
-          says: say`The ${nodeInSentence(ctx.self)} stops pinging the workers, because the job is over`,
-        })
+      else ctx.note?.({ kind: 'pingsStopped' })
     },
 
     onCommand() {},
@@ -111,7 +103,10 @@ function checkWorkers(
     const { alive, heard } = m.workers[name] as TrackedWorker
     return alive && job.tick - heard - 1 >= settings.patience
   })
-  for (const name of silent) handleWorkerFailure(m, job, name, settings, ctx)
+  for (const worker of silent) {
+    ctx.note?.({ kind: 'workerTimedOut', worker })
+    handleWorkerFailure(m, job, worker, settings, ctx)
+  }
   const live = names.filter((name) => m.workers[name]?.alive)
   if (live.length === 0) return endJob(m, job, { kind: 'noWorkers' }, settings, ctx)
   scheduleWaitingTasks(m, job, settings, ctx)
@@ -121,14 +116,7 @@ function checkWorkers(
     ctx.send(name, { kind: 'ping', attempts: [...maps, ...reduces] })
   }
   ctx.setTimer({ kind: 'tick' }, settings.heartbeat_us, 'background')
-  if (silent.length + backups > 0) return
-  ctx.explain?.({ line: 'tick.lost', value: 'no timeout', outcome: false })
-  ctx.announce?.({
-    line: 'tick.ping',
-    routine: true,
-    says: say`The ${nodeInSentence(ctx.self)} checks that its workers are alive`,
-    sends: say`pings ${formatCount(live.length, 'worker')}`,
-  })
+  if (silent.length + backups === 0) ctx.note?.({ kind: 'workersPinged', count: live.length })
 }
 
 /** Handles a worker's heartbeat. If the worker does not know an attempt, the assignment was lost and is sent again. */
@@ -136,7 +124,7 @@ function onHeartbeat(
   m: MapReduceMasterState,
   job: MapReduceJob,
   from: string,
-  message: Extract<JobMessage, { kind: 'pong' }>,
+  message: JobMessageOf<'pong'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
@@ -152,22 +140,14 @@ function onHeartbeat(
     if (copied) onReducerCopied(job, attempt, ctx)
     else if (version < job.version) resendOutputLocations(job, attempt, from, ctx)
   }
-  ctx.announce?.({
-    line: 'tick.ping',
-    ...(lost.length > 0
-      ? {}
-      : {
-          routine: true,
-          says: say`The ${nodeInSentence(ctx.self)} receives a heartbeat from worker ${nodeInSentence(from)}`,
-        }),
-  })
+  ctx.note?.({ kind: 'workerHeartbeatReceived', worker: from, hasLostAssignments: lost.length > 0 })
 }
 
 /** Sends all map output locations to a reducer that has missed an update. */
 function resendOutputLocations(job: MapReduceJob, attempt: TaskAttemptId, worker: string, ctx: MapReduceContext): void {
   const sources = mapOutputLocations(job, parseAttemptId(attempt).task).filter((source) => source !== null)
   ctx.send(worker, { kind: 'outputs', attempt, version: job.version, complete: true, sources })
-  ctx.explain?.({ sends: say`resends the map output locations to worker ${nodeInSentence(worker)}` })
+  ctx.note?.({ kind: 'outputLocationsResent', worker })
 }
 
 /** Handles a worker that registers again. The tasks that ran there before are lost. */
@@ -182,17 +162,15 @@ function onRegister(
   if (w === undefined || epoch < w.epoch) return
   const { job } = m
   const forget = !w.alive && epoch === w.epoch
-  if (job?.phase === 'running' && w.alive && epoch > w.epoch) handleWorkerFailure(m, job, from, settings, ctx)
+  if (job?.phase === 'running' && w.alive && epoch > w.epoch) {
+    ctx.note?.({ kind: 'workerRestartDetected', worker: from })
+    handleWorkerFailure(m, job, from, settings, ctx)
+  }
   w.alive = true
   w.epoch = epoch
   w.heard = job?.tick ?? 0
   ctx.send(from, { kind: 'registered', epoch, forget, pings: job?.phase === 'running' })
-  ctx.explain?.({
-    line: 'tick.ping',
-    value: from,
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`registers worker ${from}`)} as alive`,
-    sends: say`confirms the registration`,
-  })
+  ctx.note?.({ kind: 'workerRegistered', worker: from })
   if (job?.phase === 'running') scheduleWaitingTasks(m, job, settings, ctx)
 }
 
@@ -202,10 +180,7 @@ function onReducerCopied(job: MapReduceJob, id: string, ctx: MapReduceContext): 
   const record = job.reduces[task]?.attempts[attempt]
   if (record === undefined || record.copied) return
   record.copied = true
-  ctx.explain?.({
-    says: say`The ${nodeInSentence(ctx.self)} learns that reducer ${task} has fetched all its input${isShuffleComplete(job) ? ', which ends the shuffle' : ''}`,
-  })
-  if (isShuffleComplete(job)) ctx.announce?.({ milestone: mapReduceMilestones.shuffleDone() })
+  ctx.note?.({ kind: 'reducerCopyRecorded', task, isShuffleComplete: isShuffleComplete(job) })
 }
 
 /** Retries a request that the namenode or the client has not answered. */
@@ -217,18 +192,15 @@ function onRequestTimeout(
 ): void {
   job.timer = null
   job.tries++
-  const asked = job.phase === 'splitting' ? NAMENODE : MAPREDUCE_CLIENT
-  ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} times out waiting for the ${nodeInSentence(asked)}` })
+  ctx.note?.({ kind: 'timedOut', waitingFor: job.phase === 'splitting' ? NAMENODE : MAPREDUCE_CLIENT })
   if (job.phase === 'splitting') {
     if (job.tries >= MAX_REQUEST_TRIES) return endJob(m, job, { kind: 'noAnswer', node: NAMENODE }, settings, ctx)
     ctx.send(NAMENODE, { kind: 'listBlocks', files: [...job.files] })
-    ctx.explain?.({
-      sends: say`asks the ${nodeInSentence(NAMENODE)} again for the blocks of ${formatTruncatedList([...job.files])}`,
-    })
+    ctx.note?.({ kind: 'blockListRequestedAgain', files: [...job.files] })
   } else {
     if (job.tries >= MAX_REQUEST_TRIES) return
     ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
-    ctx.explain?.({ sends: say`tells the ${nodeInSentence(MAPREDUCE_CLIENT)} again that the job has ended` })
+    ctx.note?.({ kind: 'jobEndResent' })
   }
   job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
 }

@@ -1,13 +1,10 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { forReading } from '../../../engine/record/draft.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
 import { startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
 import { clearTimer } from '../clearTimer.ts'
 import { formatOutputFile, linesWithNumberLikeStrings } from '../data/outputFile.ts'
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import { executeReduceTask } from '../data/taskExecution.ts'
-import type { JobMessage } from '../messages.ts'
-import { mapReduceMilestones } from '../milestones.ts'
+import type { JobMessageOf } from '../messages.ts'
 import { replayReducer } from '../recorded/recordedAttempts.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
@@ -23,34 +20,21 @@ import {
   type ReduceTaskReport,
 } from '../state.ts'
 import { freezeFailure, type JobFailure } from '../text/failures.ts'
-import { formatMapReduceTasks, formatPartitionBriefly } from '../text/phrases.ts'
 import { checkReduceOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
 import { reportAttemptFailure } from './reportAttemptFailure.ts'
 
-type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
-
 /** Starts a reduce task that the master has assigned to this worker. */
 export function startReduceAttempt(
   w: MapReduceWorkerState,
-  message: Received<'assignReduce'>,
+  message: JobMessageOf<'assignReduce'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { task, attempt, version, sources } = message
   const id = formatAttemptId('reduce', task, attempt)
-  if (Object.hasOwn(w.reduces, id)) {
-    ctx.announce?.({
-      routine: true,
-      says: say`Worker ${nodeInSentence(ctx.self)} ignores the assignment, because it has already started reducer ${task}`,
-    })
-    return
-  }
-  ctx.explain?.({
-    line: 'reduce.for',
-    value: formatCount(sources.length, 'map task'),
-    says: say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`starts reducer ${task}`)}`,
-  })
+  if (Object.hasOwn(w.reduces, id)) return ctx.note?.({ kind: 'duplicateAssignmentIgnored', attempt: id })
+  ctx.note?.({ kind: 'reducerStarted', task, mapCount: sources.length })
   const started: ReduceAttempt = {
     id,
     task,
@@ -79,35 +63,21 @@ export function startReduceAttempt(
 export function onMapOutputUpdate(
   w: MapReduceWorkerState,
   a: ReduceAttempt,
-  message: Received<'outputs'>,
+  message: JobMessageOf<'outputs'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   if (message.version <= a.version) {
     // Ignore an outdated update. It could mark an available output as lost, and the master would never send that
     // location again.
-    ctx.announce?.({
-      routine: true,
-      says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} ignores these map output locations, because it already has newer ones`,
-    })
+    ctx.note?.({ kind: 'outdatedLocationsIgnored', task: a.task })
     return
   }
   if (message.complete) a.version = message.version
   else if (message.version === a.version + 1) a.version = message.version
   if (a.phase !== 'copying') return
   for (const source of message.sources) recordSource(a, source, ctx)
-  const lost = message.sources.filter(({ worker }) => worker === null).map(({ map }) => `m${map}`)
-  const available = message.sources.filter(({ worker }) => worker !== null).map(({ map }) => `m${map}`)
-  ctx.explain?.({
-    line: 'reduce.for',
-    value: message.sources
-      .map(({ map, worker }) => (worker === null ? `m${map} lost` : `m${map} on ${worker}`))
-      .join(', '),
-    says:
-      available.length > 0
-        ? say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} learns where to fetch the output of ${formatMapReduceTasks(available)}`
-        : say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} learns that the output of ${formatMapReduceTasks(lost)} is lost`,
-  })
+  ctx.note?.({ kind: 'outputLocationsReceived', task: a.task, sources: message.sources })
   fetchNextPartition(w, a, settings, ctx)
 }
 
@@ -146,7 +116,7 @@ function fetchNextPartition(
     if (piece !== undefined) {
       storePartition(a, map, attempt, worker, piece)
       localPieces.push(piece)
-      ctx.explain?.({ line: 'reduce.fetch', value: formatPartitionBriefly(piece) })
+      ctx.noteDetail?.({ kind: 'localPartitionRead', piece: { ...piece } })
     } else if (worker === ctx.self) {
       a.stalled.push(map)
       reportFetchFailure(a, map, attempt, true, ctx)
@@ -155,18 +125,12 @@ function fetchNextPartition(
       a.fetching = { map, attempt, worker }
       ctx.send(worker, { kind: 'fetch', map, attempt, partition: a.task, reducer })
       a.timer = ctx.setTimer({ kind: 'noPiece', attempt: reducer }, settings.replyTimeout(bytes), 'foreground')
-      ctx.explain?.({
-        line: 'reduce.fetch',
-        value: `m${map} on ${worker}`,
-        sends: say`asks ${nodeInSentence(worker)} for partition ${a.task} of map task ${map}`,
-      })
+      ctx.note?.({ kind: 'partitionRequested', task: a.task, map, worker })
     }
   }
   const [first] = localPieces
   if (first !== undefined)
-    ctx.explain?.({
-      says: say`It reads ${changedValueInSentence(localPieces.length === 1 ? formatPartitionBriefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
-    })
+    ctx.noteDetail?.({ kind: 'localReadsFinished', first: { ...first }, count: localPieces.length })
   const needed = settings.lines.skipsBarrier ? 1 : a.sources.length
   if (a.phase !== 'copying' || a.fetching !== null || a.copied.length < needed) return
   a.phase = 'sorting'
@@ -174,12 +138,7 @@ function fetchNextPartition(
   const duration_us = settings.reduceTime(bytes, w.speed / w.slow)
   a.timer = ctx.setTimer({ kind: 'worked', attempt: a.id }, duration_us, 'background')
   ctx.send(MAPREDUCE_MASTER, { kind: 'copied', attempt: a.id })
-  ctx.explain?.({
-    line: 'reduce.sort',
-    value: formatCount(bytes, 'byte'),
-    says: say`It ${changedValueInSentence('has all its input')} and starts to sort`,
-  })
-  if (settings.shape.recorded) ctx.announce?.({ milestone: mapReduceMilestones.reducerFetched(a.task) })
+  ctx.note?.({ kind: 'reducerInputComplete', task: a.task, bytes, isRecorded: settings.shape.recorded !== undefined })
 }
 
 function localMapOutput(w: MapReduceWorkerState, map: number, attempt: number): MapAttempt | undefined {
@@ -205,7 +164,7 @@ function storePartition(
  */
 export function serveMapOutput(
   w: MapReduceWorkerState,
-  message: Received<'fetch'>,
+  message: JobMessageOf<'fetch'>,
   from: string,
   ctx: MapReduceContext,
 ): void {
@@ -213,50 +172,29 @@ export function serveMapOutput(
   const found = localMapOutput(w, map, attempt)?.output[partition]
   const piece = found === undefined ? null : { ...found }
   ctx.send(from, { kind: 'piece', map, attempt, reducer, piece })
-  ctx.explain?.({
-    line: 'fetch.return',
-    value: piece === null ? 'none' : formatCount(piece.records, 'pair'),
-    says:
-      piece === null
-        ? say`Worker ${nodeInSentence(ctx.self)} no longer has the output of map task ${map}`
-        : say`Worker ${nodeInSentence(ctx.self)} reads partition ${partition} of map task ${map}’s output from its local disk`,
-    sends:
-      piece === null
-        ? say`reports this to reducer ${partition} on ${nodeInSentence(from)}`
-        : say`sends ${messageInSentence(formatPartitionBriefly(piece))} to reducer ${partition} on ${nodeInSentence(from)}`,
-  })
+  ctx.note?.({ kind: 'partitionServed', map, partition, worker: from, piece })
 }
 
 export function onPartitionFetched(
   w: MapReduceWorkerState,
   a: ReduceAttempt,
-  message: Received<'piece'>,
+  message: JobMessageOf<'piece'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { map, attempt, piece } = message
   const { fetching } = a
-  if (fetching?.map !== map || fetching.attempt !== attempt) {
-    ctx.explain?.({
-      says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} ignores the output of map task ${map}, because this reply arrived too late`,
-    })
-    return
-  }
+  if (fetching?.map !== map || fetching.attempt !== attempt)
+    return ctx.note?.({ kind: 'latePartitionIgnored', task: a.task, map })
   const { worker } = fetching
   stopFetching(a, ctx)
   if (piece === null) {
     a.stalled.push(map)
-    ctx.explain?.({
-      says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} learns that worker ${nodeInSentence(worker)} has lost its map output`,
-    })
+    ctx.note?.({ kind: 'partitionMissing', task: a.task, worker })
     reportFetchFailure(a, map, attempt, true, ctx)
   } else {
     storePartition(a, map, attempt, worker, piece)
-    ctx.explain?.({
-      line: 'reduce.fetch',
-      value: formatCount(piece.records, 'pair'),
-      says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} receives ${changedValueInSentence(formatPartitionBriefly(piece))} from map task ${map}`,
-    })
+    ctx.note?.({ kind: 'partitionReceived', task: a.task, map, piece })
   }
   fetchNextPartition(w, a, settings, ctx)
 }
@@ -273,9 +211,7 @@ export function onFetchTimeout(
   a.fetching = null
   a.timer = null
   a.stalled.push(map)
-  ctx.explain?.({
-    says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} times out waiting for ${nodeInSentence(worker)}`,
-  })
+  ctx.note?.({ kind: 'fetchTimedOut', task: a.task, worker })
   reportFetchFailure(a, map, attempt, false, ctx)
   fetchNextPartition(w, a, settings, ctx)
 }
@@ -301,11 +237,7 @@ function reportFetchFailure(
   ctx: MapReduceContext,
 ): void {
   ctx.send(MAPREDUCE_MASTER, { kind: 'fetchFailed', map, attempt, reducer: a.id, gone })
-  ctx.explain?.({
-    line: 'reduce.wait',
-    value: `m${map} failed`,
-    sends: say`reports to the ${nodeInSentence(MAPREDUCE_MASTER)} that the fetch from map task ${map} failed`,
-  })
+  ctx.note?.({ kind: 'fetchFailureReported', map })
 }
 
 function stopFetching(a: ReduceAttempt, ctx: MapReduceContext): void {
@@ -350,19 +282,21 @@ export function sortAndReduce(
   )
   if (!hasOneRowPerKey) a.rowsPerGroup = outputOfGroups.map((rows) => rows.length).join(',')
   a.report = { ...report, ...linesWithNumberLikeStrings(output) }
-  ctx.explain?.({ line: 'reduce.sort', value: formatCount(groups.length, 'key') })
-  ctx.explain?.({
-    line: 'reduce.emit',
-    value: formatPartitionBriefly({ data: a.output, records: output.length }),
-    says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} groups ${formatCount(report.inputRecords, 'pair')} ${settings.shape.own?.compare === undefined ? 'by key' : 'by key with compare()'} and ${changedValueInSentence(`${hasOneRowPerKey ? 'reduces them to' : 'emits'} ${formatCount(output.length, 'pair')}`)}`,
+  ctx.note?.({
+    kind: 'reduceFunctionRan',
+    task: a.task,
+    keyCount: groups.length,
+    inputRecords: report.inputRecords,
+    output: { data: a.output, records: output.length },
+    hasOneRowPerKey,
+    hasOwnComparator: settings.shape.own?.compare !== undefined,
   })
   const { chain } = settings
   const data = formatOutputFile(output)
   if (chain !== undefined) a.report = { ...a.report, writtenBytes: data.length }
   a.write = startFileWrite(hdfsUserIdOfAttempt(a.id, w.chain), nameOfOutputFile(a.task, chain), data, settings, ctx)
-  if (chain !== undefined && chain.job < chain.jobCount) {
-    ctx.explain?.({ says: say`It must store the result in HDFS, because job ${chain.job + 1} can read only files` })
-  }
+  if (chain !== undefined && chain.job < chain.jobCount)
+    ctx.note?.({ kind: 'outputWrittenForNextJob', nextJob: chain.job + 1 })
 }
 
 /**
@@ -374,9 +308,7 @@ export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): 
   if (a.write.phase === 'failed') return failReduce(a, a.write.why as JobFailure, ctx)
   if (a.write.phase !== 'done') return
   a.phase = 'done'
-  ctx.explain?.({
-    says: say`Worker ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written output file ${a.write.file.includes('/') ? a.task : a.write.file}`)} to HDFS`,
-  })
+  ctx.note?.({ kind: 'reduceOutputFileWritten', task: a.task, file: a.write.file })
   reportReduceDone(a, ctx)
 }
 
@@ -387,11 +319,7 @@ export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): 
 export function reportReduceDone(a: ReduceAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
   ctx.send(MAPREDUCE_MASTER, { kind: 'reduceDone', task, attempt, report: { ...(a.report as ReduceTaskReport) } })
-  ctx.explain?.({
-    line: 'reduce.done',
-    value: `r${task}`,
-    sends: say`tells the ${nodeInSentence(MAPREDUCE_MASTER)} that reducer ${task} is done`,
-  })
+  ctx.note?.({ kind: 'reduceDoneReported', task })
 }
 
 function failReduce(a: ReduceAttempt, failure: JobFailure, ctx: MapReduceContext): void {

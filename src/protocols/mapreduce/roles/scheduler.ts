@@ -1,4 +1,3 @@
-import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { forReading } from '../../../engine/record/draft.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
@@ -7,9 +6,9 @@ import {
   type MapReduceMasterState,
   type MapReduceTaskKind,
   parseAttemptId,
+  type TaskAssignment,
 } from '../state.ts'
-import { formatMapReduceTasks } from '../text/phrases.ts'
-import { assignMapTask, assignReduceTask, type TaskAssignment } from './assignTasks.ts'
+import { assignMapTask, assignReduceTask } from './assignTasks.ts'
 import {
   attemptsOfTask,
   chooseWorkerForMap,
@@ -27,9 +26,6 @@ const LOCALITIES: readonly DataLocality[] = ['node', 'rack', 'remote']
 /** An attempt is a straggler if it takes more than this multiple of the mean duration of the finished attempts. */
 const STRAGGLER_FACTOR = 1.5
 
-/** The maximum number of assignments that the narration lists. */
-const MAX_NAMED_ASSIGNMENTS = 4
-
 /**
  * Assigns waiting tasks to free workers. Map tasks are placed near their input data. Reduce tasks wait until enough map
  * tasks have finished.
@@ -42,7 +38,7 @@ export function scheduleWaitingTasks(
 ): void {
   if (!settings.placesTasks) return
   const assigned = [...scheduleMaps(m, job, ctx), ...scheduleReduces(m, job, settings, ctx)]
-  if (assigned.length > 0) ctx.explain?.({ sends: say`assigns ${formatAssignments(assigned)}` })
+  if (assigned.length > 0) ctx.note?.({ kind: 'tasksScheduled', assigned })
 }
 
 function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduceContext): TaskAssignment[] {
@@ -101,12 +97,7 @@ export function startBackupTasks(m: MapReduceMasterState, job: MapReduceJob, ctx
   const assigned = (['map', 'reduce'] as const).flatMap((kind) =>
     findStragglers(m, job, kind).flatMap((task) => startBackup(m, job, kind, task, ctx) ?? []),
   )
-  if (assigned.length > 0) {
-    ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} detects ${changedValueInSentence(assigned.length === 1 ? 'a straggler' : 'stragglers')}`,
-      sends: say`assigns ${assigned.length === 1 ? 'a backup' : 'backups'} of ${formatAssignments(assigned)}`,
-    })
-  }
+  if (assigned.length > 0) ctx.note?.({ kind: 'backupsScheduled', assigned })
   return assigned.length
 }
 
@@ -143,18 +134,4 @@ function startBackup(
     if (worker !== undefined) return assignMapTask(m, job, { task, worker, locality, backup: true }, ctx)
   }
   return undefined
-}
-
-/** "map tasks 0 and 1 to workers w1 and w2", or only their number if there are many. */
-function formatAssignments(assigned: readonly TaskAssignment[]): Sentence {
-  if (assigned.length > MAX_NAMED_ASSIGNMENTS) return say`${assigned.length} tasks to idle workers`
-  const workers = assigned.flatMap(({ worker }, i) => {
-    const separator = i === 0 ? '' : i === assigned.length - 1 ? ' and ' : ', '
-    return say`${separator}${nodeInSentence(worker)}`
-  })
-  const tasks = formatMapReduceTasks(
-    assigned.map(({ task }) => task),
-    MAX_NAMED_ASSIGNMENTS,
-  )
-  return say`${tasks} to ${assigned.length === 1 ? 'worker' : 'workers'} ${workers}`
 }

@@ -1,6 +1,4 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import type { JobMessage } from '../messages.ts'
-import { mapReduceMilestones } from '../milestones.ts'
+import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   formatAttemptId,
@@ -15,12 +13,8 @@ import {
   type TrackedTaskAttempt,
   type TrackedWorker,
 } from '../state.ts'
-import { formatJobFailure, freezeFailure } from '../text/failures.ts'
-import { formatMapReduceTasks } from '../text/phrases.ts'
-import { formatMapReduceTask } from '../text/taskNames.ts'
+import { freezeFailure } from '../text/failures.ts'
 import { endJob } from './jobLifecycle.ts'
-
-type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
 
 /** The job fails when this many attempts at one task have failed: Hadoop's `mapred.map.max.attempts`. */
 const MAX_FAILURES = 4
@@ -32,13 +26,14 @@ const MAX_FETCH_FAILURES = 2
 export function onMapDone(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  message: Received<'mapDone'>,
+  message: JobMessageOf<'mapDone'>,
   ctx: MapReduceContext,
 ): void {
   const { task, attempt, report } = message
   const found = job.maps[task]
   const record = found?.attempts[attempt]
-  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return ignoreReport(ctx)
+  if (found === undefined || record?.state !== 'running' || job.phase !== 'running')
+    return ctx.note?.({ kind: 'taskReportIgnored' })
   found.state = 'done'
   found.output = { worker: record.worker, attempt }
   found.report = { ...report, partitions: report.partitions.map((partition) => ({ ...partition })) }
@@ -49,16 +44,13 @@ export function onMapDone(
   endAttempt(m, record, formatAttemptId('map', task, attempt), 'done', ctx)
   const isLast = job.mapsDone === job.maps.length
   if (isLast) job.barriers++
-  ctx.explain?.({ line: 'done.first', value: `m${task}.${attempt}`, outcome: true })
-  ctx.announce?.({
-    line: 'done.keep',
-    value: `m${task} on ${record.worker}`,
-    says: isLast
-      ? say`The ${nodeInSentence(ctx.self)} learns that map task ${task} is done, ${changedValueInSentence('ending the map phase')}`
-      : say`The ${nodeInSentence(ctx.self)} records that ${changedValueInSentence(`map task ${task} is done`)} and that its output is ${job.reduces.length === 0 ? 'in HDFS' : say`on worker ${nodeInSentence(record.worker)}`}`,
-    ...(isLast
-      ? { milestone: job.barriers > 1 ? mapReduceMilestones.mapsDoneAgain() : mapReduceMilestones.mapsDone() }
-      : {}),
+  ctx.note?.({
+    kind: 'mapCompleted',
+    task,
+    attempt,
+    worker: record.worker,
+    barrier: isLast ? job.barriers : null,
+    hasReducers: job.reduces.length > 0,
   })
   killOtherAttempts(m, found, 'map', task, ctx)
   notifyReducers(job, [task], ctx)
@@ -68,14 +60,15 @@ export function onMapDone(
 export function onReduceDone(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  message: Received<'reduceDone'>,
+  message: JobMessageOf<'reduceDone'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { task, attempt, report } = message
   const found = job.reduces[task]
   const record = found?.attempts[attempt]
-  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return ignoreReport(ctx)
+  if (found === undefined || record?.state !== 'running' || job.phase !== 'running')
+    return ctx.note?.({ kind: 'taskReportIgnored' })
   found.state = 'done'
   found.winner = { worker: record.worker, attempt, report: { ...report } }
   job.reducesDone++
@@ -83,15 +76,7 @@ export function onReduceDone(
   job.reduceTicks.count++
   endAttempt(m, record, formatAttemptId('reduce', task, attempt), 'done', ctx)
   const isLast = job.reducesDone === job.reduces.length
-  ctx.explain?.({ line: 'done.first', value: `r${task}.${attempt}`, outcome: true })
-  ctx.announce?.({
-    line: 'done.keep',
-    value: `r${task}`,
-    says: isLast
-      ? say`The ${nodeInSentence(ctx.self)} learns that reducer ${task} is done, ${changedValueInSentence('ending the reduce phase')}`
-      : say`The ${nodeInSentence(ctx.self)} records that ${changedValueInSentence(`reducer ${task} is done`)}`,
-    ...(isLast ? {} : { milestone: mapReduceMilestones.reduceDone(task) }),
-  })
+  ctx.note?.({ kind: 'reduceCompleted', task, attempt, isLast })
   killOtherAttempts(m, found, 'reduce', task, ctx)
   if (isLast) endJob(m, job, null, settings, ctx)
 }
@@ -100,21 +85,18 @@ export function onReduceDone(
 export function onAttemptFailed(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  message: Received<'attemptFailed'>,
+  message: JobMessageOf<'attemptFailed'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { kind, task, attempt } = parseAttemptId(message.attempt)
   const found = kind === 'map' ? job.maps[task] : job.reduces[task]
   const record = found?.attempts[attempt]
-  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return ignoreReport(ctx)
+  if (found === undefined || record?.state !== 'running' || job.phase !== 'running')
+    return ctx.note?.({ kind: 'taskReportIgnored' })
   record.why = message.why
   endAttempt(m, record, message.attempt, 'failed', ctx)
-  ctx.explain?.({
-    line: 'tick.rerun',
-    value: message.attempt,
-    says: say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`an attempt at ${formatMapReduceTask(message.attempt)} has failed`)}: ${formatJobFailure(message.why)}`,
-  })
+  ctx.note?.({ kind: 'attemptFailureReceived', attempt: message.attempt, why: message.why })
   if (countFailures(found) >= MAX_FAILURES) {
     const cause = message.why
     return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
@@ -127,17 +109,16 @@ export function onAttemptFailed(
 export function onFetchFailed(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  message: Received<'fetchFailed'>,
+  message: JobMessageOf<'fetchFailed'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { map, attempt, gone } = message
   const found = job.maps[map]
-  if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running') return ignoreReport(ctx)
+  if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running')
+    return ctx.note?.({ kind: 'taskReportIgnored' })
   found.fetchFailures++
-  ctx.explain?.({
-    says: say`The ${nodeInSentence(ctx.self)} learns that the output of map task ${map} cannot be fetched from worker ${nodeInSentence(found.output.worker)}`,
-  })
+  ctx.note?.({ kind: 'fetchFailureReceived', map, worker: found.output.worker })
   if (!gone && found.fetchFailures < MAX_FETCH_FAILURES) return
   const record = found.attempts[attempt] as TrackedTaskAttempt
   record.state = 'failed'
@@ -147,28 +128,23 @@ export function onFetchFailed(
     return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
   }
   loseOutput(job, map)
-  ctx.explain?.({
-    line: 'tick.rerun',
-    value: `m${map}`,
-    says: say`It must ${changedValueInSentence('re-execute')} the task`,
-  })
+  ctx.note?.({ kind: 'unfetchableMapRequeued', map })
   notifyReducers(job, [map], ctx)
 }
 
 /**
  * Marks a worker dead and requeues its running tasks. Also requeues its finished map tasks, because their output was on
- * its local disk (OSDI 2004, section 3.3).
+ * its local disk (OSDI 2004, section 3.3). The caller reports how the failure was detected.
  */
 export function handleWorkerFailure(
   m: MapReduceMasterState,
   job: MapReduceJob,
   name: string,
-  { lines, patience }: MapReduceSettings,
+  { lines }: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const w = m.workers[name] as TrackedWorker
   w.alive = false
-  const hasTimedOut = job.tick - w.heard - 1 >= patience
   const requeued: string[] = []
   for (const id of [...w.maps, ...w.reduces]) {
     const { kind, task, attempt } = parseAttemptId(id)
@@ -178,22 +154,8 @@ export function handleWorkerFailure(
     endAttempt(m, record, id, 'lost', ctx)
     if (lines.reexecutesTasks && requeueTask(job, kind, task)) requeued.push(found.id)
   }
-  ctx.announce?.({
-    line: 'tick.lost',
-    value: name,
-    outcome: true,
-    says: hasTimedOut
-      ? say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`marks worker ${name} dead`)} after missed heartbeats`
-      : say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`worker ${name} has restarted`)}`,
-    milestone: mapReduceMilestones.workerFailed(name),
-  })
   if (lines.reexecutesTasks) requeued.push(...requeueLostMaps(m, job, ctx))
-  if (requeued.length === 0) return
-  ctx.explain?.({
-    line: 'tick.rerun',
-    value: requeued.join(', '),
-    says: say`It must ${changedValueInSentence('re-execute')} ${formatMapReduceTasks(requeued)}`,
-  })
+  if (requeued.length > 0) ctx.note?.({ kind: 'tasksRequeued', tasks: requeued })
 }
 
 /** Whether every reducer is done or has fetched all its input, so that the map outputs are no longer needed. */
@@ -251,13 +213,7 @@ function notifyReducers(job: MapReduceJob, maps: readonly number[], ctx: MapRedu
     }
     return copying.length > 0 ? [id] : []
   })
-  if (notified.length > 0) {
-    ctx.explain?.({
-      line: 'done.tell',
-      value: notified.join(', '),
-      sends: say`notifies ${formatMapReduceTasks(notified)}`,
-    })
-  }
+  if (notified.length > 0) ctx.note?.({ kind: 'reducersNotified', reducers: notified })
 }
 
 /** Returns the current location of a reducer's partition of one map output. */
@@ -282,11 +238,7 @@ function killOtherAttempts(
     const attempt = formatAttemptId(kind, task, record.attempt)
     endAttempt(m, record, attempt, 'killed', ctx)
     ctx.send(record.worker, { kind: 'kill', attempt })
-    ctx.explain?.({
-      line: 'done.kill',
-      value: attempt,
-      sends: say`kills the attempt on ${nodeInSentence(record.worker)}`,
-    })
+    ctx.note?.({ kind: 'attemptKilled', attempt, worker: record.worker })
   }
 }
 
@@ -307,15 +259,4 @@ function endAttempt(
 
 function countFailures({ attempts, earlier }: MapTask | ReduceTask): number {
   return attempts.slice(earlier).filter(({ state }) => state === 'failed').length
-}
-
-/** Ignores a duplicate or outdated task report. */
-function ignoreReport(ctx: MapReduceContext): void {
-  ctx.announce?.({
-    line: 'done.first',
-    outcome: false,
-    value: 'first',
-    routine: true,
-    says: say`The ${nodeInSentence(ctx.self)} ignores this task report, because it is a duplicate or out of date`,
-  })
 }

@@ -1,4 +1,3 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { onBlockData, onBlockLocated, onFileReadTimeout } from '../../hdfs/client/reader.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import { onBlockAllocated, onBlockStored, onFileCompleted, onFileWriteTimeout } from '../../hdfs/client/writer.ts'
@@ -24,8 +23,7 @@ import {
   onSecondaryTimeout,
 } from '../../hdfs/datanode/recordAppend.ts'
 import type { FileReadProgress, FileWriteProgress } from '../../hdfs/state.ts'
-import type { JobMessage } from '../messages.ts'
-import { mapReduceMilestones } from '../milestones.ts'
+import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import {
   attemptIdOfHdfsUser,
@@ -37,13 +35,12 @@ import {
   type TaskAttemptId,
 } from '../state.ts'
 import type { JobFailure } from '../text/failures.ts'
-import { formatMapReduceTask } from '../text/taskNames.ts'
 import {
   continueMapAttempt,
   continueMapOutputFile,
+  emitMapPairs,
   finishMapAttempt,
   killMapAttempt,
-  narratePairsEmittedByMap,
   reportMapDone,
   startMapAttempt,
 } from './mapTask.ts'
@@ -128,7 +125,7 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
       if (handleHdfsClientEvent(w, timer, w.blocks, settings, ctx)) return
       switch (timer.kind) {
         case 'mapped':
-          return narratePairsEmittedByMap(w.maps[timer.attempt] as MapAttempt, settings, ctx)
+          return emitMapPairs(w.maps[timer.attempt] as MapAttempt, settings, ctx)
         case 'worked':
           return onWorkDone(w, timer.attempt, settings, ctx)
         case 'noRead':
@@ -147,9 +144,7 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
           return sendDatanodeHeartbeat(w, false, settings, ctx)
         case 'silence':
           w.watchdog = null
-          ctx.explain?.({
-            says: say`Worker ${nodeInSentence(ctx.self)} times out waiting for a ping from the ${nodeInSentence(MAPREDUCE_MASTER)}`,
-          })
+          ctx.note?.({ kind: 'timedOutWaitingForPing' })
           return register(w, settings, ctx)
       }
     },
@@ -161,18 +156,8 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
       }
       if ('file' in command) return startHdfsOperation(w, command, settings, ctx)
       if (command.do !== 'slow') return
-      const before = w.slow
+      ctx.note?.({ kind: 'speedChanged', from: w.slow, to: command.factor })
       w.slow = command.factor
-      ctx.announce?.({
-        says:
-          w.slow === 1
-            ? say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence('runs at normal speed')} from now on`
-            : say`Worker ${nodeInSentence(ctx.self)} changes speed: any work that it starts from now on ${changedValueInSentence(`takes ${w.slow} times as long`)} as normal`,
-        milestone:
-          w.slow > before
-            ? mapReduceMilestones.slowDown(String(ctx.self))
-            : mapReduceMilestones.speedUp(String(ctx.self)),
-      })
     },
 
     onRecover(w, ctx) {
@@ -182,11 +167,7 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
       w.watchdog = null
       w.registrations = 0
       forgetTasks(w)
-      ctx.explain?.({
-        says: settings.isHdfsOnly
-          ? say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence('recovers')}, and its blocks are still on its disk`
-          : say`Worker ${nodeInSentence(ctx.self)} recovers with its HDFS blocks, but ${changedValueInSentence('has lost its tasks and map output')}`,
-      })
+      ctx.note?.({ kind: 'workerRecovered', isHdfsOnly: settings.isHdfsOnly })
       abortHdfsOperations(w, ctx)
       if (settings.keepsBlocks || w.reportsBlocks) sendDatanodeHeartbeat(w, true, settings, ctx)
       else ctx.send(NAMENODE, { kind: 'heartbeat' })
@@ -209,7 +190,7 @@ function register(w: MapReduceWorkerState, settings: MapReduceSettings, ctx: Map
   w.registrations++
   resetWatchdog(w, settings, ctx)
   ctx.send(MAPREDUCE_MASTER, { kind: 'register', epoch: w.epoch })
-  ctx.explain?.({ line: 'ping.register', sends: say`registers with the ${nodeInSentence(MAPREDUCE_MASTER)}` })
+  ctx.note?.({ kind: 'registrationSent' })
 }
 
 /** Restarts the timer that waits for the master's next message. */
@@ -221,7 +202,7 @@ function resetWatchdog(w: MapReduceWorkerState, settings: MapReduceSettings, ctx
 
 function onRegistered(
   w: MapReduceWorkerState,
-  { epoch, forget, pings }: Extract<JobMessage, { kind: 'registered' }>,
+  { epoch, forget, pings }: JobMessageOf<'registered'>,
   ctx: MapReduceContext,
 ): void {
   if (epoch !== w.epoch) return
@@ -234,27 +215,19 @@ function onRegistered(
     for (const a of Object.values(w.reduces)) killReduceAttempt(a, ctx)
     forgetTasks(w)
   }
-  ctx.explain?.({
-    says: forget
-      ? say`Worker ${nodeInSentence(ctx.self)} learns that the master had marked it dead, so it ${changedValueInSentence('discards its tasks')}`
-      : say`Worker ${nodeInSentence(ctx.self)} learns that it is registered with the ${nodeInSentence(MAPREDUCE_MASTER)} again`,
-  })
+  ctx.note?.({ kind: 'registrationConfirmed', wasMarkedDead: forget })
 }
 
 /** Answers a ping: reports the status of the attempts to the master, and sends the namenode a heartbeat. */
 function answerPing(
   w: MapReduceWorkerState,
-  { attempts }: Extract<JobMessage, { kind: 'ping' }>,
+  { attempts }: JobMessageOf<'ping'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   w.registrations = 0
   resetWatchdog(w, settings, ctx)
-  ctx.announce?.({
-    line: 'ping.answer',
-    routine: true,
-    says: say`Worker ${nodeInSentence(ctx.self)} answers the master’s ping with a heartbeat`,
-  })
+  ctx.note?.({ kind: 'pingAnswered' })
   const unknown: TaskAttemptId[] = []
   const versions: { attempt: TaskAttemptId; version: number; copied: boolean }[] = []
   for (const id of attempts) {
@@ -279,9 +252,7 @@ function kill(w: MapReduceWorkerState, id: TaskAttemptId, ctx: MapReduceContext)
   const reduce = findReduceAttempt(w, id)
   if (map !== undefined) killMapAttempt(map, ctx)
   if (reduce !== undefined) killReduceAttempt(reduce, ctx)
-  ctx.explain?.({
-    says: say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stops running ${formatMapReduceTask(id)}`)}, because the master no longer needs this attempt`,
-  })
+  ctx.note?.({ kind: 'attemptStopped', attempt: id })
 }
 
 function onWorkDone(
@@ -294,7 +265,6 @@ function onWorkDone(
   if (map !== undefined) return finishMapAttempt(map, settings, ctx)
   withReduceAttempt(w, id, (a) => {
     sortAndReduce(w, a, settings, ctx)
-    if (settings.shape.recorded) ctx.announce?.({ milestone: mapReduceMilestones.reducerRan(a.task) })
     continueReduceAttempt(a, ctx)
   })
 }

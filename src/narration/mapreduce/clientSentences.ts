@@ -1,0 +1,49 @@
+import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import type { JobClientFact } from '../../protocols/mapreduce/facts.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../protocols/mapreduce/state.ts'
+import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
+import type { FactSentences } from '../narrateFacts.ts'
+import { formatJobInChain } from './jobPhrases.ts'
+
+const client = nodeInSentence(MAPREDUCE_CLIENT)
+
+export const jobClientSentences: FactSentences<JobClientFact> = {
+  inputWriteStarted: ({ fileCount }) => ({
+    line: 'submit.write',
+    value: formatCount(fileCount, 'file'),
+    says: say`The ${client} starts to ${changedValueInSentence('write the input to HDFS')}`,
+  }),
+  inputFileWritten: ({ file }) => ({ says: say`The ${client} has ${changedValueInSentence(`written file ${file}`)}` }),
+  inputWritten: () => ({ says: say`The ${client} has ${changedValueInSentence('written all the input')} to HDFS` }),
+  jobSubmitted: ({ chain }) => ({
+    line: 'submit.job',
+    value: 'job',
+    sends: say`submits ${formatJobInChain(chain)} to the ${nodeInSentence(MAPREDUCE_MASTER)}`,
+  }),
+  alreadySubmitted: () => ({ says: say`The ${client} has already submitted its job` }),
+  submissionConfirmed: () => ({
+    line: 'submit.wait',
+    says: say`The ${client} learns that the master has accepted the job, and waits for the job to finish`,
+  }),
+  intermediateJobDone: ({ job }) => ({
+    line: 'submit.wait',
+    value: 'done',
+    says: say`The ${client} learns that ${changedValueInSentence(`the output of job ${job} is in HDFS`)}`,
+  }),
+  jobOutcomeReceived: ({ why, isChain }) => ({
+    line: 'submit.wait',
+    value: why ? 'failed' : 'done',
+    says: why
+      ? say`The ${client} learns that ${changedValueInSentence('the job has failed')}: ${formatJobFailure(why)}`
+      : say`The ${client} learns that ${changedValueInSentence(isChain ? 'the last job is done' : 'the job is done')}. The output files are in HDFS`,
+  }),
+  jobOutcomeUnknown: () => ({ says: say`The ${client} does not know whether its job has succeeded` }),
+  jobAbortedByClient: ({ why }) => ({
+    says: say`The ${client} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`,
+  }),
+  jobResubmitted: ({ chain }) => ({
+    says: say`The ${client} ${changedValueInSentence(`runs ${chain ? formatJobInChain(chain) : 'the failed job'} again`)}`,
+  }),
+  nothingToResubmit: () => ({ says: say`The ${client} has no failed job to run again` }),
+}

@@ -1,0 +1,18 @@
+import type { ChainPosition } from '../../protocols/mapreduce/state.ts'
+import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
+import { mapReduceTaskNoun, mapReduceTaskNumber } from '../../protocols/mapreduce/text/taskNames.ts'
+
+/** "map tasks 0 and 2", "map task 1 and reducer 0". */
+export function formatMapReduceTasks(ids: readonly string[], shown = 3): string {
+  return [...new Set(ids.map(mapReduceTaskNoun))]
+    .map((noun) => {
+      const numbers = ids.filter((id) => mapReduceTaskNoun(id) === noun).map(mapReduceTaskNumber)
+      return `${noun}${numbers.length === 1 ? '' : 's'} ${formatTruncatedList(numbers, shown)}`
+    })
+    .join(' and ')
+}
+
+/** Returns "job 2 of 3" for a job in a chain, and otherwise "the job". */
+export function formatJobInChain(chain: ChainPosition | undefined): string {
+  return chain === undefined ? 'the job' : `job ${chain.job} of ${chain.jobCount}`
+}
