@@ -1,6 +1,7 @@
 import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { formatBinarySize } from '../../engine/text/binarySize.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../mapreduce/config.ts'
+import { sumOverItems } from '../mapreduce/data/collections.ts'
 import { jobInputFiles } from '../mapreduce/data/inputFiles.ts'
 import { MAX_BYTES_WITH_CONTENTS } from './fileData.ts'
 import { LARGE_FILE_LIMITS } from './largeFileLimits.ts'
@@ -32,7 +33,7 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
         bytes,
       ),
     )
-  const blocks = writes.reduce((sum, { bytes }) => sum + Math.ceil(bytes / config.block_bytes), 0)
+  const blocks = sumOverItems(writes, ({ bytes }) => Math.ceil(bytes / config.block_bytes))
   if (blocks > LARGE_FILE_LIMITS.blocks) {
     const expected = `at most ${LARGE_FILE_LIMITS.blocks} written blocks in total (use larger blocks or smaller files)`
     return [...jobErrors, validationError('config.block_bytes', expected, blocks)]
@@ -52,7 +53,7 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
 /** Returns the reason why the page cannot record these writes, or undefined if it can. */
 export function describeTooManyBlocksForPage(actions: readonly Action[], blockBytes: number): string | undefined {
   const sizes = actions.filter(isLargeFileWrite).map((action) => numberOrZero(action?.bytes))
-  const blocks = sizes.reduce((sum, bytes) => sum + Math.ceil(bytes / blockBytes), 0)
+  const blocks = sumOverItems(sizes, (bytes) => Math.ceil(bytes / blockBytes))
   if (blocks <= LARGE_FILE_LIMITS.blocksOnPage) return undefined
   const [found, limit] = [blocks, LARGE_FILE_LIMITS.blocksOnPage].map((count) => count.toLocaleString('en'))
   return `The run would write ${found} blocks, but the page can show at most ${limit}. Use larger blocks, the HDFS page “Enter your own exercise”, or the command-line tool.`

@@ -2,6 +2,7 @@ import type { ByteString } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { contentsOfFileData } from '../hdfs/fileData.ts'
 import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
+import { ownEntryOf } from './data/collections.ts'
 import {
   MAPREDUCE_CLIENT,
   MAPREDUCE_MASTER,
@@ -57,5 +58,5 @@ export function readHdfsFileContent(
 /** Returns the blocks of a reduce task's output file, or undefined until the file is complete. */
 export function blocksOfOutputFile({ files }: NamenodeState, reduce: number): readonly BlockInfo[] | undefined {
   const name = nameOfOutputFile(reduce)
-  return Object.hasOwn(files, name) ? files[name] : undefined
+  return ownEntryOf(files, name)
 }

@@ -19,6 +19,7 @@ import {
   mapReduceConfigSchema,
   workerConfigsOf,
 } from './config.ts'
+import { sumOverItems } from './data/collections.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { mapReduceProperties } from './properties.ts'
 import { recordedOutputLines } from './recorded/replay.ts'
@@ -108,15 +109,15 @@ function fileSizes(config: MapReduceConfig): number[] {
 
 function validateSizes(config: MapReduceConfig, document: Fields): ValidationError[] {
   const sizes = fileSizes(config)
-  const bytes = sizes.reduce((sum, size) => sum + size, 0)
+  const bytes = sumOverItems(sizes, (size) => size)
   if (bytes > MAPREDUCE_LIMITS.bytes)
     return [validationError('config.input', `at most ${MAPREDUCE_LIMITS.bytes} bytes`, bytes)]
   const chainErrors = validateChain(config, sizes)
   if (chainErrors.length > 0) return chainErrors
   const { block_bytes, split_bytes = block_bytes } = config
   const [{ reducers }] = jobsOf(config)
-  const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
-  const maps = sizes.reduce((sum, size) => sum + countInputSplits(size, split_bytes), 0)
+  const blocks = sumOverItems(sizes, (size) => Math.ceil(size / block_bytes))
+  const maps = sumOverItems(sizes, (size) => countInputSplits(size, split_bytes))
   const splitPath = config.split_bytes === undefined ? 'config.block_bytes' : 'config.split_bytes'
   const fetches = maps * reducers
   const errors = [
@@ -148,8 +149,8 @@ function validateWriteSizes({ block_bytes }: MapReduceConfig, { actions }: Field
       )
     : []
   const sizes = writes.flatMap(({ bytes }) => (typeof bytes === 'number' ? [bytes] : []))
-  const bytes = sizes.reduce((sum, size) => sum + size, 0)
-  const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
+  const bytes = sumOverItems(sizes, (size) => size)
+  const blocks = sumOverItems(sizes, (size) => Math.ceil(size / block_bytes))
   if (bytes > MAPREDUCE_LIMITS.bytes)
     return [validationError('actions', `at most ${MAPREDUCE_LIMITS.bytes} written bytes in total`, bytes)]
   return validateAtMost('config.block_bytes', MAPREDUCE_LIMITS.blocks, 'written blocks in total', blocks)

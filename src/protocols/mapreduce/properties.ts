@@ -24,6 +24,7 @@ import {
 import type { BlockInfo } from '../hdfs/state.ts'
 import { lastJobWithInput } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
+import { sumOverItems } from './data/collections.ts'
 import { countOutputLines, findUnexpectedPairs, type OutputLineCounts } from './data/compareOutput.ts'
 import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
 import { formatOutputFile } from './data/outputFile.ts'
@@ -240,7 +241,7 @@ function checkOutput(cluster: MapReduceCluster): OutputCheck {
     expected,
     files: found.length,
     reducers: reduces.length,
-    words: found.reduce((sum, { words }) => sum + words, 0),
+    words: sumOverItems(found, ({ words }) => words),
     sum: found.reduce((total, { sum }) => total + sum, 0),
     wrong:
       found.length === reduces.length ? wrongPairsOfAllFiles(found, expected) : found.flatMap(({ wrong }) => wrong),

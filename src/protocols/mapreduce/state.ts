@@ -400,6 +400,9 @@ export interface FetchedPartition extends MapOutputPartition {
 
 export type MapReduceState = MapReduceClientState | MapReduceMasterState | NamenodeState | MapReduceWorkerState
 
+export const findTaskOfJob = (job: MapReduceJob, kind: MapReduceTaskKind, task: number): MapReduceTask | undefined =>
+  (kind === 'map' ? job.maps : job.reduces)[task]
+
 /** Returns an attempt id such as `m2.1`. */
 export function formatAttemptId(kind: MapReduceTaskKind, task: number, attempt: number): TaskAttemptId {
   return `${kind === 'map' ? 'm' : 'r'}${task}.${attempt}`

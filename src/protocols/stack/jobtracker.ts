@@ -1,5 +1,5 @@
 import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
-import { assignMapTask, assignReduceTask } from '../mapreduce/roles/assignTasks.ts'
+import { assignTask } from '../mapreduce/roles/assignTasks.ts'
 import { mapReduceMasterRole } from '../mapreduce/roles/master.ts'
 import { canStartReducers } from '../mapreduce/roles/scheduler.ts'
 import { handleWorkerFailure } from '../mapreduce/roles/taskReports.ts'
@@ -69,10 +69,10 @@ function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, c
   const isLocal = kind === 'map' && (job.maps[task] as MapTask).split.hosts.includes(worker)
   if (kind === 'map') {
     job.waitingMaps = job.waitingMaps.filter((map) => map !== task)
-    assignMapTask(m, job, { task, worker, locality: isLocal ? 'node' : 'rack', backup: false }, ctx)
+    assignTask(m, job, { kind: 'map', task, worker, locality: isLocal ? 'node' : 'rack', backup: false }, ctx)
   } else {
     job.waitingReduces = job.waitingReduces.filter((reduce) => reduce !== task)
-    assignReduceTask(m, job, { task, worker, locality: null, backup: false }, ctx)
+    assignTask(m, job, { kind: 'reduce', task, worker, locality: null, backup: false }, ctx)
   }
   ctx.explain?.({
     line: 'slots.launched',

@@ -1,4 +1,5 @@
 import { idKnownToNodes, type UserOperation } from '../../../engine/kernel/world.ts'
+import { sumOverItems } from '../../mapreduce/data/collections.ts'
 import { acknowledgedBlocks, writerIdForUserOperation } from '../namenode/writeLeases.ts'
 import type { NamenodeState } from '../state.ts'
 
@@ -28,7 +29,7 @@ export function hdfsWriteResultOf(write: UserOperation, n: NamenodeState): HdfsW
   const open = n.open[writerIdForUserOperation(id)]
   if (open?.lease !== undefined) {
     const blocks = acknowledgedBlocks({ ...open, lease: open.lease })
-    return { outcome: 'open', stored_bytes: blocks.reduce((sum, { bytes }) => sum + bytes, 0) }
+    return { outcome: 'open', stored_bytes: sumOverItems(blocks, ({ bytes }) => bytes) }
   }
   if (reply?.outcome === 'refused') return { outcome: 'refused', stored_bytes: 0 }
   return { outcome: reply === undefined && revoked === undefined ? 'pending' : 'failed', stored_bytes: 0 }

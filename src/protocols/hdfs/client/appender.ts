@@ -3,7 +3,7 @@ import { clearTimer } from '../../mapreduce/clearTimer.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
-import type { HdfsMessageOf } from '../messages.ts'
+import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
 import type { RecordAppendProgress } from '../state.ts'
 
 /** Starts appending a record to a file: GFS (SOSP 2003), section 3.3 and figure 2. */
@@ -37,8 +37,27 @@ export function startRecordAppend(
   return append
 }
 
+/** Handles a reply or a timeout that belongs to this append. */
+export function handleRecordAppendEvent(
+  append: RecordAppendProgress,
+  event: HdfsMessage | HdfsTimer,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  switch (event.kind) {
+    case 'primary':
+      return onPrimaryReplicaLocated(append, event, settings, ctx)
+    case 'pushed':
+      return onRecordBufferedByReplica(append, event.datanode, settings, ctx)
+    case 'appended':
+      return onRecordAppendReply(append, event, settings, ctx)
+    case 'noAppend':
+      return onRecordAppendTimeout(append, settings, ctx)
+  }
+}
+
 /** Handles the namenode's list of replicas, with the primary first. Pushes the record to all of them. */
-export function onPrimaryReplicaLocated(
+function onPrimaryReplicaLocated(
   append: RecordAppendProgress,
   message: HdfsMessageOf<'primary'>,
   settings: MapReduceSettings,
@@ -68,7 +87,7 @@ export function onPrimaryReplicaLocated(
  * Handles a replica's confirmation that it has buffered the record. Once all replicas have, asks the primary to append
  * the record.
  */
-export function onRecordBufferedByReplica(
+function onRecordBufferedByReplica(
   append: RecordAppendProgress,
   from: string,
   settings: MapReduceSettings,
@@ -87,7 +106,7 @@ export function onRecordBufferedByReplica(
 }
 
 /** Handles the primary's reply, which gives the record's offset or requires a retry. */
-export function onRecordAppendReply(
+function onRecordAppendReply(
   append: RecordAppendProgress,
   message: HdfsMessageOf<'appended'>,
   settings: MapReduceSettings,
@@ -114,11 +133,7 @@ export function onRecordAppendReply(
 }
 
 /** Handles a request timeout, or the end of the wait for an old lease to expire. */
-export function onRecordAppendTimeout(
-  append: RecordAppendProgress,
-  settings: MapReduceSettings,
-  ctx: MapReduceContext,
-): void {
+function onRecordAppendTimeout(append: RecordAppendProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   append.timer = null
   const { phase, replicas, pushed } = append
   if (phase === 'wait') {

@@ -3,7 +3,7 @@ import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
 import { concatFileData, type FileData, sliceFileData } from '../fileData.ts'
-import type { HdfsMessageOf } from '../messages.ts'
+import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
 import type { BlockId, FileReadProgress, StoredBlock } from '../state.ts'
 
 /** The blocks on the reading node's disk. The client has none. */
@@ -53,8 +53,26 @@ export function stopFileRead(read: FileReadProgress, ctx: MapReduceContext): voi
   read.phase = 'failed'
 }
 
+/** Handles a reply or a timeout that belongs to this read. */
+export function handleFileReadEvent(
+  read: FileReadProgress,
+  event: HdfsMessage | HdfsTimer,
+  disk: Disk,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  switch (event.kind) {
+    case 'located':
+      return onBlockLocated(read, event, disk, settings, ctx)
+    case 'data':
+      return onBlockData(read, event, settings, ctx)
+    case 'noRead':
+      return onFileReadTimeout(read, settings, ctx)
+  }
+}
+
 /** Handles the namenode's reply with a block's locations. A local replica is read without a message. */
-export function onBlockLocated(
+function onBlockLocated(
   read: FileReadProgress,
   message: HdfsMessageOf<'located'>,
   disk: Disk,
@@ -86,7 +104,7 @@ export function onBlockLocated(
 }
 
 /** Handles a datanode's reply to a read request. */
-export function onBlockData(
+function onBlockData(
   read: FileReadProgress,
   message: HdfsMessageOf<'data'>,
   settings: MapReduceSettings,
@@ -103,7 +121,7 @@ export function onBlockData(
 }
 
 /** Handles a timeout: retries a request to the namenode, or skips a silent datanode. */
-export function onFileReadTimeout(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function onFileReadTimeout(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   read.timer = null
   const asked = read.phase === 'fetch' ? (read.locations[0] as string) : NAMENODE
   ctx.note?.({ kind: 'timedOut', waitingFor: asked })

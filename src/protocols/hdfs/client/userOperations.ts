@@ -13,22 +13,9 @@ import type {
   RecordAppendProgress,
   StoredBlock,
 } from '../state.ts'
-import {
-  onPrimaryReplicaLocated,
-  onRecordAppendReply,
-  onRecordAppendTimeout,
-  onRecordBufferedByReplica,
-  startRecordAppend,
-} from './appender.ts'
-import { onBlockData, onBlockLocated, onFileReadTimeout, startFileRead } from './reader.ts'
-import {
-  onBlockAllocated,
-  onBlockStored,
-  onFileCompleted,
-  onFileWriteRefused,
-  onFileWriteTimeout,
-  startFileWrite,
-} from './writer.ts'
+import { handleRecordAppendEvent, startRecordAppend } from './appender.ts'
+import { handleFileReadEvent, startFileRead } from './reader.ts'
+import { handleFileWriteEvent, startFileWrite } from './writer.ts'
 
 type Disk = Readonly<Record<BlockId, StoredBlock>>
 type OperationProgress = FileReadProgress | FileWriteProgress | RecordAppendProgress
@@ -104,45 +91,29 @@ export function handleHdfsClientEvent(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): boolean {
+  // An acknowledgment that has not reached the start of the pipeline is for this node's datanode.
+  if (event.kind === 'stored' && event.at > 0) return false
   switch (event.kind) {
     case 'located':
-      return update(u.reads?.[event.reader], replyToRead, ctx, (read) =>
-        onBlockLocated(read, event, disk, settings, ctx),
-      )
     case 'data':
-      return update(u.reads?.[event.reader], replyToRead, ctx, (read) => onBlockData(read, event, settings, ctx))
     case 'noRead':
-      return update(u.reads?.[event.reader], replyToRead, ctx, (read) => onFileReadTimeout(read, settings, ctx))
+      return update(u.reads?.[event.reader], replyToRead, ctx, (read) =>
+        handleFileReadEvent(read, event, disk, settings, ctx),
+      )
     case 'allocated':
-      return update(u.writes?.[event.writer], replyToWrite, ctx, (write) =>
-        onBlockAllocated(write, event, settings, ctx),
-      )
     case 'stored':
-      return (
-        event.at === 0 &&
-        update(u.writes?.[event.writer], replyToWrite, ctx, (write) => onBlockStored(write, event, settings, ctx))
-      )
     case 'completed':
-      return update(u.writes?.[event.writer], replyToWrite, ctx, (write) => onFileCompleted(write, event, ctx))
     case 'refused':
-      return update(u.writes?.[event.writer], replyToWrite, ctx, (write) => onFileWriteRefused(write, event, ctx))
     case 'noWrite':
-      return update(u.writes?.[event.writer], replyToWrite, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
+      return update(u.writes?.[event.writer], replyToWrite, ctx, (write) =>
+        handleFileWriteEvent(write, event, settings, ctx),
+      )
     case 'primary':
-      return update(u.appends?.[event.writer], replyToAppend, ctx, (append) =>
-        onPrimaryReplicaLocated(append, event, settings, ctx),
-      )
     case 'pushed':
-      return update(u.appends?.[event.writer], replyToAppend, ctx, (append) =>
-        onRecordBufferedByReplica(append, event.datanode, settings, ctx),
-      )
     case 'appended':
-      return update(u.appends?.[event.writer], replyToAppend, ctx, (append) =>
-        onRecordAppendReply(append, event, settings, ctx),
-      )
     case 'noAppend':
       return update(u.appends?.[event.writer], replyToAppend, ctx, (append) =>
-        onRecordAppendTimeout(append, settings, ctx),
+        handleRecordAppendEvent(append, event, settings, ctx),
       )
     case 'deleted':
       return onDeleted(u, event.user, ctx)

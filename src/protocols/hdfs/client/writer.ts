@@ -3,7 +3,7 @@ import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
 import { type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
-import type { HdfsMessageOf } from '../messages.ts'
+import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
 import { isWriterIdOfUser } from '../namenode/writeLeases.ts'
 import type { FileWriteProgress } from '../state.ts'
 
@@ -39,8 +39,29 @@ export function stopFileWrite(write: FileWriteProgress, ctx: MapReduceContext): 
   write.phase = 'failed'
 }
 
+/** Handles a reply or a timeout that belongs to this write. */
+export function handleFileWriteEvent(
+  write: FileWriteProgress,
+  event: HdfsMessage | HdfsTimer,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  switch (event.kind) {
+    case 'allocated':
+      return onBlockAllocated(write, event, settings, ctx)
+    case 'stored':
+      return onBlockStored(write, event, settings, ctx)
+    case 'completed':
+      return onFileCompleted(write, event, ctx)
+    case 'refused':
+      return onFileWriteRefused(write, event, ctx)
+    case 'noWrite':
+      return onFileWriteTimeout(write, settings, ctx)
+  }
+}
+
 /** Handles the namenode's reply with a new block and its pipeline. */
-export function onBlockAllocated(
+function onBlockAllocated(
   write: FileWriteProgress,
   message: HdfsMessageOf<'allocated'>,
   settings: MapReduceSettings,
@@ -58,7 +79,7 @@ export function onBlockAllocated(
 }
 
 /** Handles the pipeline's acknowledgment, which may report a failed datanode. */
-export function onBlockStored(
+function onBlockStored(
   write: FileWriteProgress,
   message: HdfsMessageOf<'stored'>,
   settings: MapReduceSettings,
@@ -97,11 +118,7 @@ function excludeSkippedDatanodes(
 }
 
 /** Handles the namenode's reply to the request to close the file. */
-export function onFileCompleted(
-  write: FileWriteProgress,
-  message: HdfsMessageOf<'completed'>,
-  ctx: MapReduceContext,
-): void {
+function onFileCompleted(write: FileWriteProgress, message: HdfsMessageOf<'completed'>, ctx: MapReduceContext): void {
   if (write.phase !== 'complete' || message.file !== write.file) return
   if (message.late) return fail(write, { kind: 'leaseExpired' }, ctx)
   if (message.taken) return fail(write, { kind: 'fileExists', file: message.file }, ctx)
@@ -113,17 +130,13 @@ export function onFileCompleted(
  * Fails the write, because the namenode has refused it. One refusal is ignored: "file exists" while the writer is
  * closing the file. It answers a duplicate of an earlier request, and the existing file is the writer's own.
  */
-export function onFileWriteRefused(
-  write: FileWriteProgress,
-  { why }: HdfsMessageOf<'refused'>,
-  ctx: MapReduceContext,
-): void {
+function onFileWriteRefused(write: FileWriteProgress, { why }: HdfsMessageOf<'refused'>, ctx: MapReduceContext): void {
   if (write.phase === 'complete' && why.kind === 'fileExists') return
   fail(write, { ...why }, ctx)
 }
 
 /** Handles a timeout: retries the request and, if that fails too, excludes the first datanode of the pipeline. */
-export function onFileWriteTimeout(write: FileWriteProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function onFileWriteTimeout(write: FileWriteProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   write.timer = null
   write.tries++
   const asked = write.phase === 'send' ? (write.pipeline[0] as string) : NAMENODE

@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { sumOverItems } from '../../mapreduce/data/collections.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { MAX_BYTES_WITH_CONTENTS } from '../fileData.ts'
@@ -79,7 +80,7 @@ export function classifyDatanodesByUsage(n: NamenodeState): { readonly mean: num
     disk: datanodeCapacity(n, name),
     free: datanodeFreeBytes(n, name),
   }))
-  const total = disks.reduce((sum, { disk }) => sum + disk, 0)
+  const total = sumOverItems(disks, ({ disk }) => disk)
   const mean = total === 0 ? 0 : disks.reduce((sum, { disk, free }) => sum + disk - free, 0) / total
   const datanodes = disks.map(({ name, rack, disk, free }): Datanode => {
     const use = (disk - free) / disk

@@ -2,6 +2,7 @@
 // (Shvachko et al., MSST 2010, section III.A). Only users' writes have leases. A job writes temporary files, which get
 // their names when they are complete.
 
+import { sumOverItems } from '../../mapreduce/data/collections.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessageOf } from '../messages.ts'
@@ -124,7 +125,7 @@ export function expireWriteLeases(n: NamenodeState, ctx: MapReduceContext): numb
 
 function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: MapReduceContext): void {
   const blocks = recoverableBlocks(open)
-  const bytes = blocks.reduce((sum, block) => sum + block.bytes, 0)
+  const bytes = sumOverItems(blocks, (block) => block.bytes)
   n.files[open.file] = Object.freeze(blocks)
   n.revokedLeases ??= {}
   n.revokedLeases[writer] = { cause: 'expired', bytes }

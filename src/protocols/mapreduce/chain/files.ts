@@ -1,3 +1,4 @@
+import { sumOverItems } from '../data/collections.ts'
 import { type ChainPosition, type MapReduceClientState, type MapReduceJob, nameOfOutputFile } from '../state.ts'
 
 /** Returns the names of the output files of a job. `position` is undefined for a job that is not part of a chain. */
@@ -15,7 +16,7 @@ export function inputFileNames({ input, chain }: MapReduceClientState, job: numb
 /** Returns the bytes that the finished tasks of a job in a chain have read from HDFS and written to HDFS. */
 export function hdfsBytesOfJob({ maps, reduces }: MapReduceJob): { readonly read: number; readonly written: number } {
   return {
-    read: maps.reduce((sum, { split, report }) => sum + (report === null ? 0 : split.length), 0),
-    written: reduces.reduce((sum, { winner }) => sum + (winner?.report.writtenBytes ?? 0), 0),
+    read: sumOverItems(maps, ({ split, report }) => (report === null ? 0 : split.length)),
+    written: sumOverItems(reduces, ({ winner }) => winner?.report.writtenBytes ?? 0),
   }
 }

@@ -1,6 +1,7 @@
 import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../config.ts'
+import { sumOverItems } from '../data/collections.ts'
 import { JOB_LIMITS } from '../jobSchema.ts'
 import { type ChainLimitFailure, formatChainLimit } from '../text/failures.ts'
 import { jobsOf } from './jobs.ts'
@@ -12,8 +13,6 @@ interface JobDimensions {
   readonly splitBytes: number
 }
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
-
 /**
  * Returns the limit that a job of a chain exceeds with input files of these sizes, if any. The jobs share the limits of
  * a single job equally, so a whole chain is never more work than the largest single job.
@@ -22,10 +21,10 @@ export function findExceededChainLimit(
   fileSizes: readonly number[],
   { jobCount, reducers, blockBytes, splitBytes }: JobDimensions,
 ): ChainLimitFailure | undefined {
-  const splits = sum(fileSizes.map((size) => countInputSplits(size, splitBytes)))
+  const splits = sumOverItems(fileSizes, (size) => countInputSplits(size, splitBytes))
   const amounts = [
-    ['bytes', sum(fileSizes)],
-    ['blocks', sum(fileSizes.map((size) => Math.ceil(size / blockBytes)))],
+    ['bytes', sumOverItems(fileSizes, (size) => size)],
+    ['blocks', sumOverItems(fileSizes, (size) => Math.ceil(size / blockBytes))],
     ['splits', splits],
     ['fetches', splits * reducers],
   ] as const

@@ -12,6 +12,7 @@ import type {
   ValueOfPair,
 } from '../state.ts'
 import { applyUserMap, applyUserReduce } from '../user-functions/functionCalls.ts'
+import { sumOverItems } from './collections.ts'
 import { splitIntoNormalizedWords } from './normalizeWords.ts'
 import {
   comparePairValues,
@@ -112,7 +113,7 @@ export function executeMapTask(
     outputBytes,
     pairBytes,
     combineInputRecords: combiner ? outputRecords : 0,
-    combineOutputRecords: combiner ? output.reduce((sum, { records }) => sum + records, 0) : 0,
+    combineOutputRecords: combiner ? sumOverItems(output, ({ records }) => records) : 0,
     partitions: output.map(({ records, bytes, fileBytes }) => ({ records, bytes, fileBytes })),
   }
   return { output, report }
@@ -163,7 +164,7 @@ function partitionAndCombine(
 function partitionFrom(pairs: readonly KeyValuePair[]): MapOutputPartition {
   return {
     records: pairs.length,
-    bytes: pairs.reduce((sum, pair) => sum + payloadSizeOfPair(pair), 0),
+    bytes: sumOverItems(pairs, payloadSizeOfPair),
     fileBytes: pairs.reduce((sum, pair) => sum + sizeOfPairInPartitionFile(pair), PARTITION_FILE_OVERHEAD_BYTES),
     data: serializePairs(pairs),
   }
@@ -213,14 +214,14 @@ export function executeReduceTask(
   const output = outputOfGroups.flat()
   const report: ReduceTaskReport = {
     inputGroups: groups.length,
-    inputRecords: pieces.reduce((sum, { records }) => sum + records, 0),
+    inputRecords: sumOverItems(pieces, ({ records }) => records),
     outputRecords: output.length,
     // Hadoop fetches empty partitions, too.
     shuffledBytes: pieces.reduce(
       (sum, { fileBytes }) => sum + fileBytes,
       (maps - pieces.length) * PARTITION_FILE_OVERHEAD_BYTES,
     ),
-    pairBytes: pieces.reduce((sum, { bytes }) => sum + bytes, 0),
+    pairBytes: sumOverItems(pieces, ({ bytes }) => bytes),
   }
   return { groups, output, outputOfGroups, report }
 }

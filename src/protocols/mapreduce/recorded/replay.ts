@@ -3,6 +3,7 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { STRING_TYPE_PREFIX } from '../data/byteStrings.ts'
+import { sumOverItems } from '../data/collections.ts'
 import {
   type KeyWithValues,
   PARTITION_FILE_OVERHEAD_BYTES,
@@ -27,7 +28,7 @@ const toTextPair = ([key, value]: RecordedPair): KeyValuePair => [
 const toSimulatedPair = ([key, value]: RecordedPair): KeyValuePair => toTextPair([escapeRecordedKey(key), value])
 
 const totalSize = (pairs: readonly RecordedPair[], sizeOf: (pair: KeyValuePair) => number): number =>
-  pairs.reduce((sum, pair) => sum + sizeOf(toTextPair(pair)), 0)
+  sumOverItems(pairs, (pair) => sizeOf(toTextPair(pair)))
 
 /** Returns the pairs that the mapper wrote. The recording does not say which input line gave a pair. */
 export function recordedMapperOutput(job: RecordedJob, task: number): KeyValuePair[] {
@@ -99,7 +100,7 @@ export function replayReduceTask(
       (sum, { fileBytes }) => sum + fileBytes,
       emptyPartitions * PARTITION_FILE_OVERHEAD_BYTES,
     ),
-    pairBytes: pieces.reduce((sum, { bytes }) => sum + bytes, 0),
+    pairBytes: sumOverItems(pieces, ({ bytes }) => bytes),
   }
   const output = recorded.output.map((line) => toSimulatedPair(splitAtFirstTab(line)))
   return { groups, output, report }

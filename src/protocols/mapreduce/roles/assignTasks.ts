@@ -2,22 +2,21 @@ import type { MapReduceOperation } from '../messages.ts'
 import type { MapReduceContext } from '../settings.ts'
 import {
   type DataLocality,
+  findTaskOfJob,
   formatAttemptId,
-  type InputSplit,
   type MapOutputLocation,
   type MapReduceJob,
   type MapReduceMasterState,
+  type MapReduceTask,
   type MapReduceTaskKind,
-  type MapTask,
   parseAttemptId,
-  type ReduceTask,
   type TaskAssignment,
   type TaskAttemptId,
-  type TrackedTaskAttempt,
 } from '../state.ts'
 
 /** The master's decisions about a new task attempt. */
 interface AttemptPlan {
+  readonly kind: MapReduceTaskKind
   readonly task: number
   readonly worker: string
   /** How close the worker is to the input split. Null for a reduce task. */
@@ -26,48 +25,48 @@ interface AttemptPlan {
   readonly backup: boolean
 }
 
-/** Assigns a map task to a worker. */
-export function assignMapTask(
+/** Starts a new attempt at a task: records the attempt, and sends the task to the chosen worker. */
+export function assignTask(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  plan: AttemptPlan,
+  { kind, task, worker, locality, backup }: AttemptPlan,
   ctx: MapReduceContext,
 ): TaskAssignment {
-  const { task, worker } = plan
-  const found = job.maps[task] as MapTask
-  const attempt = recordAttempt(found, 'map', plan, job, ctx)
-  m.workers[worker]?.maps.push(formatAttemptId('map', task, attempt))
-  ctx.send(worker, { kind: 'assignMap', task, attempt, split: cloneSplit(found.split) })
+  const found = findTaskOfJob(job, kind, task) as MapReduceTask
+  const attempt = found.attempts.length
+  const id = formatAttemptId(kind, task, attempt)
+  found.attempts.push({
+    attempt,
+    worker,
+    state: 'running',
+    locality,
+    backup,
+    operation: ctx.begin({ do: 'attempt', attempt: id, worker, backup } satisfies MapReduceOperation),
+    startedTick: job.tick,
+    copied: false,
+    why: null,
+  })
+  found.state = 'running'
+  m.workers[worker]?.[kind === 'map' ? 'maps' : 'reduces'].push(id)
+  sendAssignment(job, id, worker, ctx)
+  ctx.note?.({ kind: 'attemptAssigned', task: found.id, attempt, worker, locality, backup })
   return { task: found.id, worker }
 }
 
-/** Assigns a reduce task to a worker, and sends the locations of the map outputs with it. */
-export function assignReduceTask(
-  m: MapReduceMasterState,
-  job: MapReduceJob,
-  plan: AttemptPlan,
-  ctx: MapReduceContext,
-): TaskAssignment {
-  const { task, worker } = plan
-  const found = job.reduces[task] as ReduceTask
-  const attempt = recordAttempt(found, 'reduce', plan, job, ctx)
-  m.workers[worker]?.reduces.push(formatAttemptId('reduce', task, attempt))
-  const { version } = job
-  ctx.send(worker, { kind: 'assignReduce', task, attempt, version, sources: mapOutputLocations(job, task) })
-  return { task: found.id, worker }
-}
-
-/** Resends an assignment that the worker never received. */
-export function resendAssignment(job: MapReduceJob, id: TaskAttemptId, worker: string, ctx: MapReduceContext): void {
+/** Sends a map task with its input split, or a reduce task with the locations of the map outputs. */
+export function sendAssignment(job: MapReduceJob, id: TaskAttemptId, worker: string, ctx: MapReduceContext): void {
   const { kind, task, attempt } = parseAttemptId(id)
+  if (kind === 'reduce')
+    return ctx.send(worker, {
+      kind: 'assignReduce',
+      task,
+      attempt,
+      version: job.version,
+      sources: mapOutputLocations(job, task),
+    })
   const split = job.maps[task]?.split
-  const { version } = job
-  if (kind === 'reduce') {
-    ctx.send(worker, { kind: 'assignReduce', task, attempt, version, sources: mapOutputLocations(job, task) })
-  } else if (split !== undefined) {
-    ctx.send(worker, { kind: 'assignMap', task, attempt, split: cloneSplit(split) })
-  }
-  ctx.note?.({ kind: 'assignmentResent', attempt: id, worker })
+  if (split !== undefined)
+    ctx.send(worker, { kind: 'assignMap', task, attempt, split: { ...split, hosts: [...split.hosts] } })
 }
 
 /**
@@ -78,39 +77,4 @@ export function mapOutputLocations(job: MapReduceJob, reduce: number): (MapOutpu
   return job.maps.map(({ output, report }, map) =>
     output === null || report === null ? null : { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 },
   )
-}
-
-/** Records a new attempt at a task, and returns the attempt number. */
-function recordAttempt(
-  task: MapTask | ReduceTask,
-  kind: MapReduceTaskKind,
-  { task: index, worker, locality, backup }: AttemptPlan,
-  job: MapReduceJob,
-  ctx: MapReduceContext,
-): number {
-  const attempt = task.attempts.length
-  const started: TrackedTaskAttempt = {
-    attempt,
-    worker,
-    state: 'running',
-    locality,
-    backup,
-    operation: ctx.begin({
-      do: 'attempt',
-      attempt: formatAttemptId(kind, index, attempt),
-      worker,
-      backup,
-    } satisfies MapReduceOperation),
-    startedTick: job.tick,
-    copied: false,
-    why: null,
-  }
-  task.attempts.push(started)
-  task.state = 'running'
-  ctx.note?.({ kind: 'attemptAssigned', task: task.id, attempt, worker, locality, backup })
-  return attempt
-}
-
-function cloneSplit(split: InputSplit): InputSplit {
-  return { ...split, hosts: [...split.hosts] }
 }

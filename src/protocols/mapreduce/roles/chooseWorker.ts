@@ -7,13 +7,14 @@ import type {
   TrackedTaskAttempt,
   TrackedWorker,
 } from '../state.ts'
+import { findTaskOfJob } from '../state.ts'
 
 export function attemptsOfTask(
   job: MapReduceJob,
   kind: MapReduceTaskKind,
   task: number,
 ): readonly TrackedTaskAttempt[] {
-  return (kind === 'map' ? job.maps[task] : job.reduces[task])?.attempts ?? []
+  return findTaskOfJob(job, kind, task)?.attempts ?? []
 }
 
 /**

@@ -1,13 +1,6 @@
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
-import {
-  onBlockAllocated,
-  onBlockStored,
-  onFileCompleted,
-  onFileWriteTimeout,
-  startFileWrite,
-  stopFileWrite,
-} from '../../hdfs/client/writer.ts'
-import type { FileWriteProgress } from '../../hdfs/state.ts'
+import { handleFileWriteEvent, startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
+import type { HdfsMessage, HdfsTimer } from '../../hdfs/messages.ts'
 import { inputFileNames } from '../chain/files.ts'
 import { clearTimer } from '../clearTimer.ts'
 import type { JobMessageOf } from '../messages.ts'
@@ -26,21 +19,14 @@ import { failureInChain, freezeFailure, type JobFailure, rootCauseOfFailure } fr
  * operations.
  */
 export function mapReduceClientRole(settings: MapReduceSettings): MapReduceRole<MapReduceClientState> {
-  const updateWrite = (c: MapReduceClientState, ctx: MapReduceContext, handle: (write: FileWriteProgress) => void) => {
-    if (c.write === null) return
-    handle(c.write)
-    continueInputWrite(c, settings, ctx)
-  }
   return {
     onMessage(c, message, _from, ctx) {
       if (handleHdfsClientEvent(c, message, {}, settings, ctx)) return
       switch (message.kind) {
         case 'allocated':
-          return updateWrite(c, ctx, (write) => onBlockAllocated(write, message, settings, ctx))
         case 'stored':
-          return updateWrite(c, ctx, (write) => onBlockStored(write, message, settings, ctx))
         case 'completed':
-          return updateWrite(c, ctx, (write) => onFileCompleted(write, message, ctx))
+          return continueInputWrite(c, message, settings, ctx)
         case 'submitted':
           return onSubmitted(c, message.run, ctx)
         case 'jobEnded':
@@ -52,7 +38,7 @@ export function mapReduceClientRole(settings: MapReduceSettings): MapReduceRole<
       if (handleHdfsClientEvent(c, timer, {}, settings, ctx)) return
       switch (timer.kind) {
         case 'noWrite':
-          return updateWrite(c, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
+          return continueInputWrite(c, timer, settings, ctx)
         case 'noAnswer':
           return onSubmitTimeout(c, settings, ctx)
       }
@@ -123,12 +109,18 @@ function writeNext(c: MapReduceClientState, settings: MapReduceSettings, ctx: Ma
 }
 
 /**
- * Called after each message or timeout while the client writes an input file. When the file is complete, writes the
+ * Handles a reply or a timeout while the client writes an input file. When the file is complete, writes the
  * next file or submits the job. If the write has failed, the job fails.
  */
-function continueInputWrite(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function continueInputWrite(
+  c: MapReduceClientState,
+  event: HdfsMessage | HdfsTimer,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const { write } = c
   if (write === null) return
+  handleFileWriteEvent(write, event, settings, ctx)
   if (write.phase === 'failed') return fail(c, write.why as JobFailure, ctx)
   if (write.phase !== 'done') return
   c.written++

@@ -2,6 +2,7 @@ import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { hdfsBytesOfJob } from '../chain/files.ts'
 import { findExceededChainLimit } from '../chain/limits.ts'
 import { clearTimer } from '../clearTimer.ts'
+import { sumOverItems } from '../data/collections.ts'
 import type { FileBlockLocations, JobMessageOf, MapReduceOperation } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
@@ -100,7 +101,7 @@ export function createJobTasks(
     job: chain?.job ?? 1,
     mapCount: job.maps.length,
     reducerCount: reducers,
-    inputBytes: files.reduce((sum, file) => sum + sizeOfFile(file), 0),
+    inputBytes: sumOverItems(files, sizeOfFile),
   })
 }
 
@@ -110,7 +111,7 @@ function newTask(id: MapReduceTaskId, previous: MapReduceTask | undefined): MapR
   return { id, state: 'waiting', attempts, earlier: attempts.length }
 }
 
-const sizeOfFile = ({ blocks }: FileBlockLocations): number => blocks.reduce((sum, { bytes }) => sum + bytes, 0)
+const sizeOfFile = ({ blocks }: FileBlockLocations): number => sumOverItems(blocks, ({ bytes }) => bytes)
 
 function splitsOf(
   files: readonly FileBlockLocations[],

@@ -3,6 +3,7 @@ import { extendFileRead, startFileRead, stopFileRead } from '../../hdfs/client/r
 import { stopFileWrite } from '../../hdfs/client/writer.ts'
 import { contentsOfFileData } from '../../hdfs/fileData.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
+import { sumOverItems } from '../data/collections.ts'
 import { executeMapTask, type JobProcessingOptions, mapEachRecord } from '../data/taskExecution.ts'
 import type { JobMessageOf } from '../messages.ts'
 import { startMapOutputFile } from '../recorded/recordedAttempts.ts'
@@ -141,7 +142,7 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
     kind: 'mapOutputWritten',
     task: a.task,
     emitted: report.outputRecords,
-    written: output.reduce((sum, partition) => sum + partition.records, 0),
+    written: sumOverItems(output, (partition) => partition.records),
     hasCombiner: combiner,
     canCombinerEmitSeveral: own?.combine?.includes('emit') === true,
     hasOwnPartitioner: own?.partition !== undefined && reducers > 1,

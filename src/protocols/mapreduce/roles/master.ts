@@ -9,7 +9,7 @@ import {
   type TaskAttemptId,
   type TrackedWorker,
 } from '../state.ts'
-import { mapOutputLocations, resendAssignment } from './assignTasks.ts'
+import { mapOutputLocations, sendAssignment } from './assignTasks.ts'
 import { createJobTasks, endJob, onJobEndAcknowledged, onJobSubmitted } from './jobLifecycle.ts'
 import { scheduleWaitingTasks, startBackupTasks } from './scheduler.ts'
 import {
@@ -134,7 +134,10 @@ function onHeartbeat(
   w.heard = job.tick
   if (job.phase !== 'running') return
   const lost = message.unknown.filter((id) => w.maps.includes(id) || w.reduces.includes(id))
-  for (const id of lost) resendAssignment(job, id, from, ctx)
+  for (const attempt of lost) {
+    sendAssignment(job, attempt, from, ctx)
+    ctx.note?.({ kind: 'assignmentResent', attempt, worker: from })
+  }
   for (const { attempt, version, copied } of message.versions) {
     if (!w.reduces.includes(attempt)) continue
     if (copied) onReducerCopied(job, attempt, ctx)

@@ -1,6 +1,7 @@
 import { forReading } from '../../../engine/record/draft.ts'
 import { startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
 import { clearTimer } from '../clearTimer.ts'
+import { ownEntryOf, sumOverItems } from '../data/collections.ts'
 import { formatOutputFile, linesWithNumberLikeStrings } from '../data/outputFile.ts'
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import { executeReduceTask } from '../data/taskExecution.ts'
@@ -134,7 +135,7 @@ function fetchNextPartition(
   const needed = settings.lines.skipsBarrier ? 1 : a.sources.length
   if (a.phase !== 'copying' || a.fetching !== null || a.copied.length < needed) return
   a.phase = 'sorting'
-  const bytes = a.pieces.reduce((sum, piece) => sum + piece.bytes, 0)
+  const bytes = sumOverItems(a.pieces, (piece) => piece.bytes)
   const duration_us = settings.reduceTime(bytes, w.speed / w.slow)
   a.timer = ctx.setTimer({ kind: 'worked', attempt: a.id }, duration_us, 'background')
   ctx.send(MAPREDUCE_MASTER, { kind: 'copied', attempt: a.id })
@@ -143,7 +144,7 @@ function fetchNextPartition(
 
 function localMapOutput(w: MapReduceWorkerState, map: number, attempt: number): MapAttempt | undefined {
   const id = formatAttemptId('map', map, attempt)
-  const own = Object.hasOwn(w.maps, id) ? w.maps[id] : undefined
+  const own = ownEntryOf(w.maps, id)
   return own?.phase === 'done' ? own : undefined
 }
 

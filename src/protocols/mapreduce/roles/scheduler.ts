@@ -8,7 +8,7 @@ import {
   parseAttemptId,
   type TaskAssignment,
 } from '../state.ts'
-import { assignMapTask, assignReduceTask } from './assignTasks.ts'
+import { assignTask } from './assignTasks.ts'
 import {
   attemptsOfTask,
   chooseWorkerForMap,
@@ -55,7 +55,7 @@ function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduce
         left.push(task)
         continue
       }
-      assigned.push(assignMapTask(m, job, { task, worker, locality, backup: false }, ctx))
+      assigned.push(assignTask(m, job, { kind: 'map', task, worker, locality, backup: false }, ctx))
       markWorkerBusyIfFull(m, worker, 'map', free)
     }
     if (left.length < waiting.length) job.waitingMaps = left
@@ -83,7 +83,7 @@ function scheduleReduces(
     const worker = chooseWorkerForReduce(m, job, task, free)
     if (worker === undefined) break
     job.waitingReduces.shift()
-    assigned.push(assignReduceTask(m, job, { task, worker, locality: null, backup: false }, ctx))
+    assigned.push(assignTask(m, job, { kind: 'reduce', task, worker, locality: null, backup: false }, ctx))
     markWorkerBusyIfFull(m, worker, 'reduce', free)
   }
   return assigned
@@ -127,11 +127,11 @@ function startBackup(
   if (kind === 'reduce') {
     const worker = chooseWorkerForReduce(m, job, task, free)
     if (worker === undefined) return undefined
-    return assignReduceTask(m, job, { task, worker, locality: null, backup: true }, ctx)
+    return assignTask(m, job, { kind: 'reduce', task, worker, locality: null, backup: true }, ctx)
   }
   for (const locality of LOCALITIES) {
     const worker = chooseWorkerForMap(m, job, task, locality, free)
-    if (worker !== undefined) return assignMapTask(m, job, { task, worker, locality, backup: true }, ctx)
+    if (worker !== undefined) return assignTask(m, job, { kind: 'map', task, worker, locality, backup: true }, ctx)
   }
   return undefined
 }

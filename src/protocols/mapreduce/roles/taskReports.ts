@@ -1,14 +1,15 @@
 import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
+  findTaskOfJob,
   formatAttemptId,
   type MapOutputLocation,
   type MapReduceJob,
   type MapReduceMasterState,
+  type MapReduceTask,
   type MapReduceTaskKind,
   type MapTask,
   parseAttemptId,
-  type ReduceTask,
   type TaskAttemptId,
   type TrackedTaskAttempt,
   type TrackedWorker,
@@ -90,7 +91,7 @@ export function onAttemptFailed(
   ctx: MapReduceContext,
 ): void {
   const { kind, task, attempt } = parseAttemptId(message.attempt)
-  const found = kind === 'map' ? job.maps[task] : job.reduces[task]
+  const found = findTaskOfJob(job, kind, task)
   const record = found?.attempts[attempt]
   if (found === undefined || record?.state !== 'running' || job.phase !== 'running')
     return ctx.note?.({ kind: 'taskReportIgnored' })
@@ -148,7 +149,7 @@ export function handleWorkerFailure(
   const requeued: string[] = []
   for (const id of [...w.maps, ...w.reduces]) {
     const { kind, task, attempt } = parseAttemptId(id)
-    const found = kind === 'map' ? job.maps[task] : job.reduces[task]
+    const found = findTaskOfJob(job, kind, task)
     const record = found?.attempts[attempt]
     if (found === undefined || record === undefined) continue
     endAttempt(m, record, id, 'lost', ctx)
@@ -191,7 +192,7 @@ function loseOutput(job: MapReduceJob, task: number): void {
 
 /** Puts a task back in the queue unless another attempt at it is running. Returns whether it was requeued. */
 function requeueTask(job: MapReduceJob, kind: MapReduceTaskKind, task: number): boolean {
-  const found = (kind === 'map' ? job.maps[task] : job.reduces[task]) as MapTask | ReduceTask
+  const found = findTaskOfJob(job, kind, task) as MapReduceTask
   if (found.state !== 'running' || found.attempts.some(({ state }) => state === 'running')) return false
   found.state = 'waiting'
   if (kind === 'map') job.waitingMaps.unshift(task)
@@ -228,7 +229,7 @@ function outputLocation(job: MapReduceJob, map: number, reduce: number): MapOutp
 /** Kills the remaining attempts at a task after one attempt has finished. */
 function killOtherAttempts(
   m: MapReduceMasterState,
-  { attempts }: MapTask | ReduceTask,
+  { attempts }: MapReduceTask,
   kind: MapReduceTaskKind,
   task: number,
   ctx: MapReduceContext,
@@ -257,6 +258,6 @@ function endAttempt(
   w.reduces = w.reduces.filter((other) => other !== id)
 }
 
-function countFailures({ attempts, earlier }: MapTask | ReduceTask): number {
+function countFailures({ attempts, earlier }: MapReduceTask): number {
   return attempts.slice(earlier).filter(({ state }) => state === 'failed').length
 }

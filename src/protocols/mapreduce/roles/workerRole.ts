@@ -1,6 +1,6 @@
-import { onBlockData, onBlockLocated, onFileReadTimeout } from '../../hdfs/client/reader.ts'
+import { handleFileReadEvent } from '../../hdfs/client/reader.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
-import { onBlockAllocated, onBlockStored, onFileCompleted, onFileWriteTimeout } from '../../hdfs/client/writer.ts'
+import { handleFileWriteEvent } from '../../hdfs/client/writer.ts'
 import {
   discardReplicas,
   onPipelineAck,
@@ -22,7 +22,8 @@ import {
   onSecondaryReply,
   onSecondaryTimeout,
 } from '../../hdfs/datanode/recordAppend.ts'
-import type { FileReadProgress, FileWriteProgress } from '../../hdfs/state.ts'
+import type { HdfsMessage, HdfsTimer } from '../../hdfs/messages.ts'
+import { ownEntryOf } from '../data/collections.ts'
 import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import {
@@ -73,17 +74,13 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
           return serveBlockRead(w, message, from, ctx)
         case 'stored':
           if (message.at > 0) return onPipelineAck(w, message, ctx)
-          return updateOutputWrite(w, message.writer, ctx, (write) => onBlockStored(write, message, settings, ctx))
+          return updateOutputWrite(w, message, settings, ctx)
         case 'allocated':
-          return updateOutputWrite(w, message.writer, ctx, (write) => onBlockAllocated(write, message, settings, ctx))
         case 'completed':
-          return updateOutputWrite(w, message.writer, ctx, (write) => onFileCompleted(write, message, ctx))
+          return updateOutputWrite(w, message, settings, ctx)
         case 'located':
-          return updateMapRead(w, message.reader, settings, ctx, (read) =>
-            onBlockLocated(read, message, w.blocks, settings, ctx),
-          )
         case 'data':
-          return updateMapRead(w, message.reader, settings, ctx, (read) => onBlockData(read, message, settings, ctx))
+          return updateMapRead(w, message, settings, ctx)
         case 'copy':
           return sendReplica(w, message, ctx)
         case 'replica':
@@ -129,9 +126,9 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
         case 'worked':
           return onWorkDone(w, timer.attempt, settings, ctx)
         case 'noRead':
-          return updateMapRead(w, timer.reader, settings, ctx, (read) => onFileReadTimeout(read, settings, ctx))
+          return updateMapRead(w, timer, settings, ctx)
         case 'noWrite':
-          return updateOutputWrite(w, timer.writer, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
+          return updateOutputWrite(w, timer, settings, ctx)
         case 'noPiece':
           return withReduceAttempt(w, timer.attempt, (a) => onFetchTimeout(w, a, settings, ctx))
         case 'noRelay':
@@ -231,8 +228,8 @@ function answerPing(
   const unknown: TaskAttemptId[] = []
   const versions: { attempt: TaskAttemptId; version: number; copied: boolean }[] = []
   for (const id of attempts) {
-    const map = findMapAttempt(w, id)
-    const reduce = findReduceAttempt(w, id)
+    const map = ownEntryOf(w.maps, id)
+    const reduce = ownEntryOf(w.reduces, id)
     const phase = map?.phase ?? reduce?.phase
     if (phase === undefined) unknown.push(id)
     if (phase === 'failed') reportAttemptFailure(id, (map?.why ?? reduce?.why) as JobFailure, ctx)
@@ -248,8 +245,8 @@ function answerPing(
 }
 
 function kill(w: MapReduceWorkerState, id: TaskAttemptId, ctx: MapReduceContext): void {
-  const map = findMapAttempt(w, id)
-  const reduce = findReduceAttempt(w, id)
+  const map = ownEntryOf(w.maps, id)
+  const reduce = ownEntryOf(w.reduces, id)
   if (map !== undefined) killMapAttempt(map, ctx)
   if (reduce !== undefined) killReduceAttempt(reduce, ctx)
   ctx.note?.({ kind: 'attemptStopped', attempt: id })
@@ -261,7 +258,7 @@ function onWorkDone(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const map = findMapAttempt(w, id)
+  const map = ownEntryOf(w.maps, id)
   if (map !== undefined) return finishMapAttempt(map, settings, ctx)
   withReduceAttempt(w, id, (a) => {
     sortAndReduce(w, a, settings, ctx)
@@ -272,45 +269,35 @@ function onWorkDone(
 /** Passes an event to the read of a map attempt, then continues the attempt. */
 function updateMapRead(
   w: MapReduceWorkerState,
-  reader: TaskAttemptId,
+  event: (HdfsMessage | HdfsTimer) & { reader: string },
   settings: MapReduceSettings,
   ctx: MapReduceContext,
-  handle: (read: FileReadProgress) => void,
 ): void {
-  const a = findMapAttempt(w, attemptIdOfHdfsUser(reader))
-  if (a?.read.reader !== reader || a.phase !== 'reading') return
-  handle(a.read)
+  const a = ownEntryOf(w.maps, attemptIdOfHdfsUser(event.reader))
+  if (a?.read.reader !== event.reader || a.phase !== 'reading') return
+  handleFileReadEvent(a.read, event, w.blocks, settings, ctx)
   continueMapAttempt(w, a, settings, ctx)
 }
 
 /** Passes an event to the write of an attempt's output file, then continues the attempt. */
 function updateOutputWrite(
   w: MapReduceWorkerState,
-  writer: TaskAttemptId,
+  event: (HdfsMessage | HdfsTimer) & { writer: string },
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
-  handle: (write: FileWriteProgress) => void,
 ): void {
-  const map = findMapAttempt(w, writer)
+  const map = ownEntryOf(w.maps, event.writer)
   if (map?.write !== undefined && map.phase === 'writing') {
-    handle(map.write)
+    handleFileWriteEvent(map.write, event, settings, ctx)
     return continueMapOutputFile(map, ctx)
   }
-  withReduceAttempt(w, attemptIdOfHdfsUser(writer), (a) => {
-    if (a.write?.writer !== writer) return
-    handle(a.write)
-    continueReduceAttempt(a, ctx)
-  })
+  const reduce = ownEntryOf(w.reduces, attemptIdOfHdfsUser(event.writer))
+  if (reduce?.write?.writer !== event.writer) return
+  handleFileWriteEvent(reduce.write, event, settings, ctx)
+  continueReduceAttempt(reduce, ctx)
 }
 
 function withReduceAttempt(w: MapReduceWorkerState, id: TaskAttemptId, act: (a: ReduceAttempt) => void): void {
-  const a = findReduceAttempt(w, id)
+  const a = ownEntryOf(w.reduces, id)
   if (a !== undefined) act(a)
-}
-
-function findMapAttempt(w: MapReduceWorkerState, id: TaskAttemptId): MapAttempt | undefined {
-  return Object.hasOwn(w.maps, id) ? w.maps[id] : undefined
-}
-
-function findReduceAttempt(w: MapReduceWorkerState, id: TaskAttemptId): ReduceAttempt | undefined {
-  return Object.hasOwn(w.reduces, id) ? w.reduces[id] : undefined
 }

@@ -2,6 +2,7 @@ import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
 import { pairValueForDisplay } from '../data/byteStrings.ts'
+import { sumOverItems } from '../data/collections.ts'
 import { findUnexpectedPairs } from '../data/compareOutput.ts'
 import { parsePairs } from '../data/pairs.ts'
 import { sequentialJobResult } from '../properties.ts'
@@ -32,7 +33,7 @@ export function findCombinerOutputMismatch({
   const { lines, groupCount } = sequentialJobResult(client)
   if (lines === undefined) return undefined
   // If keys that compare equal reach different reducers, the result is wrong even without a combiner.
-  const groups = job.reduces.reduce((sum, { winner }) => sum + (winner?.report.inputGroups ?? 0), 0)
+  const groups = sumOverItems(job.reduces, ({ winner }) => winner?.report.inputGroups ?? 0)
   const { compare } = client.chain?.jobs.at(-1)?.functions ?? client.own
   if (compare !== undefined && groups > (groupCount ?? 0)) return undefined
   const pairs = job.reduces.flatMap((_, reduce): KeyValuePair[] => {

@@ -3,6 +3,7 @@
 
 import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { JOB_OUTPUT_LIMIT_BYTES } from '../../../sandbox/limits.ts'
+import { sumOverItems } from '../data/collections.ts'
 import type { MapReduceSettings } from '../settings.ts'
 import type { InputSplit, KeyValuePair, MapOutputPartition, ReduceTaskReport } from '../state.ts'
 import type { JobFunctionName } from '../text/failures.ts'
@@ -20,7 +21,7 @@ export function checkMapOutputSize<T extends { readonly output: readonly MapOutp
   { shape, fileCount, splitBytes }: Pick<MapReduceSettings, 'shape' | 'fileCount' | 'splitBytes'>,
 ): T {
   if (shape.own === undefined) return result
-  const bytes = result.output.reduce((sum, { data }) => sum + data.length, 0)
+  const bytes = sumOverItems(result.output, ({ data }) => data.length)
   check('map', bytes, length, fileCount * countInputSplits(fileBytes, splitBytes))
   return result
 }

@@ -5,6 +5,7 @@ import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 import { jobsOf, userJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
+import { sumOverItems } from '../data/collections.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { mapEachRecord } from '../data/taskExecution.ts'
 import { sequentialJobResult } from '../properties.ts'
@@ -73,7 +74,7 @@ export const mapReduceUserCodeRunner: UserCodeRunner = {
     const key = keyOf(scenario)
     if (isJobCached(key)) return true
     const input = filesOf(scenario)
-    const isSmall = input.reduce((sum, { data }) => sum + data.length, 0) <= MAX_QUICK_INPUT_BYTES
+    const isSmall = sumOverItems(input, ({ data }) => data.length) <= MAX_QUICK_INPUT_BYTES
     const isQuick =
       isSmall && finishesWithinWorkLimit(MAX_WORK_UNITS_ON_MAIN_THREAD, () => callFunctions(scenario, input))
     if (isQuick) markJobCached(key)

@@ -10,6 +10,7 @@ import {
   SANDBOX_WORK_LIMIT,
   WORK_UNITS_PER_SANDBOX_RESET,
 } from '../../../sandbox/limits.ts'
+import { sumOverItems } from '../data/collections.ts'
 import {
   formatJobFailure,
   type JobFunctionName,
@@ -105,7 +106,7 @@ export function runFunctionInSandbox(name: JobFunctionName, source: string, inpu
   if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
   refuseBigInts(name, source)
   const batches = toSandboxBatches(name, inputs)
-  const characters = batches.reduce((sum, { json }) => sum + json.length, 0)
+  const characters = sumOverItems(batches, ({ json }) => json.length)
   const start = clock?.() ?? 0
   const deadline =
     start + (timeLeft.get(source) ?? SANDBOX_TIME_LIMIT_ms.base) + SANDBOX_TIME_LIMIT_ms.perCharacter * characters
