@@ -3,10 +3,10 @@ import { eventNames } from '../../engine/run/eventNames.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { formatQuorumSize } from '../../narration/quorum/phrases.ts'
 import { narratedQuorumProtocol } from '../../narration/quorum/protocol.ts'
 import type { QuorumOperationVerdict } from '../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumGetResult, QuorumPutResult, QuorumRequest } from '../../protocols/quorum/messages.ts'
-import { formatQuorumSize } from '../../protocols/quorum/narrationText.ts'
 import { countVotes, type QuorumLevel, type ReplicaVotes, sendersOfReplies } from '../../protocols/quorum/votes.ts'
 
 /** The replicas of one key. Without `votes`, every replica has one vote. */

@@ -5,6 +5,7 @@ import {
   messagesSentByStep,
   type QuestionGenerator,
 } from '../../features/predict/question.ts'
+import { clientAtSentenceStart } from '../../narration/quorum/phrases.ts'
 import {
   didOperationSucceed,
   findNewestPut,
@@ -17,7 +18,6 @@ import {
   type QuorumPutResult,
   type QuorumRequest,
 } from '../../protocols/quorum/messages.ts'
-import { clientAtSentenceStart } from '../../protocols/quorum/narrationText.ts'
 
 const askOverlap: QuestionGenerator = (step, trace) => {
   const { recording } = trace

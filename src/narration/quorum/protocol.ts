@@ -1,4 +1,41 @@
+import { errorInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import type { QuorumFact } from '../../protocols/quorum/facts.ts'
+import { findPutByVersion, type QuorumOperationVerdict } from '../../protocols/quorum/invariants/checkOperation.ts'
+import { didLastResultBreakLinearizability } from '../../protocols/quorum/invariants/linearizability.ts'
+import type { QuorumRequest } from '../../protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../protocols/quorum/protocol.ts'
-import { withNarration } from '../narrateFacts.ts'
+import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { antiEntropySentences } from './antiEntropySentences.ts'
+import { quorumClientSentences } from './clientSentences.ts'
+import { leaderSchemeSentences } from './leaderSentences.ts'
+import { quorumMarks } from './milestones.ts'
+import { quorumReplicaSentences } from './replicaSentences.ts'
+import { findUnfinishedQuorumWork } from './stuckWork.ts'
 
-export const narratedQuorumProtocol = withNarration(quorumProtocol, {})
+export const narratedQuorumProtocol = withNarration(quorumProtocol, {
+  facts: narrateFacts<QuorumFact>(
+    { ...quorumClientSentences, ...quorumReplicaSentences, ...antiEntropySentences, ...leaderSchemeSentences },
+    quorumMarks,
+  ),
+  stuck: findUnfinishedQuorumWork,
+  remark: explainWrongQuorumRead,
+})
+
+/**
+ * Returns a clause that says why a get's result is wrong. The client cannot know this, because it sees only its own
+ * messages.
+ */
+function explainWrongQuorumRead(operation: UserOperation, world: World<unknown>): Sentence | undefined {
+  const { description, judgement } = operation
+  const readVerdict = (judgement as QuorumOperationVerdict | undefined)?.get
+  if (readVerdict === undefined) return undefined
+  if (!readVerdict.fresh) {
+    const missed = findPutByVersion(readVerdict.newest, world.operations)
+    return say`: ${errorInSentence('a stale read')}, because it misses the write of ${missed?.value ?? 'a newer value'}`
+  }
+  const { key } = description as QuorumRequest
+  return didLastResultBreakLinearizability(world, key)
+    ? say`. This result makes the history ${errorInSentence('not linearizable')}`
+    : undefined
+}

@@ -3,7 +3,7 @@ import type { SubprotocolFact } from '../../engine/compose/protocolPart.ts'
 import type { Fact } from '../../engine/kernel/fact.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { FactNarration, LabProtocol } from '../../engine/run/protocol.ts'
-import { SUBPROTOCOLS_BY_NAME, type SubprotocolName } from '../../protocols/stack/addresses.ts'
+import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME, type SubprotocolName } from '../../protocols/stack/addresses.ts'
 import { narratedChordProtocol } from '../chord/protocol.ts'
 import { narratedMapReduceProtocol } from '../mapreduce/protocol.ts'
 import { narratedMesosProtocol } from '../mesos/protocol.ts'
@@ -15,6 +15,9 @@ export const NARRATED_LAYERS = {
   chord: narratedChordProtocol,
   quorum: narratedQuorumProtocol,
 } as unknown as Readonly<Record<SubprotocolName, LabProtocol<unknown, unknown, unknown, unknown>>>
+
+/** The store client runs one put for each word, so the timeline shows only how its gets proceed. */
+const STORE_CLIENT_MILESTONES = ['getOk', 'getFailed', 'getUnavailable', 'getSloppy', 'getRetry']
 
 /** Unwraps a fact, and finds the narration of the layer that reported it. */
 function unwrap(wrapped: Fact, self: Address) {
@@ -35,6 +38,8 @@ export const layerFactNarration: FactNarration = {
     const mark = narration?.mark(fact, node)
     // The timeline has no space for the milestones of all systems.
     if (part.name === 'mesos' && mark?.milestone && mark.milestone.kind !== 'markDead') return undefined
+    if (node === STORE_CLIENT_ADDRESS && mark?.milestone && !STORE_CLIENT_MILESTONES.includes(mark.milestone.kind))
+      return undefined
     // Chord's milestones would crowd the timeline of the whole stack.
     return part.name === 'chord' && mark?.milestone ? undefined : mark
   },

@@ -1,9 +1,8 @@
-import type { HandlerContext, OperationId, Role, TimerId } from '../../engine/kernel/role.ts'
+import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { AntiEntropyCommand, AntiEntropyMessage, MerkleComparison } from './anti-entropy/messages.ts'
-import { truncateQuorumLabel } from './narrationText.ts'
 import type { LeaderBasedReplicationMessage, PerKeyLeaderState } from './scheme/messages.ts'
-import { listVersions, type ReplicaValue, type WriteVersion } from './versions.ts'
+import { listSiblingValues, type ReplicaValue, type WriteVersion } from './versions.ts'
 import type { QuorumLevel, ReplicaVotes } from './votes.ts'
 
 /** The name of a replica or a client in a scenario. */
@@ -138,6 +137,8 @@ export interface QuorumGetState {
   term?: number
 }
 
+export type QuorumOperationState = QuorumPutState | QuorumGetState
+
 /** A client's state: its clock and the operations that it coordinates. */
 export interface QuorumClientState {
   readonly role: 'client'
@@ -156,7 +157,7 @@ export interface QuorumClientState {
    */
   terms: Record<string, number>
   /** Sorted by id. */
-  operations: (QuorumPutState | QuorumGetState)[]
+  operations: QuorumOperationState[]
   /** The operations that have returned, in the order in which they returned. */
   returned: OperationId[]
 }
@@ -204,9 +205,6 @@ type HandoffMessage =
   | { readonly kind: 'handedOff'; readonly operation?: undefined; readonly key: string; readonly copy: ReplicaValue }
 
 export type QuorumMessage = OperationMessage | HandoffMessage | AntiEntropyMessage | LeaderBasedReplicationMessage
-
-export type QuorumContext = HandlerContext<QuorumMessage, QuorumTimer>
-export type QuorumRole<S> = Role<S, QuorumMessage, QuorumTimer, QuorumCommand>
 
 export type QuorumTimer =
   /** The operation times out. */
@@ -266,11 +264,7 @@ export interface QuorumGetResult {
 
 /** Formats a stored value as in the slides: NIL if there is none, and siblings separated by " | ". */
 export const formatReplicaValue = (copy: ReplicaValue | null | undefined): string =>
-  copy === null || copy === undefined
-    ? 'NIL'
-    : listVersions(copy)
-        .map(({ value }) => value)
-        .join(' | ')
+  copy ? listSiblingValues(copy).join(' | ') : 'NIL'
 
 /** Returns the label that the figure shows on a message. A message that carries a value is labeled with that value. */
 export function formatQuorumMessage(message: QuorumMessage): string {
@@ -279,15 +273,13 @@ export function formatQuorumMessage(message: QuorumMessage): string {
     case 'answer':
     case 'repair':
     case 'handoff':
-      return truncateQuorumLabel(formatReplicaValue(message.copy))
     case 'forward':
+    case 'collected':
       return truncateQuorumLabel(formatReplicaValue(message.copy))
     case 'request':
       return message.put === undefined ? 'get' : truncateQuorumLabel(message.put.value)
     case 'reply':
       return message.acks.length > 0 ? 'ok' : truncateQuorumLabel(formatReplicaValue(message.copy))
-    case 'collected':
-      return truncateQuorumLabel(formatReplicaValue(message.copy))
     case 'deposed':
       return `term ${message.term}`
     case 'handedOff':
@@ -301,4 +293,11 @@ export function formatQuorumMessage(message: QuorumMessage): string {
     default:
       return message.kind
   }
+}
+
+const MAX_LABEL_LENGTH = 24
+
+/** Truncates a text to fit in a milestone or message label. */
+export function truncateQuorumLabel(text: string): string {
+  return text.length <= MAX_LABEL_LENGTH ? text : `${text.slice(0, MAX_LABEL_LENGTH - 1)}…`
 }

@@ -1,5 +1,5 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { type Behavior, errorInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { Behavior } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { createLatencySampler } from '../../engine/network/latency.ts'
@@ -13,14 +13,8 @@ import type { QuorumAction, QuorumConfig } from './config.ts'
 import { quorumFieldLabels } from './fieldLabels.ts'
 import { quorumScenarioFormat } from './format.ts'
 import { hasHintToDeliver } from './hintedHandoff.ts'
-import {
-  checkQuorumOperation,
-  didOperationSucceed,
-  findPutByVersion,
-  type QuorumOperationVerdict,
-} from './invariants/checkOperation.ts'
+import { checkQuorumOperation, didOperationSucceed } from './invariants/checkOperation.ts'
 import { areLatestPutsOnWriteQuorum, findPutsToKeepOnQuorum } from './invariants/invariantInput.ts'
-import { didLastResultBreakLinearizability } from './invariants/linearizability.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { createQuorumPseudocode } from './listing.ts'
 import {
@@ -37,7 +31,6 @@ import { createQuorumReplicaRole } from './replica.ts'
 import { buildQuorumResult } from './result.ts'
 import { createLeaderBasedReplicaRole } from './scheme/leader.ts'
 import { createQuorumSettings } from './settings.ts'
-import { findUnfinishedQuorumWork } from './stuckWork.ts'
 
 const SCHEMES = { quorum: 'quorum consensus', leader: 'a leader', everyone: 'unordered writes' } as const
 const READS = {
@@ -92,13 +85,12 @@ export const quorumProtocol: QuorumProtocol = {
   label: formatQuorumMessage,
   result: buildQuorumResult,
   script: { startupInstructions: opening, checkPreconditions: checkQuorumPreconditions },
-  progress: { hasUnfinishedWork: hasHintToDeliver, stuck: findUnfinishedQuorumWork },
+  progress: { hasUnfinishedWork: hasHintToDeliver },
   checking: {
     monitors: createQuorumInvariantMonitors,
     modelCheckSpec: createQuorumModelCheckSpec,
     evaluateResult: checkQuorumOperation,
   },
-  narration: { remark: explainWrongQuorumRead },
   display: { fieldLabels: quorumFieldLabels, parameters: describeQuorumParameters },
 }
 
@@ -208,24 +200,6 @@ function checkQuorumPreconditions(action: ScenarioAction, world: World<QuorumNod
   if (action.do === 'recover')
     return status === 'crashed' ? [] : errorWith(`Node ${name} cannot recover, because it has not crashed.`)
   return status === 'up' ? [] : errorWith(`Node ${name} is down at this step.`)
-}
-
-/**
- * Returns a clause that says why a get's result is wrong. The client cannot know this, because it sees only its own
- * messages.
- */
-function explainWrongQuorumRead(operation: UserOperation, world: World<unknown>): Sentence | undefined {
-  const { description, judgement } = operation
-  const readVerdict = (judgement as QuorumOperationVerdict | undefined)?.get
-  if (readVerdict === undefined) return undefined
-  if (!readVerdict.fresh) {
-    const missed = findPutByVersion(readVerdict.newest, world.operations)
-    return say`: ${errorInSentence('a stale read')}, because it misses the write of ${missed?.value ?? 'a newer value'}`
-  }
-  const { key } = description as QuorumRequest
-  return didLastResultBreakLinearizability(world, key)
-    ? say`. This result makes the history ${errorInSentence('not linearizable')}`
-    : undefined
 }
 
 function createQuorumInvariantMonitors(world: World<QuorumNodeState>): InvariantMonitors {

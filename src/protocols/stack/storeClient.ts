@@ -1,12 +1,17 @@
-import { errorInSentence, keyInSentence, messageInSentence, say, type TimerId } from '../../engine/kernel/role.ts'
+import {
+  errorInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+  type TimerId,
+} from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { createQuorumClientRole } from '../quorum/client/clientRole.ts'
 import type { QuorumClientState, QuorumGetResult, QuorumPutResult } from '../quorum/messages.ts'
-import type { quorumMilestones } from '../quorum/milestones.ts'
-import { clientAtSentenceStart } from '../quorum/narrationText.ts'
 import type { QuorumSettings } from '../quorum/settings.ts'
-import { CHORD_SUBPROTOCOL } from './addresses.ts'
-import { type AnyRole, contextWithoutMilestones, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
+import { CHORD_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './addresses.ts'
+import { type AnyRole, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
 import { wholeStackMilestones } from './milestones.ts'
 import { ringIdOfMachineOrWord } from './parts.ts'
 
@@ -33,15 +38,7 @@ export interface KeyValueStoreClientState extends QuorumClientState {
   entry: number
 }
 
-const KEPT_MILESTONES: readonly (keyof typeof quorumMilestones)[] = [
-  'getSent',
-  'getSentTo',
-  'getOk',
-  'getFailed',
-  'getUnavailable',
-  'getSloppy',
-  'getRetry',
-]
+const THE_STORE_CLIENT = say`The ${nodeInSentence(STORE_CLIENT_ADDRESS)} client`
 
 /** Enough attempts for the ring to repair itself at the slowest allowed stabilization interval. */
 const MAX_LOOKUP_ATTEMPTS = 30
@@ -93,11 +90,11 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
     if (request === undefined || c.lookupTimer === null || ringIdOfMachineOrWord(request.word) !== id)
       return ctx.announce?.({
         routine: true,
-        says: say`${clientAtSentenceStart(ctx.self)} ignores this late lookup result`,
+        says: say`${THE_STORE_CLIENT} ignores this late lookup result`,
       })
     if (nodes.length < (request.value === null ? quorum.r : quorum.w))
       return ctx.explain?.({
-        says: say`${clientAtSentenceStart(ctx.self)} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
+        says: say`${THE_STORE_CLIENT} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
       })
     ctx.cancelTimer(c.lookupTimer)
     c.lookupTimer = null
@@ -107,11 +104,7 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
       value === null
         ? ({ do: 'get', key: word, from: [] } as const)
         : ({ do: 'put', key: word, value, now_us: 0 } as const)
-    createQuorumClientRole({ ...quorum, replicasOf: () => nodes.map(machineOf) }).onCommand(
-      c,
-      command,
-      contextWithoutMilestones(ctx),
-    )
+    createQuorumClientRole({ ...quorum, replicasOf: () => nodes.map(machineOf) }).onCommand(c, command, ctx)
   }
 
   return wrapRoleAsLayer<KeyValueStoreClientState>(
@@ -121,7 +114,7 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
       if (request?.do === 'placed') return onReplicasFound(c, request.key, request.nodes, ctx)
       if (request?.do === 'results') {
         ctx.explain?.({
-          says: say`${clientAtSentenceStart(ctx.self)} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
+          says: say`${THE_STORE_CLIENT} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
         })
         return enqueue(c, request.pairs, ctx)
       }
@@ -129,25 +122,25 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
         const pairs = c.postponed.splice(0).map(({ word, value }) => [word, value] as const)
         ctx.announce?.({
           ...(pairs.length === 0 && { routine: true }),
-          says: say`${clientAtSentenceStart(ctx.self)} learns that a replica has recovered`,
+          says: say`${THE_STORE_CLIENT} learns that a replica has recovered`,
         })
         return enqueue(c, pairs, ctx)
       }
       if (received.do === 'get') {
-        ctx.explain?.({ says: say`${clientAtSentenceStart(ctx.self)} receives a read request` })
+        ctx.explain?.({ says: say`${THE_STORE_CLIENT} receives a read request` })
         return enqueue(c, [[received.key, null]], ctx)
       }
       if (received.do === 'noPlace') {
         c.lookupTimer = null
         c.entry = (c.entry + 1) % quorum.nodes.length
         ctx.explain?.({
-          says: say`${clientAtSentenceStart(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
+          says: say`${THE_STORE_CLIENT} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
         })
         return lookUp(c, ctx)
       }
       let shouldContinue = kind === 'recover'
       runOriginal({
-        ...contextWithoutMilestones(ctx, KEPT_MILESTONES),
+        ...ctx,
         reply(operation, result) {
           ctx.reply(operation, result)
           shouldContinue = true

@@ -1,4 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatQuorumSize } from '../../../narration/quorum/phrases.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   formatReplicaValue,
@@ -6,7 +7,6 @@ import {
   type QuorumNodeState,
   type QuorumReplicaState,
 } from '../../../protocols/quorum/messages.ts'
-import { formatQuorumSize } from '../../../protocols/quorum/narrationText.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { MerkleComparisonTable } from '../merkle/MerkleComparisonTable.tsx'
 import type { MerkleComparisonView } from '../merkle/merkleComparison.ts'

@@ -1,6 +1,6 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { sentenceToText } from '../../../engine/kernel/role.ts'
-import { clientInSentence } from '../../../protocols/quorum/narrationText.ts'
+import { clientInSentence } from '../../../narration/quorum/phrases.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { StepToPositionMapping } from '../../../scene/timeline/stepAxis.ts'

@@ -1,6 +1,7 @@
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { formatQuorumProgress } from '../../../narration/quorum/phrases.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   formatReplicaValue,
@@ -10,7 +11,6 @@ import {
   type QuorumPutState,
   type QuorumReplicaState,
 } from '../../../protocols/quorum/messages.ts'
-import { formatQuorumProgress } from '../../../protocols/quorum/narrationText.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import { sendersOfReplies, takeQuorumOfReplies } from '../../../protocols/quorum/votes.ts'
 import {

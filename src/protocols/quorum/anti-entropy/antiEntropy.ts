@@ -1,13 +1,6 @@
-import {
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import { formatReplicaValue, type QuorumContext, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
-import { quorumMilestones } from '../milestones.ts'
+import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import type { IncomingReplicaWrite, QuorumContext } from '../facts.ts'
+import type { QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import {
   cloneReplicaValue,
@@ -44,15 +37,15 @@ export function startAntiEntropy(
   ctx: QuorumContext,
 ): void {
   n.rounds++
-  const session = { by: ctx.self as QuorumNodeName, round: n.rounds, periodic }
+  const session = { by: ctx.self, round: n.rounds, periodic }
   const comparison = beginMerkleComparison(n, other, session, { messages: 0, hashes: 0, copies: 0 }, quorum, ctx)
   sendHashes(comparison, [MERKLE_ROOT_PATH], session, ctx)
-  ctx.announce?.({
-    line: 'sync.start',
-    value: comparison.tree[MERKLE_ROOT_PATH] as string,
-    says: say`Replica ${nodeInSentence(ctx.self)} starts anti-entropy with ${nodeInSentence(other)} for ${formatCount(comparison.keys, 'key')}`,
-    sends: say`sends the ${messageInSentence('root hash')} of its Merkle tree`,
-    ...(periodic ? {} : { milestone: quorumMilestones.startSync(ctx.self, other) }),
+  ctx.note?.({
+    kind: 'comparisonStarted',
+    to: other,
+    rootHash: comparison.tree[MERKLE_ROOT_PATH],
+    keys: comparison.keys,
+    periodic,
   })
 }
 
@@ -82,55 +75,33 @@ export function handleMerkleHashes(
   )
   const different = paths.filter((path) => message.hashes[path] !== comparison.tree[path])
   for (const path of paths) comparison.compared[path] = different.includes(path) ? 'different' : 'same'
-  ctx.explain?.({ line: 'sync.if', value: hashText(paths, message, comparison), outcome: different.length > 0 })
-  if (different.length === 0) return replyInSync(comparison, message, from, ctx)
-  const where = message.level === 0 ? 'the root hash' : `${different.length} of ${paths.length} hashes`
-  const says = say`Replica ${nodeInSentence(ctx.self)} compares Merkle trees with ${nodeInSentence(from)} and finds that ${changedValueInSentence(`${where} ${different.length === 1 ? 'differs' : 'differ'}`)}`
-  if (message.level < comparison.depth) {
+  const isEqual = different.length === 0
+  ctx.note?.({
+    kind: 'hashesCompared',
+    from,
+    hashes: paths.map((path) => ({ path, received: message.hashes[path], own: comparison.tree[path] })),
+    periodic: message.periodic,
+    isEqual,
+  })
+  if (isEqual) replyInSync(comparison, message, ctx)
+  else if (message.level < comparison.depth) {
     const children = different.flatMap(getMerkleChildren)
     sendHashes(comparison, children, message, ctx)
-    ctx.explain?.({
-      line: 'sync.down',
-      value: `${children.length} hashes`,
-      says,
-      sends: say`sends the ${messageInSentence(`${children.length} hashes`)} of the next tree level`,
-    })
-    return
+    ctx.note?.({ kind: 'childHashesSent', count: children.length })
+  } else {
+    const copies = getValuesInLeaves(n, different, from, quorum, ctx)
+    sendValues(comparison, different, copies, false, message, ctx)
+    ctx.note?.({ kind: 'leafValuesSent', count: copies.length, leafCount: different.length })
   }
-  const copies = getValuesInLeaves(n, different, from, quorum, ctx)
-  sendValues(comparison, different, copies, false, message, ctx)
-  const leaves = different.length === 1 ? 'that leaf' : 'those leaves'
-  ctx.explain?.({
-    line: 'sync.leaf',
-    value: formatCount(copies.length, 'key'),
-    says,
-    sends:
-      copies.length === 0
-        ? say`replies that it has ${messageInSentence('no values')} in ${leaves}`
-        : say`sends its ${formatCount(copies.length, 'value')} in ${leaves}`,
-  })
-}
-
-/** Shows both hashes if only one tree node is compared, and otherwise the number of hashes. */
-function hashText(paths: readonly string[], { hashes }: HashesMessage, { tree }: MerkleComparison): string {
-  const [path] = paths
-  return paths.length === 1 && path !== undefined ? `${hashes[path]} ≠ ${tree[path]}` : `${paths.length} hashes`
 }
 
 function replyInSync(
   comparison: MerkleComparison,
   { by, round, periodic }: AntiEntropySession,
-  to: QuorumNodeName,
   ctx: QuorumContext,
 ): void {
   comparison.done = true
-  ctx.send(to, { kind: 'inSync', by, round, periodic, spent: addMessageToTrafficCounts(comparison, 0, 0) })
-  ctx.announce?.({
-    line: 'sync.same',
-    says: say`Replica ${nodeInSentence(ctx.self)} finds that its hash matches the hash from ${nodeInSentence(to)}, so their data is the same`,
-    sends: say`replies ${messageInSentence('“in sync”')}`,
-    ...(periodic ? { routine: true as const } : { milestone: quorumMilestones.inSync(ctx.self, to) }),
-  })
+  ctx.send(comparison.with, { kind: 'inSync', by, round, periodic, spent: addMessageToTrafficCounts(comparison, 0, 0) })
 }
 
 /**
@@ -145,13 +116,16 @@ export function handleInSyncReply(
 ): void {
   const comparison = matchMessageToComparison(n, message, from, ctx)
   if (comparison === undefined) return
-  const isRoot = comparison.asked.length > 0
+  const wasEqual = comparison.asked.length > 0
   recordHashComparisonResults(comparison, [])
   comparison.done = true
-  ctx.announce?.({
-    line: 'sync.same',
-    says: say`Replica ${nodeInSentence(ctx.self)} learns that ${nodeInSentence(from)} has ${isRoot ? 'the same data' : 'nothing newer'}. ${describeTraffic(comparison)}`,
-    ...(message.periodic ? { routine: true as const } : {}),
+  ctx.note?.({
+    kind: 'inSyncReceived',
+    from,
+    wasEqual,
+    periodic: message.periodic,
+    spent: message.spent,
+    keys: comparison.keys,
   })
 }
 
@@ -169,50 +143,33 @@ export function handleAntiEntropyValues(
   const comparison = matchMessageToComparison(n, message, from, ctx)
   if (comparison === undefined) return
   recordHashComparisonResults(comparison, message.leaves)
-  const changes: string[] = []
+  const updates: IncomingReplicaWrite[] = []
   for (const { key, copy } of message.copies) {
     const old = n.copies[key]
     if (!hasNewerVersion(copy, old)) continue
     const next = mergeNewestVersions([old, copy]) as ReplicaValue
     n.copies[key] = next
     comparison.repaired.push(key)
-    changes.push(`key ${key} from ${formatReplicaValue(old)} to ${formatReplicaValue(next)}`)
+    updates.push({ key, old: copyData(old), copy: next })
   }
-  comparison.keys = Math.max(comparison.keys, getValuesOfSharedKeys(n, ctx.self as QuorumNodeName, from, quorum).length)
+  comparison.keys = Math.max(comparison.keys, getValuesOfSharedKeys(n, ctx.self, from, quorum).length)
   comparison.done = true
-  const says = describeUpdates(ctx.self as QuorumNodeName, changes)
-  if (message.reply) {
-    ctx.announce?.({
-      line: 'sync.merge',
-      value: formatCount(changes.length, 'key'),
-      says: say`${says}. ${describeTraffic(comparison)}`,
-      milestone: quorumMilestones.syncDone(ctx.self, from),
-    })
-    return
-  }
+  ctx.note?.({
+    kind: 'valuesMerged',
+    from,
+    updates,
+    isFinal: message.reply,
+    spent: message.spent,
+    keys: comparison.keys,
+  })
+  if (message.reply) return
   const theirs = new Map(message.copies.map(({ key, copy }) => [key, copy]))
   const missing = getValuesInLeaves(n, message.leaves, from, quorum, ctx).filter(
     ({ key, copy }) => !haveSameVersions(theirs.get(key), copy),
   )
-  const { by, round, periodic } = message
   if (missing.length > 0) sendValues(comparison, message.leaves, missing, true, message, ctx)
-  else ctx.send(from, { kind: 'inSync', by, round, periodic, spent: addMessageToTrafficCounts(comparison, 0, 0) })
-  ctx.explain?.({
-    line: 'sync.merge',
-    value: formatCount(changes.length, 'key'),
-    says,
-    sends:
-      missing.length > 0
-        ? say`sends ${messageInSentence(formatCount(missing.length, 'newer value'))} back to ${nodeInSentence(from)}`
-        : say`has no newer values for ${nodeInSentence(from)}, so it replies ${messageInSentence('“in sync”')}`,
-  })
-}
-
-function describeUpdates(self: QuorumNodeName, changes: readonly string[]): Sentence {
-  if (changes.length === 0) return say`Replica ${nodeInSentence(self)} finds no newer values to store`
-  if (changes.length === 1)
-    return say`Replica ${nodeInSentence(self)} updates ${changedValueInSentence(changes[0] as string)}`
-  return say`Replica ${nodeInSentence(self)} updates ${changedValueInSentence(`${changes.length} keys`)}`
+  else replyInSync(comparison, message, ctx)
+  ctx.note?.({ kind: 'newerValuesReturned', to: from, count: missing.length })
 }
 
 function getValuesInLeaves(
@@ -222,7 +179,7 @@ function getValuesInLeaves(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): { key: string; copy: ReplicaValue }[] {
-  return getValuesOfSharedKeys(n, ctx.self as QuorumNodeName, other, quorum)
+  return getValuesOfSharedKeys(n, ctx.self, other, quorum)
     .filter(([key]) => leaves.includes(getMerkleLeafPathForKey(key, quorum.merkleDepth)))
     .map(([key, copy]) => ({ key, copy: cloneReplicaValue(copy) }))
 }
@@ -250,10 +207,4 @@ function sendValues(
 ): void {
   const spent = addMessageToTrafficCounts(comparison, 0, copies.length)
   ctx.send(comparison.with, { kind: 'copies', by, round, periodic, leaves: [...leaves], copies, reply, spent })
-}
-
-/** Compares the data that anti-entropy sent with the data that a full transfer would send. */
-function describeTraffic({ spent, keys }: MerkleComparison): string {
-  const hashes = formatCount(spent.hashes, 'hash', 'hashes')
-  return `Anti-entropy sent ${hashes} and ${formatCount(spent.copies, 'value')}; a full transfer would send ${formatCount(keys, 'value')}`
 }

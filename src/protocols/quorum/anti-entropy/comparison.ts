@@ -1,5 +1,5 @@
-import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import type { QuorumContext, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
+import type { QuorumContext } from '../facts.ts'
+import type { QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import type { ReplicaValue } from '../versions.ts'
 import { buildMerkleTree, getMerkleLevel } from './merkle.ts'
@@ -20,7 +20,7 @@ export function beginMerkleComparison(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): MerkleComparison {
-  const shared = getValuesOfSharedKeys(n, ctx.self as QuorumNodeName, other, quorum)
+  const shared = getValuesOfSharedKeys(n, ctx.self, other, quorum)
   const replaced = findUnfinishedComparison(n, other, by)
   const open = n.comparisons.filter((comparison) => !comparison.done && comparison !== replaced)
   const comparison: MerkleComparison = {
@@ -107,9 +107,7 @@ export function matchMessageToComparison(
 ): MerkleComparison | undefined {
   const found = n.comparisons.find((comparison) => belongsToComparison(comparison, message, from))
   if (found === undefined || found.done || !isExpectedLevel(found, message)) {
-    ctx.explain?.({
-      says: say`Replica ${nodeInSentence(ctx.self)} ignores a duplicate or outdated anti-entropy message from ${nodeInSentence(from)}`,
-    })
+    ctx.note?.({ kind: 'comparisonMessageIgnored', from })
     return undefined
   }
   found.spent = { ...message.spent }

@@ -1,10 +1,9 @@
-import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { QUORUM_LIMITS } from '../config.ts'
-import type { QuorumContext, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
+import type { QuorumContext } from '../facts.ts'
+import type { QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { startAntiEntropy } from './antiEntropy.ts'
 import { findUnfinishedComparison } from './comparison.ts'
-import type { MerkleComparison } from './messages.ts'
 
 /** Sets the timer for a replica's next periodic round. The total number of rounds over all replicas is limited. */
 export function scheduleAntiEntropy(
@@ -24,22 +23,13 @@ export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSetting
   const others = quorum.nodes.filter((name) => name !== ctx.self)
   const other = others[n.rounds % Math.max(others.length, 1)]
   if (other === undefined) return
-  const open = findUnfinishedComparison(n, other, ctx.self as QuorumNodeName)
+  const open = findUnfinishedComparison(n, other, ctx.self)
   if (open === undefined || open.waited >= open.patience) startAntiEntropy(n, other, true, quorum, ctx)
-  else skipRound(n, open, ctx)
-  ctx.announce?.({ routine: true })
+  else {
+    // A skipped round counts toward the limit on rounds, so a run on a slow network still ends.
+    n.rounds++
+    open.waited++
+    ctx.note?.({ kind: 'comparisonSkipped', to: other })
+  }
   scheduleAntiEntropy(n, quorum, ctx)
-}
-
-/**
- * Skips a round because the previous comparison is still running. The skipped round counts toward the limit on rounds,
- * so a run on a slow network still ends.
- */
-function skipRound(n: QuorumReplicaState, open: MerkleComparison, ctx: QuorumContext): void {
-  n.rounds++
-  open.waited++
-  ctx.explain?.({
-    line: 'sync.start',
-    says: say`Replica ${nodeInSentence(ctx.self)} skips this anti-entropy round, because its comparison with ${nodeInSentence(open.with)} is still running`,
-  })
 }

@@ -1,14 +1,14 @@
-import { type Sentence, say } from '../../../engine/kernel/role.ts'
-import type { FallbackAssignment, QuorumContext, QuorumGetState, QuorumNodeName, QuorumPutState } from '../messages.ts'
-import { clientAtSentenceStart, replicasInSentence } from '../narrationText.ts'
+import type { QuorumContext } from '../facts.ts'
+import type { FallbackAssignment, QuorumNodeName, QuorumOperationState, QuorumPutState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
+import { cloneReplicaValue } from '../versions.ts'
 
 /**
  * Assigns the next unused fallback node to each of the given replicas (sloppy quorum, Dynamo 2007, section 4.6).
  * Returns fewer assignments, or none, when the fallback nodes run out.
  */
 export function assignFallbackNodes(
-  op: QuorumPutState | QuorumGetState,
+  op: QuorumOperationState,
   homes: readonly QuorumNodeName[],
   { fallbacksOf }: QuorumSettings,
 ): FallbackAssignment[] {
@@ -21,22 +21,19 @@ export function assignFallbackNodes(
  * fallback node (if any) has not responded either.
  */
 export function findUnresponsiveReplicas(
-  op: QuorumPutState | QuorumGetState,
+  op: QuorumOperationState,
   responders: readonly QuorumNodeName[],
 ): QuorumNodeName[] {
-  return getContactedReplicas(op).filter((home) => {
+  return op.replicas.filter((home) => {
+    if (op.do === 'get' && !op.asked.includes(home)) return false
     const last = op.standIns.findLast((item) => item.home === home)
     return !responders.includes(home) && (last === undefined || !responders.includes(last.node))
   })
 }
 
-function getContactedReplicas(op: QuorumPutState | QuorumGetState): readonly QuorumNodeName[] {
-  return op.do === 'put' ? op.replicas : op.replicas.filter((name) => op.asked.includes(name))
-}
-
 /** Starts the timer for switching to fallback nodes, if the quorum is sloppy and unused fallback nodes remain. */
 export function startFallbackTimer(
-  op: QuorumPutState | QuorumGetState,
+  op: QuorumOperationState,
   { sloppy, standIn_us, fallbacksOf }: QuorumSettings,
   ctx: QuorumContext,
 ): void {
@@ -46,11 +43,12 @@ export function startFallbackTimer(
     : null
 }
 
-/** Returns a sentence such as "The writer gets no reply from a and b in time". */
-export function describeMissingReplies(
-  self: QuorumNodeName,
-  unresponsive: readonly QuorumNodeName[],
-  reply = 'reply',
-): Sentence {
-  return say`${clientAtSentenceStart(self)} gets no ${reply} from ${replicasInSentence(unresponsive)} in time`
+export function cancelFallbackTimer(op: QuorumOperationState, ctx: QuorumContext): void {
+  if (op.standInTimer !== null) ctx.cancelTimer(op.standInTimer)
+  op.standInTimer = null
+}
+
+/** Asks a node to store a put's value as a hint for the replica `home`. */
+export function sendHintedWrite(op: QuorumPutState, { home, node }: FallbackAssignment, ctx: QuorumContext): void {
+  ctx.send(node, { kind: 'write', operation: op.id, key: op.key, copy: cloneReplicaValue(op), home })
 }

@@ -1,24 +1,157 @@
+import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import type { QuorumClientState, QuorumGetState, QuorumPutState } from '../messages.ts'
+import type { QuorumContext } from '../facts.ts'
+import type {
+  QuorumClientState,
+  QuorumCommand,
+  QuorumGetResult,
+  QuorumGetState,
+  QuorumNodeName,
+  QuorumOperationState,
+  QuorumPutResult,
+  QuorumPutState,
+  QuorumRequest,
+} from '../messages.ts'
+import { type QuorumSettings, quorumOfRequest } from '../settings.ts'
+import { listVersions, mergeVectorClocks, type ReplicaValue, type WriteVersion } from '../versions.ts'
+import { takeQuorumOfReplies } from '../votes.ts'
+import { cancelFallbackTimer } from './fallbackNodes.ts'
 
 /** The number of returned operations that a client keeps, to handle late replies. */
 const MAX_RETURNED_OPERATIONS = 8
 
+type RequestCommand<Verb = 'put' | 'get'> = Extract<QuorumCommand, { do: Verb }>
+
+/** Starts a user's put, and returns the client's record of it. The caller sends the messages and starts the timers. */
+export function beginQuorumPut(
+  client: QuorumClientState,
+  command: RequestCommand<'put'>,
+  quorum: QuorumSettings,
+  ctx: QuorumContext,
+): QuorumPutState {
+  const { key, value } = command
+  const write = { key, value, version: nextVersion(client, command, quorum, ctx.self) }
+  const { requested, awaited } = findQuorum(command, quorum)
+  const id = ctx.begin({ do: 'put', ...write, ...requested } satisfies QuorumRequest)
+  return {
+    do: 'put',
+    id,
+    ...write,
+    ...awaited,
+    status: 'pending',
+    acks: [],
+    refused: [],
+    standIns: [],
+    timer: 0,
+    standInTimer: null,
+  }
+}
+
+/** Like `beginQuorumPut`, for a get. */
+export function beginQuorumGet(
+  command: RequestCommand<'get'>,
+  quorum: QuorumSettings,
+  ctx: QuorumContext,
+): QuorumGetState {
+  const { key } = command
+  const { requested, awaited } = findQuorum(command, quorum)
+  const id = ctx.begin({ do: 'get', key, ...requested } satisfies QuorumRequest)
+  return {
+    do: 'get',
+    id,
+    key,
+    ...awaited,
+    status: 'pending',
+    asked: [],
+    answers: [],
+    repair: null,
+    standIns: [],
+    timer: 0,
+    standInTimer: null,
+  }
+}
+
+/** Returns the quorum that a request asks for, and the quorum that the client waits for. See `quorumOfRequest`. */
+function findQuorum({ do: verb, key, level }: RequestCommand, quorum: QuorumSettings) {
+  const replicas = quorum.replicasOf(key)
+  if (quorum.scheme === 'leader') {
+    const requested = { replicas, need: verb === 'put' ? quorum.ackAfter + 1 : 1 }
+    return { requested, awaited: requested }
+  }
+  const { size, awaited } = quorumOfRequest(verb, level, quorum)
+  const votes = quorum.votes && { votes: quorum.votes }
+  return {
+    requested: { replicas, need: size, ...votes, ...(level && { level }) },
+    awaited: { replicas, need: awaited, ...votes },
+  }
+}
+
+/**
+ * Returns the version of a new put. With vector clocks, it supersedes only the versions of the key that the client has
+ * seen (Dynamo 2007, section 4.4).
+ */
+function nextVersion(
+  client: QuorumClientState,
+  { key, now_us }: RequestCommand<'put'>,
+  { versions, scheme }: QuorumSettings,
+  self: QuorumNodeName,
+): WriteVersion {
+  const version = { timestamp_us: now_us + client.skew_us, writer: self, seq: ++client.puts }
+  if (versions === 'timestamp' || scheme === 'leader') return version
+  const context = client.contexts[key] ?? {}
+  const clock = { ...context, [self]: (context[self] ?? 0) + 1 }
+  client.contexts[key] = { ...clock }
+  return { ...version, clock }
+}
+
+export function startOperationTimeout(
+  op: QuorumOperationState,
+  { timeout_us }: QuorumSettings,
+  ctx: QuorumContext,
+): void {
+  op.timer = ctx.setTimer({ operation: op.id }, timeout_us, 'foreground')
+}
+
 /** Returns one of the client's operations, or undefined if the client no longer tracks it. */
 export function findClientOperation(
   client: QuorumClientState,
-  id: OperationId,
-): QuorumPutState | QuorumGetState | undefined {
+  id: OperationId | undefined,
+): QuorumOperationState | undefined {
+  if (id === undefined) return undefined
   const found = client.operations[findOperationIndex(client, id)]
   return found?.id === id ? found : undefined
 }
 
-/** Records that an operation has returned, and discards the oldest returned operation if there are too many. */
-export function markOperationAsReturned(client: QuorumClientState, id: OperationId): void {
-  client.returned.push(id)
+/** Returns a result to the user. The client discards its oldest returned operation if it has too many. */
+export function finishClientOperation(
+  client: QuorumClientState,
+  op: QuorumOperationState,
+  result: QuorumPutResult | QuorumGetResult,
+  ctx: QuorumContext,
+): void {
+  op.status = result.status
+  ctx.cancelTimer(op.timer)
+  cancelFallbackTimer(op, ctx)
+  ctx.reply(op.id, copyData(result))
+  client.returned.push(op.id)
   if (client.returned.length <= MAX_RETURNED_OPERATIONS) return
   const oldest = client.returned.shift() as OperationId
   client.operations.splice(findOperationIndex(client, oldest), 1)
+}
+
+/** Returns a get's result. The client remembers its vector clocks, so that its next put supersedes these versions. */
+export function finishQuorumGet(
+  client: QuorumClientState,
+  op: QuorumGetState,
+  status: QuorumGetResult['status'],
+  copy: ReplicaValue | null,
+  ctx: QuorumContext,
+): void {
+  const clocks = listVersions(copy).map(({ version }) => version.clock)
+  if (clocks.some((clock) => clock !== undefined))
+    client.contexts[op.key] = mergeVectorClocks([client.contexts[op.key], ...clocks])
+  // Responses that arrived during the repair do not contribute to the result.
+  finishClientOperation(client, op, { status, answers: takeQuorumOfReplies(op.answers, op), copy }, ctx)
 }
 
 /**
@@ -29,7 +162,7 @@ function findOperationIndex({ operations }: QuorumClientState, id: OperationId):
   let [low, high] = [0, operations.length]
   while (low < high) {
     const middle = (low + high) >> 1
-    if ((operations[middle] as QuorumPutState | QuorumGetState).id < id) low = middle + 1
+    if ((operations[middle] as QuorumOperationState).id < id) low = middle + 1
     else high = middle
   }
   return low

@@ -1,13 +1,7 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import {
-  formatReplicaValue,
-  type QuorumContext,
-  type QuorumGetState,
-  type QuorumNodeName,
-  type ReadRepairState,
-} from '../messages.ts'
-import { clientAtSentenceStart, formatQuorumProgress, replicasInSentence } from '../narrationText.ts'
+import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import type { QuorumContext } from '../facts.ts'
+import type { QuorumClientState, QuorumGetState, QuorumNodeName } from '../messages.ts'
+import type { QuorumSettings } from '../settings.ts'
 import {
   cloneReplicaValue,
   hasNewerVersion,
@@ -15,16 +9,17 @@ import {
   mergeNewestVersions,
   type ReplicaValue,
 } from '../versions.ts'
-import { countVotes } from '../votes.ts'
-
-const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => messageInSentence(`get(${key})`)
+import { countVotes, sendersOfReplies } from '../votes.ts'
+import { cancelFallbackTimer } from './fallbackNodes.ts'
+import { finishQuorumGet, startOperationTimeout } from './operations.ts'
 
 /**
  * Sends the newest value in the background to the replicas that responded with an older one (Dynamo 2007, section 5).
  * Runs after the get returns and after each late response, so the value may be newer than the get's result. Fallback
  * nodes are skipped, because they are not replicas of the key.
  */
-export function runAsyncReadRepair(op: QuorumGetState, ctx: QuorumContext): void {
+export function runAsyncReadRepair(op: QuorumGetState, { read, code }: QuorumSettings, ctx: QuorumContext): void {
+  if (read !== 'asyncRepair' || op.status !== 'ok' || !code.has('get.repair')) return
   const best = mergeNewestVersions(op.answers.map(({ copy }) => copy))
   if (best === null) return
   const last = op.repair
@@ -39,47 +34,44 @@ export function runAsyncReadRepair(op: QuorumGetState, ctx: QuorumContext): void
   } else last.to.push(...stale)
   if (stale.length === 0) return
   sendRepair(op, best, stale, ctx)
-  ctx.explain?.({
-    line: 'get.repair',
-    value: stale.join(', '),
-    sends: say`sends ${messageInSentence(formatReplicaValue(best))} to ${replicasInSentence(stale)} as a read repair`,
-  })
+  ctx.note?.({ kind: 'asyncRepairSent', copy: best, replicas: [...stale] })
 }
 
 /**
- * Starts a repair that must reach W replicas before the get returns.
+ * Starts a repair that must reach W replicas before the get returns, if the read mode requires one. Returns whether the
+ * get must wait for acks.
  *
- * With `isWriteBack`, the value is sent to all N replicas, and the get waits for W acks (Attiya, Bar-Noy and Dolev
- * 1995). Otherwise, the replicas that already returned this value count toward W, and only the others receive it.
+ * A write-back sends the value to all N replicas (Attiya, Bar-Noy and Dolev 1995). In a blocking read repair, the
+ * replicas that already returned this value count toward W, and only the others receive it.
  */
 export function startBlockingReadRepair(
   op: QuorumGetState,
   copy: ReplicaValue,
-  need: number,
-  isWriteBack: boolean,
+  quorum: QuorumSettings,
   ctx: QuorumContext,
-): ReadRepairState {
-  const have = op.answers.filter((reply) => !hasNewerVersion(copy, reply.copy)).map(({ from }) => from)
-  const to = isWriteBack ? [...op.replicas] : op.replicas.filter((name) => !have.includes(name))
-  const acks = isWriteBack ? [] : have.slice()
-  op.repair = { copy: cloneReplicaValue(copy), to, acks, refused: [], need }
+): boolean {
+  const { read, w, code } = quorum
+  const isWriteBack = read === 'writeBack'
+  if (!(isWriteBack || read === 'blockingRepair') || !code.has('get.repair')) return false
+  if (!isWriteBack) {
+    const differ = op.answers.some((reply) => !haveSameVersions(reply.copy, copy))
+    ctx.noteDetail?.({ kind: 'responsesCompared', op: copyData(op), differ })
+    if (!differ) return false
+  }
+  ctx.cancelTimer(op.timer)
+  cancelFallbackTimer(op, ctx)
+  startOperationTimeout(op, quorum, ctx)
+  const acks = isWriteBack ? [] : sendersOfReplies(op.answers.filter((reply) => !hasNewerVersion(copy, reply.copy)))
+  const to = op.replicas.filter((name) => !acks.includes(name))
+  op.repair = { copy: cloneReplicaValue(copy), to, acks, refused: [], need: w }
   sendRepair(op, copy, to, ctx)
-  const waits =
-    countVotes(acks, op.votes) < need
-      ? ` and waits until ${formatRepairQuorum(op, need)} ${need === 1 && !op.votes ? 'has' : 'have'} the value`
-      : ''
-  ctx.explain?.({
-    line: 'get.repair',
-    value: formatReplicaValue(copy),
-    sends: isWriteBack
-      ? say`writes ${messageInSentence(formatReplicaValue(copy))} back to ${replicasInSentence(to)}${waits}`
-      : say`sends ${messageInSentence(formatReplicaValue(copy))} to ${replicasInSentence(to)}${waits}`,
-  })
-  return op.repair
+  ctx.noteDetail?.({ kind: 'blockingRepairStarted', op: copyData(op), isWriteBack })
+  // If W is small, the replicas that responded with the newest version may already form a write quorum.
+  return countVotes(acks, op.votes) < w && code.has('get.acks')
 }
 
 function sendRepair(
-  { id, key }: Pick<QuorumGetState, 'id' | 'key'>,
+  { id, key }: QuorumGetState,
   copy: ReplicaValue,
   to: readonly QuorumNodeName[],
   ctx: QuorumContext,
@@ -87,79 +79,39 @@ function sendRepair(
   for (const name of to) ctx.send(name, { kind: 'repair', operation: id, key, copy: cloneReplicaValue(copy) })
 }
 
-/** Names the replicas that a repair must reach: "2 replicas", or "replicas with 4 votes". */
-export const formatRepairQuorum = ({ votes }: QuorumGetState, need: number): string =>
-  votes === undefined ? formatCount(need, 'replica') : `replicas with ${formatCount(need, 'vote')}`
-
-/** Describes the value on the replicas that acked a repair, as far as the client knows. */
-export const formatReadRepairValue = ({ copy, isSuperseded }: ReadRepairState) =>
-  `the value ${formatReplicaValue(copy)}${isSuperseded ? ' or a newer one' : ''}`
-
-/**
- * Describes what a replica has after it acknowledged a repair. If the get sent two different repair values, it is
- * unknown which one the ack refers to, so the text names no value.
- */
-function repairedText({ copy, isRevised }: ReadRepairState, hasNewer: boolean): string {
-  if (hasNewer) return 'a newer version'
-  return isRevised ? 'stored a repaired value' : `stored the value ${formatReplicaValue(copy)}`
-}
-
-/** The state of a get after an ack or a refusal of its repair. */
-export type ReadRepairOutcome = 'waits' | 'done' | 'failed'
-
-/** Records that a replica has the repaired value or a newer one. */
-export function recordReadRepairAck(
+/** Handles an ack for a get's repair: the replica has stored the value or has a newer one. The get returns after W acks. */
+export function handleReadRepairAck(
+  client: QuorumClientState,
   op: QuorumGetState,
   from: QuorumNodeName,
   hasNewer: boolean,
   ctx: QuorumContext,
-): ReadRepairOutcome {
+): void {
   const { repair } = op
-  if (repair === null) return 'waits'
+  if (repair === null) return
   if (hasNewer) repair.isSuperseded = true
-  const isKnown = repair.acks.includes(from)
-  if (!isKnown) repair.acks.push(from)
+  const isDuplicate = repair.acks.includes(from)
+  if (!isDuplicate) repair.acks.push(from)
   repair.refused = repair.refused.filter((name) => name !== from)
-  if (op.status !== 'pending' || isKnown) {
-    ctx.explain?.({
-      line: repair.need === 0 ? 'get.repair' : 'get.acks',
-      value: 'late ack',
-      says: isKnown
-        ? say`${clientAtSentenceStart(ctx.self)} ignores this acknowledgment, because it already knows that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}`
-        : say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${repairedText(repair, hasNewer)}. The read ${formatCall(op)} has already returned`,
-    })
-    return 'waits'
-  }
-  const isDone = countVotes(repair.acks, op.votes) >= repair.need
-  const have = formatQuorumProgress(repair.acks, { need: repair.need, votes: op.votes }, 'replica')
-  ctx.explain?.({ line: 'get.acks', value: have, outcome: isDone })
-  if (isDone) return 'done'
-  ctx.explain?.({
-    says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}. Only ${op.votes ? 'replicas with ' : ''}${changedValueInSentence(have)} ${repair.acks.length === 1 && !op.votes ? 'has' : 'have'} confirmed it, so ${formatCall(op)} keeps waiting`,
-  })
-  return 'waits'
+  if (op.status === 'pending' && !isDuplicate && countVotes(repair.acks, op.votes) >= repair.need) {
+    finishQuorumGet(client, op, 'ok', repair.copy, ctx)
+    ctx.note?.({ kind: 'repairSucceeded', op: copyData(op) })
+  } else ctx.noteDetail?.({ kind: 'repairAckReceived', op: copyData(op), from, hasNewer, isDuplicate })
 }
 
-/** Records that a replica could not store the repair. After more than N − W refusals, the get fails. */
-export function recordReadRepairRefusal(
+/** Handles a replica's refusal to store a get's repair. After more than N − W refusals, the get fails. */
+export function handleReadRepairRefusal(
+  client: QuorumClientState,
   op: QuorumGetState,
   from: QuorumNodeName,
   ctx: QuorumContext,
-): ReadRepairOutcome {
+): void {
   const { repair } = op
-  if (repair === null || op.status !== 'pending' || repair.acks.includes(from)) {
-    ctx.explain?.({
-      says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} refused the repair. The result of ${formatCall(op)} does not depend on that repair`,
-    })
-    return 'waits'
-  }
+  if (repair === null || op.status !== 'pending' || repair.acks.includes(from))
+    return ctx.noteDetail?.({ kind: 'repairRefusalIgnored', op: copyData(op), from })
   if (!repair.refused.includes(from)) repair.refused.push(from)
-  const hasFailed = countVotes(repair.refused, op.votes) > countVotes(op.replicas, op.votes) - repair.need
-  if (hasFailed) return 'failed'
-  ctx.explain?.({
-    line: 'get.acks',
-    value: formatQuorumProgress(repair.acks, { need: repair.need, votes: op.votes }, 'replica'),
-    says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} refused the value ${formatReplicaValue(repair.copy)}. It keeps waiting for the other replicas`,
-  })
-  return 'waits'
+  if (countVotes(repair.refused, op.votes) > countVotes(op.replicas, op.votes) - repair.need) {
+    finishQuorumGet(client, op, 'failed', null, ctx)
+    ctx.note?.({ kind: 'repairFailed', op: copyData(op) })
+  } else ctx.noteDetail?.({ kind: 'repairRefusalCounted', op: copyData(op), from })
 }

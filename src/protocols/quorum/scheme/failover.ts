@@ -1,17 +1,15 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import {
-  formatReplicaValue,
-  type QuorumContext,
-  type QuorumMessage,
-  type QuorumNodeName,
-  type QuorumReplicaState,
-} from '../messages.ts'
-import { quorumMilestones } from '../milestones.ts'
-import { clientInSentence, replicasInSentence } from '../narrationText.ts'
+import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import type { QuorumContext } from '../facts.ts'
+import type { QuorumMessage, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
-import { mergeNewestVersions, type ReplicaValue } from '../versions.ts'
-import { adoptLeaderTerm, forwardToFollowers, getFollowersForKey, getLeaderStateForKey } from './leaderState.ts'
+import { mergeNewestVersions } from '../versions.ts'
+import {
+  adoptLeaderTerm,
+  forwardToFollowers,
+  getFollowersForKey,
+  getLeaderStateForKey,
+  rejectIfTermIsOver,
+} from './leaderState.ts'
 import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 import { getLeaderOfTerm } from './terms.ts'
 
@@ -37,32 +35,22 @@ export function startLeaderFailover(
   ctx: QuorumContext,
 ): boolean {
   const { key: k, term, operation, put } = request
-  const self = ctx.self as QuorumNodeName
+  const { self } = ctx
   const isNew = term > order.term || order.heard === null
   adoptLeaderTerm(order, k, term, self, quorum)
   // Ignore a request that was meant for another replica.
   if (getLeaderOfTerm(k, order.term, quorum) !== self) return false
   const isKnown = order.waiting.some((item) => item.request.operation === operation)
-  const own = put === undefined ? {} : { put: { value: put.value, version: { ...put.version } } }
-  if (!isKnown) order.waiting.push({ from, request: { operation, key: k, term, ...own } })
+  if (!isKnown) order.waiting.push({ from, request: { operation, key: k, term, ...(put && { put: copyData(put) }) } })
   if (!isNew) {
-    ctx.explain?.({
-      line: 'take.adopt',
-      says: say`Replica ${nodeInSentence(ctx.self)} queues the request from ${clientInSentence(from)} until the failover is complete`,
-    })
+    ctx.note?.({ kind: 'requestQueued', from })
     resendFailoverMessages(order, k, quorum, ctx)
     return false
   }
   order.heard = []
   const others = getFollowersForKey(k, self, quorum)
   for (const name of others) ctx.send(name, { kind: 'collect', key: k, term })
-  ctx.announce?.({
-    line: 'take.collect',
-    value: `term ${term}`,
-    says: say`Replica ${nodeInSentence(ctx.self)} ${changedValueInSentence(`starts the failover`)} to become the leader of term ${term}`,
-    ...(others.length > 0 ? { sends: say`asks ${replicasInSentence(others)} for the latest value` } : {}),
-    milestone: quorumMilestones.startFailover(self),
-  })
+  ctx.note?.({ kind: 'failoverStarted', term, replicas: others })
   return advanceFailover(n, order, k, quorum, ctx)
 }
 
@@ -71,7 +59,7 @@ export function startLeaderFailover(
  * leader.
  */
 function resendFailoverMessages(order: PerKeyLeaderState, k: string, quorum: QuorumSettings, ctx: QuorumContext): void {
-  const others = getFollowersForKey(k, ctx.self as QuorumNodeName, quorum)
+  const others = getFollowersForKey(k, ctx.self, quorum)
   const [found] = order.entries
   if (found !== undefined) {
     const behind = others.filter((name) => !found.acks.includes(name))
@@ -80,40 +68,24 @@ function resendFailoverMessages(order: PerKeyLeaderState, k: string, quorum: Quo
   }
   const unresponsive = others.filter((name) => order.heard?.includes(name) !== true)
   for (const name of unresponsive) ctx.send(name, { kind: 'collect', key: k, term: order.term })
-  ctx.explain?.({
-    line: 'take.collect',
-    value: `term ${order.term}`,
-    sends: say`asks ${replicasInSentence(unresponsive)} for the latest value again`,
-  })
+  ctx.note?.({ kind: 'latestValuesRequestedAgain', term: order.term, replicas: unresponsive })
 }
 
 /** Sends the new leader this replica's newest value, including unacknowledged puts, and adopts the new term. */
 export function handleLatestValueRequest(
   n: QuorumReplicaState,
-  { key: k, term }: Extract<QuorumMessage, { kind: 'collect' }>,
+  message: Extract<QuorumMessage, { kind: 'collect' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
-  if (term < order.term) {
-    ctx.send(from, { kind: 'deposed', key: k, term: order.term })
-    ctx.explain?.({
-      line: 'follow.if',
-      says: say`Replica ${nodeInSentence(ctx.self)} rejects the request from ${nodeInSentence(from)}, because term ${term} is over`,
-      sends: say`replies that the current term is ${order.term}`,
-    })
-    return
-  }
+  const { key: k, term } = message
+  const order = getLeaderStateForKey(n, k, ctx.self, quorum)
+  if (rejectIfTermIsOver(order, message, from, ctx)) return
   const copy = mergeNewestVersions([n.copies[k], ...order.entries.map((entry) => entry.copy)])
-  adoptLeaderTerm(order, k, term, ctx.self as QuorumNodeName, quorum)
+  adoptLeaderTerm(order, k, term, ctx.self, quorum)
   ctx.send(from, { kind: 'collected', key: k, term, copy })
-  ctx.explain?.({
-    line: 'take.collect',
-    value: formatReplicaValue(copy),
-    says: say`Replica ${nodeInSentence(ctx.self)} accepts ${nodeInSentence(from)} as the leader of term ${term}`,
-    sends: say`replies with its latest value, ${messageInSentence(formatReplicaValue(copy))}`,
-  })
+  ctx.note?.({ kind: 'latestValueSent', to: from, term, copy })
 }
 
 /**
@@ -127,20 +99,21 @@ export function handleLatestValueReply(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): PerKeyLeaderState | undefined {
-  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
+  const order = getLeaderStateForKey(n, k, ctx.self, quorum)
   if (order.heard === null || term !== order.term || order.heard.includes(from)) {
-    ctx.explain?.({
-      says: say`Replica ${nodeInSentence(ctx.self)} ignores the value from ${nodeInSentence(from)}, because the failover no longer needs that value`,
-    })
+    ctx.note?.({ kind: 'latestValueIgnored', from })
     return undefined
   }
   order.heard.push(from)
   const best = mergeNewestVersions([n.copies[k], copy])
   if (best !== null) n.copies[k] = best
-  ctx.explain?.({
-    line: 'take.adopt',
-    value: `${order.heard.length + 1} of ${formatCount(getFailoverQuorum(quorum), 'replica')}`,
-    says: say`Replica ${nodeInSentence(ctx.self)} receives the value ${formatReplicaValue(copy)} from ${nodeInSentence(from)} and keeps the newest, ${formatReplicaValue(best)}`,
+  ctx.note?.({
+    kind: 'latestValueMerged',
+    from,
+    copy,
+    newest: best,
+    count: order.heard.length + 1,
+    need: getFailoverQuorum(quorum),
   })
   return advanceFailover(n, order, k, quorum, ctx) ? order : undefined
 }
@@ -159,9 +132,9 @@ function advanceFailover(
 ): boolean {
   if (order.heard === null || order.heard.length + 1 < getFailoverQuorum(quorum) || order.entries.length > 0)
     return false
-  const found: ReplicaValue | null = mergeNewestVersions([n.copies[k]])
+  const found = mergeNewestVersions([n.copies[k]])
   if (found === null || quorum.ackAfter === 0) return true
-  const self = ctx.self as QuorumNodeName
+  const { self } = ctx
   const entry: PutAwaitingReplication = {
     operation: null,
     client: self,

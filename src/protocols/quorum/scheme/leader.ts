@@ -1,26 +1,17 @@
-import {
-  changedValueInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import {
-  formatReplicaValue,
-  type QuorumContext,
-  type QuorumMessage,
-  type QuorumNodeName,
-  type QuorumReplicaState,
-  type QuorumRole,
-} from '../messages.ts'
-import { quorumMilestones } from '../milestones.ts'
-import { clientInSentence } from '../narrationText.ts'
-import { failWriteIfSetToRefuse, refuseNextWrites, wipeReplicaDisk } from '../replica.ts'
+import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import type { QuorumContext, QuorumRole } from '../facts.ts'
+import type { QuorumMessage, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
+import { failWriteIfSetToRefuse, refuseNextWrites, sendWriteRefusal, wipeReplicaDisk } from '../replica.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, hasNewerVersion, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
 import { handleLatestValueReply, handleLatestValueRequest, startLeaderFailover } from './failover.ts'
-import { adoptLeaderTerm, forwardToFollowers, getFollowersForKey, getLeaderStateForKey } from './leaderState.ts'
+import {
+  adoptLeaderTerm,
+  forwardToFollowers,
+  getFollowersForKey,
+  getLeaderStateForKey,
+  rejectIfTermIsOver,
+} from './leaderState.ts'
 import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 
 /**
@@ -31,28 +22,27 @@ import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication }
  */
 export function createLeaderBasedReplicaRole(quorum: QuorumSettings): QuorumRole<QuorumReplicaState> {
   return {
-    onCommand(n, command, ctx) {
+    onCommand(n, command, ctx: QuorumContext) {
       if (command.do === 'refuse') refuseNextWrites(n, command.count, ctx)
       else if (command.do === 'wipe') wipeReplicaDisk(n, ctx)
     },
 
-    onMessage(n, message, from, ctx) {
-      const sender = from as QuorumNodeName
-      if (message.kind === 'request') handleRequest(n, message, sender, quorum, ctx)
-      else if (message.kind === 'forward') handleForward(n, message, sender, quorum, ctx)
-      else if (message.kind === 'stored') handleStored(n, message, sender, quorum, ctx)
-      else if (message.kind === 'collect') handleLatestValueRequest(n, message, sender, quorum, ctx)
+    onMessage(n, message, from: QuorumNodeName, ctx: QuorumContext) {
+      if (message.kind === 'request') handleRequest(n, message, from, quorum, ctx)
+      else if (message.kind === 'forward') handleForward(n, message, from, quorum, ctx)
+      else if (message.kind === 'stored') handleStored(n, message, from, quorum, ctx)
+      else if (message.kind === 'collect') handleLatestValueRequest(n, message, from, quorum, ctx)
       else if (message.kind === 'collected') {
-        const order = handleLatestValueReply(n, message, sender, quorum, ctx)
+        const order = handleLatestValueReply(n, message, from, quorum, ctx)
         if (order !== undefined) becomeLeader(n, order, quorum, ctx)
-      } else if (message.kind === 'deposed') stepDown(n, message.key, message.term, sender, quorum, ctx)
+      } else if (message.kind === 'deposed') stepDown(n, message.key, message.term, from, quorum, ctx)
     },
 
-    onTimer(n, timer, ctx) {
+    onTimer(n, timer, ctx: QuorumContext) {
       if (timer.do === 'forward') forwardAll(n, timer.key, quorum, ctx)
     },
 
-    onRecover(n, ctx) {
+    onRecover(n, ctx: QuorumContext) {
       // Forward the puts that were acknowledged but not forwarded before the crash. Replicas that have moved to a newer
       // term reject them.
       for (const [k, order] of Object.entries(n.orders))
@@ -68,28 +58,15 @@ export function createLeaderBasedReplicaRole(quorum: QuorumSettings): QuorumRole
  */
 function handleRequest(
   n: QuorumReplicaState,
-  message: ClientRequestToLeader,
+  message: Extract<QuorumMessage, { kind: 'request' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const { operation, key: k, term } = message
-  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
-  const isStaleTerm = term < order.term
-  ctx.explain?.({ line: 'lead.if', value: `${term} < ${order.term}`, outcome: isStaleTerm })
-  if (isStaleTerm) {
-    ctx.send(from, { kind: 'deposed', operation, key: k, term: order.term })
-    ctx.explain?.({
-      says: say`Replica ${nodeInSentence(ctx.self)} rejects the request, because term ${term} is over`,
-      sends: say`tells ${clientInSentence(from)} that the current term is ${order.term}`,
-    })
-    return
-  }
-  if (term > order.term || !order.leads) {
-    if (startLeaderFailover(n, order, message, from, quorum, ctx)) becomeLeader(n, order, quorum, ctx)
-    return
-  }
-  serveRequest(n, order, message, from, quorum, ctx)
+  const order = getLeaderStateForKey(n, message.key, ctx.self, quorum)
+  if (rejectIfTermIsOver(order, message, from, ctx)) return
+  if (order.leads && message.term === order.term) serveRequest(n, order, message, from, quorum, ctx)
+  else if (startLeaderFailover(n, order, message, from, quorum, ctx)) becomeLeader(n, order, quorum, ctx)
 }
 
 /**
@@ -107,49 +84,29 @@ function serveRequest(
   if (put === undefined) {
     const copy = mergeNewestVersions([n.copies[k]])
     ctx.send(from, { kind: 'reply', operation, key: k, term: order.term, copy, acks: [] })
-    ctx.explain?.({
-      line: 'lead.reply',
-      value: formatReplicaValue(copy),
-      ...(wasQueued
-        ? {}
-        : {
-            says: say`The leader ${nodeInSentence(ctx.self)} reads the value ${formatReplicaValue(copy)} for ${keyInSentence(k)}`,
-          }),
-      sends: say`responds to ${clientInSentence(from)} with ${messageInSentence(formatReplicaValue(copy))}`,
-    })
+    ctx.note?.({ kind: 'leaderRead', to: from, key: k, copy, wasQueued })
     return
   }
   const name = `${put.version.writer} ${put.version.seq}`
-  if (order.seen.includes(name)) {
-    ctx.explain?.({
-      line: 'lead.if',
-      says: say`The leader ${nodeInSentence(ctx.self)} ignores a duplicate request to write the value ${put.value}`,
-    })
-    return
-  }
+  if (order.seen.includes(name)) return ctx.note?.({ kind: 'duplicatePutIgnored', value: put.value })
   order.seen.push(name)
   order.index++
   const version = { ...put.version, term: order.term, index: order.index }
   const copy: ReplicaValue = { value: put.value, version }
-  if (failWriteIfSetToRefuse(n, k, copy, ctx)) {
-    ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends a ${messageInSentence('refusal')} to ${clientInSentence(from)}` })
-    return
-  }
+  if (failWriteIfSetToRefuse(n, k, copy, ctx)) return sendWriteRefusal(from, operation, ctx)
+  const waitsForFollowers = quorum.ackAfter > 0
+  ctx.note?.({ kind: 'putOrdered', key: k, copy, waitsForFollowers })
   const entry: PutAwaitingReplication = {
     operation,
     client: from,
     copy,
-    acks: [ctx.self as QuorumNodeName],
+    acks: [ctx.self],
     forwarded: false,
     answered: false,
   }
-  if (quorum.ackAfter > 0) {
-    forwardToFollowers(order, entry, k, getFollowersForKey(k, ctx.self as QuorumNodeName, quorum), ctx)
+  if (waitsForFollowers) {
+    forwardToFollowers(order, entry, k, getFollowersForKey(k, ctx.self, quorum), ctx)
     order.entries.push(entry)
-    ctx.explain?.({
-      says: say`The leader ${nodeInSentence(ctx.self)} assigns sequence number ${order.index} to the write of ${keyInSentence(k)} = ${put.value}`,
-    })
     return
   }
   commitEntry(n, order, entry, k, ctx)
@@ -167,39 +124,23 @@ function commitEntry(
   k: string,
   ctx: QuorumContext,
 ): void {
-  const old = n.copies[k]
+  const isNewer = hasNewerVersion(entry.copy, n.copies[k])
+  ctx.noteDetail?.(copyData({ kind: 'putCommitted', key: k, old: n.copies[k], copy: entry.copy, isNewer }))
   entry.answered = true
-  if (hasNewerVersion(entry.copy, old)) {
-    n.copies[k] = cloneReplicaValue(entry.copy)
-    ctx.explain?.({
-      line: 'lead.apply',
-      says: say`The leader ${nodeInSentence(ctx.self)} updates ${keyInSentence(k)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(entry.copy)}`)}`,
-    })
-  } else
-    ctx.explain?.({
-      line: 'lead.apply',
-      says: say`Replica ${nodeInSentence(ctx.self)} now knows that enough followers store the value ${formatReplicaValue(entry.copy)}`,
-    })
+  if (isNewer) n.copies[k] = cloneReplicaValue(entry.copy)
   const { operation } = entry
   if (operation === null) return
   const copy = cloneReplicaValue(entry.copy)
   ctx.send(entry.client, { kind: 'reply', operation, key: k, term: order.term, copy, acks: [...entry.acks] })
-  ctx.announce?.({
-    line: 'lead.reply',
-    value: 'ok',
-    sends: say`replies ${messageInSentence('ok')} to ${clientInSentence(entry.client)}`,
-    milestone: quorumMilestones.ackPut(ctx.self),
-  })
+  ctx.note?.({ kind: 'putAcknowledged', to: entry.client })
 }
 
 /** Forwards the puts that the leader has already acknowledged to the followers. */
 function forwardAll(n: QuorumReplicaState, k: string, quorum: QuorumSettings, ctx: QuorumContext): void {
   const order = n.orders[k]
   if (order === undefined) return
-  const followers = getFollowersForKey(k, ctx.self as QuorumNodeName, quorum)
-  ctx.explain?.({
-    says: say`Replica ${nodeInSentence(ctx.self)} starts to replicate the writes that it acknowledged as the leader`,
-  })
+  const followers = getFollowersForKey(k, ctx.self, quorum)
+  ctx.note?.({ kind: 'lateForwardingStarted' })
   for (const entry of order.entries.filter((entry) => !entry.forwarded))
     forwardToFollowers(order, entry, k, followers, ctx)
 }
@@ -207,38 +148,21 @@ function forwardAll(n: QuorumReplicaState, k: string, quorum: QuorumSettings, ct
 /** `follower.forward(k, v, t, i)`: stores a put from the leader of the current term or a later term. */
 function handleForward(
   n: QuorumReplicaState,
-  { operation, key: k, term, copy }: Extract<QuorumMessage, { kind: 'forward' }>,
+  message: Extract<QuorumMessage, { kind: 'forward' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
-  const isStaleTerm = term < order.term
-  ctx.explain?.({ line: 'follow.if', value: `${term} < ${order.term}`, outcome: isStaleTerm })
-  if (isStaleTerm) {
-    ctx.send(from, { kind: 'deposed', key: k, term: order.term })
-    ctx.explain?.({
-      says: say`Replica ${nodeInSentence(ctx.self)} rejects the value ${formatReplicaValue(copy)}, because it comes from the leader of an old term`,
-      sends: say`tells ${nodeInSentence(from)} that the current term is ${order.term}`,
-    })
-    return
-  }
-  adoptLeaderTerm(order, k, term, ctx.self as QuorumNodeName, quorum)
+  const { operation, key: k, term, copy } = message
+  const order = getLeaderStateForKey(n, k, ctx.self, quorum)
+  if (rejectIfTermIsOver(order, message, from, ctx)) return
+  adoptLeaderTerm(order, k, term, ctx.self, quorum)
   if (failWriteIfSetToRefuse(n, k, copy, ctx)) return
-  const old = n.copies[k]
-  const isNewValue = hasNewerVersion(copy, old)
-  if (isNewValue) n.copies[k] = cloneReplicaValue(copy)
+  const isNewer = hasNewerVersion(copy, n.copies[k])
+  ctx.noteDetail?.({ kind: 'forwardedPutReceived', from, key: k, old: copyData(n.copies[k]), copy, isNewer })
+  if (isNewer) n.copies[k] = cloneReplicaValue(copy)
   const { writer, seq } = copy.version
   ctx.send(from, { kind: 'stored', operation, key: k, term, writer, seq })
-  ctx.explain?.({
-    line: 'follow.store',
-    value: `${formatReplicaValue(copy)} newer than ${formatReplicaValue(old)}`,
-    outcome: isNewValue,
-    says: isNewValue
-      ? say`Follower ${nodeInSentence(ctx.self)} updates ${keyInSentence(k)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`
-      : say`Follower ${nodeInSentence(ctx.self)} keeps the value ${formatReplicaValue(old)} for ${keyInSentence(k)}, which is already up to date`,
-    sends: say`sends an ${messageInSentence('ack')} to the leader ${nodeInSentence(from)}`,
-  })
 }
 
 /** Handles a follower's acknowledgment of an entry. */
@@ -249,37 +173,16 @@ function handleStored(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
+  const order = getLeaderStateForKey(n, k, ctx.self, quorum)
   const entry = order.entries.find(({ copy: { version } }) => version.writer === writer && version.seq === seq)
-  if (entry === undefined || term !== order.term || entry.acks.includes(from)) {
-    ctx.explain?.({
-      says: say`Replica ${nodeInSentence(ctx.self)} ignores a late or duplicate acknowledgment from replica ${nodeInSentence(from)}`,
-    })
-    return
-  }
+  if (entry === undefined || term !== order.term || entry.acks.includes(from))
+    return ctx.note?.({ kind: 'followerAckIgnored', from })
   entry.acks.push(from)
-  const followers = entry.acks.length - 1
-  if (!entry.answered) {
-    const isEnough = followers >= quorum.ackAfter
-    ctx.explain?.({
-      line: 'lead.wait',
-      value: `${followers} of ${formatCount(quorum.ackAfter, 'follower')}`,
-      outcome: isEnough,
-    })
-    if (isEnough) {
-      if (entry.operation !== null)
-        ctx.explain?.({ says: say`Follower ${nodeInSentence(from)} has confirmed the write` })
-      commitEntry(n, order, entry, k, ctx)
-      if (entry.operation === null) becomeLeader(n, order, quorum, ctx)
-    } else
-      ctx.explain?.({
-        says: say`The leader ${nodeInSentence(ctx.self)} learns that follower ${nodeInSentence(from)} stored the value ${formatReplicaValue(entry.copy)}. It waits for more followers`,
-      })
-  } else {
-    ctx.explain?.({
-      line: 'lead.forward',
-      says: say`The leader ${nodeInSentence(ctx.self)} learns that follower ${nodeInSentence(from)} also stored the value ${formatReplicaValue(entry.copy)}. The write is already complete`,
-    })
+  const { ackAfter } = quorum
+  ctx.noteDetail?.({ kind: 'followerAckCounted', from, entry: copyData(entry), ackAfter })
+  if (!entry.answered && entry.acks.length > ackAfter) {
+    commitEntry(n, order, entry, k, ctx)
+    if (entry.operation === null) becomeLeader(n, order, quorum, ctx)
   }
   if (entry.acks.length === quorum.n) order.entries = order.entries.filter((candidate) => candidate !== entry)
 }
@@ -295,12 +198,7 @@ function becomeLeader(
   order.heard = null
   const { waiting } = order
   order.waiting = []
-  ctx.announce?.({
-    line: 'take.lead',
-    value: `term ${order.term}`,
-    says: say`It ${changedValueInSentence(`becomes the leader of term ${order.term}`)}`,
-    milestone: quorumMilestones.becomeLeader(ctx.self),
-  })
+  ctx.note?.({ kind: 'becameLeader', term: order.term })
   for (const { from, request } of waiting) serveRequest(n, order, request, from, quorum, ctx, true)
 }
 
@@ -313,18 +211,13 @@ function stepDown(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
-  const isNewTerm = term > order.term
-  const wasLeader = order.leads && isNewTerm
-  adoptLeaderTerm(order, k, term, ctx.self as QuorumNodeName, quorum)
-  ctx.announce?.({
-    line: 'follow.if',
-    value: `term ${order.term}`,
-    says: wasLeader
-      ? say`Replica ${nodeInSentence(ctx.self)} learns from ${nodeInSentence(from)} that term ${term} has begun with a new leader, so it ${changedValueInSentence('steps down')}`
-      : isNewTerm
-        ? say`Replica ${nodeInSentence(ctx.self)} learns from ${nodeInSentence(from)} that term ${term} has begun`
-        : say`Replica ${nodeInSentence(ctx.self)} ignores the rejection from ${nodeInSentence(from)}, because it already knows that term ${term} has begun`,
-    ...(wasLeader ? { milestone: quorumMilestones.stepDown(ctx.self) } : {}),
+  const order = getLeaderStateForKey(n, k, ctx.self, quorum)
+  ctx.note?.({
+    kind: 'rejectionReceived',
+    from,
+    term,
+    oldTerm: order.term,
+    stepsDown: order.leads && term > order.term,
   })
+  adoptLeaderTerm(order, k, term, ctx.self, quorum)
 }

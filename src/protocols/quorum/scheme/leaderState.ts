@@ -1,6 +1,6 @@
-import { messageInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatReplicaValue, type QuorumContext, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
-import { replicasInSentence } from '../narrationText.ts'
+import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import type { QuorumContext } from '../facts.ts'
+import type { QuorumMessage, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue } from '../versions.ts'
 import type { PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
@@ -44,6 +44,25 @@ export function adoptLeaderTerm(
   if (getLeaderOfTerm(k, term, quorum) !== self) order.waiting = []
 }
 
+/** Rejects a message from an earlier term and reports the current term to its sender. Returns whether it did so. */
+export function rejectIfTermIsOver(
+  order: PerKeyLeaderState,
+  message: Extract<QuorumMessage, { kind: 'request' | 'forward' | 'collect' }>,
+  from: QuorumNodeName,
+  ctx: QuorumContext,
+): boolean {
+  const { term } = order
+  ctx.note?.({ kind: 'termChecked', from, message, currentTerm: term })
+  if (message.term >= term) return false
+  ctx.send(from, {
+    kind: 'deposed',
+    ...(message.kind === 'request' && { operation: message.operation }),
+    key: message.key,
+    term,
+  })
+  return true
+}
+
 /** Returns the other replicas of a key. */
 export function getFollowersForKey(k: string, self: QuorumNodeName, { replicasOf }: QuorumSettings): QuorumNodeName[] {
   return replicasOf(k).filter((name) => name !== self)
@@ -62,9 +81,5 @@ export function forwardToFollowers(
     const operation = entry.operation ?? undefined
     ctx.send(name, { kind: 'forward', operation, key: k, term: order.term, copy })
   }
-  ctx.explain?.({
-    line: 'lead.forward',
-    value: formatReplicaValue(entry.copy),
-    sends: say`forwards the value ${messageInSentence(formatReplicaValue(entry.copy))} to ${replicasInSentence(followers)}`,
-  })
+  ctx.noteDetail?.({ kind: 'putForwarded', copy: copyData(entry.copy), followers })
 }

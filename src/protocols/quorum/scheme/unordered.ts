@@ -1,8 +1,9 @@
-import { changedValueInSentence, keyInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
-import { formatReplicaValue, type QuorumContext, type QuorumReplicaState } from '../messages.ts'
-import { cloneReplicaValue, haveSameVersions, type ReplicaValue } from '../versions.ts'
+import type { QuorumContext } from '../facts.ts'
+import type { QuorumReplicaState } from '../messages.ts'
+import { cloneReplicaValue, type ReplicaValue } from '../versions.ts'
 
 /**
  * Applies an update in the scheme `everyone`, which does not order writes. Clients send updates to all replicas, and
@@ -10,14 +11,8 @@ import { cloneReplicaValue, haveSameVersions, type ReplicaValue } from '../versi
  * updates in the same order?").
  */
 export function applyUnorderedUpdate(n: QuorumReplicaState, k: string, copy: ReplicaValue, ctx: QuorumContext): void {
-  const old = n.copies[k]
+  ctx.noteDetail?.({ kind: 'unorderedUpdateApplied', key: k, old: copyData(n.copies[k]), copy })
   n.copies[k] = cloneReplicaValue(copy)
-  ctx.explain?.({
-    line: 'apply.store',
-    says: haveSameVersions(old, copy)
-      ? say`Replica ${nodeInSentence(ctx.self)} applies the same update to ${keyInSentence(k)} again, so the value stays ${formatReplicaValue(copy)}`
-      : say`Replica ${nodeInSentence(ctx.self)} applies updates in arrival order, so it changes ${keyInSentence(k)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`,
-  })
 }
 
 /** The pseudocode of the scheme `everyone`. */

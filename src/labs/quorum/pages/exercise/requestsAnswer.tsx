@@ -1,6 +1,6 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { type QuorumRequestOutcome, runQuorumRequests } from '../../../../experiments/quorum/requestRun.ts'
-import { formatQuorumSize } from '../../../../protocols/quorum/narrationText.ts'
+import { formatQuorumSize } from '../../../../narration/quorum/phrases.ts'
 import { countVotes } from '../../../../protocols/quorum/votes.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import type { QuorumExerciseAnswer } from './answer.ts'

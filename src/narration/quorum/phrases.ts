@@ -1,6 +1,18 @@
-import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import {
+  type Address,
+  changedValueInSentence,
+  errorInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { countVotes, type QuorumLevel, type ReplicaVotes } from './votes.ts'
+import type { IncomingReplicaWrite } from '../../protocols/quorum/facts.ts'
+import { formatReplicaValue, type QuorumOperationState, type QuorumRequest } from '../../protocols/quorum/messages.ts'
+import type { ReplicaValue } from '../../protocols/quorum/versions.ts'
+import { countVotes, type ReplicaVotes } from '../../protocols/quorum/votes.ts'
 
 /** More names than these make a sentence too long. */
 const MAX_NAMES = 5
@@ -55,13 +67,25 @@ export function formatQuorumProgress(senders: readonly string[], { need, votes }
 export const formatQuorumSize = ({ need, votes }: QuorumTarget, noun: string): string =>
   formatCount(need, votes === undefined ? noun : 'vote')
 
-/** Names the level of a request that sets its own W or R, such as " with W = ALL". */
-export const formatOwnLevel = (letter: 'W' | 'R', level: QuorumLevel | undefined): string =>
-  level === undefined ? '' : ` with ${letter} = ${level}`
+export const replicaValueInSentence = (copy: ReplicaValue | null | undefined) =>
+  messageInSentence(formatReplicaValue(copy))
 
-const MAX_LABEL_LENGTH = 24
+/** Returns "key x from V1 to V2". */
+export const keyUpdateInSentence = ({ key, old, copy }: IncomingReplicaWrite): Sentence =>
+  say`${keyInSentence(key)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`
 
-/** Truncates a text to fit in a milestone or message label. */
-export function truncateQuorumLabel(text: string): string {
-  return text.length <= MAX_LABEL_LENGTH ? text : `${text.slice(0, MAX_LABEL_LENGTH - 1)}…`
+export const formatVersionCheck = ({ old, copy }: IncomingReplicaWrite): string =>
+  `${formatReplicaValue(copy)} newer than ${formatReplicaValue(old)}`
+
+/** Returns "put(x, V1)" or "get(x)". */
+export const quorumCallInSentence = (op: QuorumRequest) =>
+  messageInSentence(op.do === 'put' ? `put(${op.key}, ${op.value})` : `get(${op.key})`)
+
+/** Says how an operation ended: "put(x, V1) fails", "get(x) returns V1". `result` is the value that a get returns. */
+export function quorumOutcomeInSentence(op: QuorumOperationState, result?: ReplicaValue | null): Sentence {
+  const outcome =
+    op.status === 'ok'
+      ? changedValueInSentence(`returns ${op.do === 'put' ? 'ok' : formatReplicaValue(result)}`)
+      : errorInSentence(op.status === 'failed' ? 'fails' : 'is unavailable')
+  return say`${quorumCallInSentence(op)} ${outcome}`
 }

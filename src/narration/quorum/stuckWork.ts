@@ -1,37 +1,29 @@
-import {
-  type Address,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address, keyInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { findClientOperation } from './client/operations.ts'
-import type { QuorumConfig } from './config.ts'
-import { didOperationSucceed } from './invariants/checkOperation.ts'
-import {
-  formatReplicaValue,
-  type HandoffHint,
-  type QuorumClientState,
-  type QuorumGetResult,
-  type QuorumNodeName,
-  type QuorumNodeState,
-  type QuorumPutResult,
-  type QuorumReplicaState,
-  type QuorumRequest,
-} from './messages.ts'
-import { clientInSentence, replicasInSentence } from './narrationText.ts'
+import { findClientOperation } from '../../protocols/quorum/client/operations.ts'
+import type { QuorumConfig } from '../../protocols/quorum/config.ts'
+import { didOperationSucceed } from '../../protocols/quorum/invariants/checkOperation.ts'
+import type {
+  HandoffHint,
+  QuorumClientState,
+  QuorumGetResult,
+  QuorumNodeName,
+  QuorumNodeState,
+  QuorumPutResult,
+  QuorumReplicaState,
+  QuorumRequest,
+} from '../../protocols/quorum/messages.ts'
 import {
   hasVersionOrNewer,
   haveSameVersions,
   listVersions,
   mergeNewestVersions,
   type ReplicaValue,
-} from './versions.ts'
+} from '../../protocols/quorum/versions.ts'
+import { clientInSentence, quorumCallInSentence, replicasInSentence, replicaValueInSentence } from './phrases.ts'
 
 type QuorumWorld = World<QuorumNodeState>
 
@@ -83,8 +75,7 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read, sche
   const findObstacles = isWriting ? obstaclesToWrites : obstaclesBetween
   const clientObstacles = world.status(client) === 'up' ? [] : [crashObstacle(client)]
   const obstacles = [...clientObstacles, ...request.replicas.flatMap((home) => findObstacles(client, home, world))]
-  const text = messageInSentence(request.do === 'put' ? `put(${request.key}, ${request.value})` : `get(${request.key})`)
-  const call = say`The call ${text} by ${clientInSentence(client)}`
+  const call = say`The call ${quorumCallInSentence(request)} by ${clientInSentence(client)}`
   const { why, missing } = explainFailure(operation, world, scheme)
   // An obstacle at the end of the run may have appeared after the failure, so it is stated but not given as the cause.
   const [obstacle] = missing.flatMap((home) => findObstacles(client, home, world))
@@ -157,7 +148,7 @@ function suggestHintDelivery(
   const obstacles = obstaclesToWrites(holder, home, world)
   const [first] = obstacles
   const why = !hintedHandoff ? say`hinted handoff is off` : (first?.why ?? say`all delivery attempts failed`)
-  const says = say`Node ${nodeInSentence(holder)} still holds the value ${messageInSentence(formatReplicaValue(copy))} as a hint for replica ${nodeInSentence(home)}, because ${why}`
+  const says = say`Node ${nodeInSentence(holder)} still holds the value ${replicaValueInSentence(copy)} as a hint for replica ${nodeInSentence(home)}, because ${why}`
   if (hintedHandoff && first !== undefined) return { says, remedy: createRemedy(obstacles, '', []) }
   // If no handoff will deliver the value, suggest that its original writers put it again.
   const lacking = listVersions(copy).filter(({ version }) => !hasVersionOrNewer(copyOf(world, home, key), version))
@@ -192,7 +183,7 @@ function findDivergedReplicas(world: QuorumWorld): StuckWork[] {
     if (outdated.length === 0 || source === undefined) return []
     const others = outdated.filter((name) => name !== source)
     const lack = outdated.length === 1 ? 'lacks' : 'lack'
-    const says = say`${replicasInSentence(outdated)} ${lack} the latest value of ${keyInSentence(key)}, ${messageInSentence(formatReplicaValue(best))}`
+    const says = say`${replicasInSentence(outdated)} ${lack} the latest value of ${keyInSentence(key)}, ${replicaValueInSentence(best)}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
     const comparisons = others.map((name): ScenarioAction => ({ do: 'antiEntropy', node: source, with: name }))
     return [{ says, remedy: createRemedy(obstacles, `run anti-entropy with ${source}`, comparisons) }]

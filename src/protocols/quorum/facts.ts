@@ -1,0 +1,153 @@
+import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
+import type { MerkleComparison } from './anti-entropy/messages.ts'
+import type {
+  FallbackAssignment,
+  HandoffHint,
+  QuorumCommand,
+  QuorumGetState,
+  QuorumMessage,
+  QuorumNodeName,
+  QuorumOperationState,
+  QuorumPutState,
+  QuorumReadResponse,
+  QuorumTimer,
+} from './messages.ts'
+import type { PutAwaitingReplication } from './scheme/messages.ts'
+import type { ReplicaValue } from './versions.ts'
+import type { QuorumLevel } from './votes.ts'
+
+/** A replica's value for a key. Null or undefined means NIL. */
+type StoredValue = ReplicaValue | null | undefined
+
+/** `op` is a copy of the client's record of the operation, taken after the event. */
+type PutEvent<Fields = NoFields> = { op: QuorumPutState } & Fields
+type GetEvent<Fields = NoFields> = { op: QuorumGetState } & Fields
+type OperationEvent<Fields = NoFields> = { op: QuorumOperationState } & Fields
+
+type Sender = { from: QuorumNodeName }
+type Receiver = { to: QuorumNodeName }
+/** A replica that stored `old` for a key receives `copy`. */
+export type IncomingReplicaWrite = { key: string; old: StoredValue; copy: ReplicaValue }
+
+export type QuorumClientFact = FactOf<{
+  putStarted: PutEvent<{ level: QuorumLevel | undefined }>
+  /** The put is still waiting for W acks, or has already returned. */
+  ackReceived: PutEvent<Sender & { hasNewer: boolean }>
+  putSucceeded: PutEvent
+  refusalIgnored: PutEvent<Sender & { isDuplicate: boolean }>
+  /** `nodeCount` counts the nodes that may store the write, and `totalVotes` counts their votes. */
+  refusalCounted: PutEvent<Sender & { nodeCount: number; totalVotes: number; isSloppy: boolean; hasFallback: boolean }>
+  putFailed: PutEvent<{ totalVotes: number }>
+  /** The put's status says whether it returned ok without a quorum or is unavailable. */
+  putTimedOut: PutEvent
+  acksOverdue: { nodes: readonly QuorumNodeName[] }
+  writeSentToFallbacks: { fallbacks: readonly FallbackAssignment[] }
+  hintsRequested: { value: string; homes: readonly QuorumNodeName[]; holder: QuorumNodeName | undefined }
+  hintAcknowledged: PutEvent<Sender & { home: QuorumNodeName }>
+
+  getStarted: GetEvent<{ level: QuorumLevel | undefined; hasChosenReplicas: boolean }>
+  responseCounted: GetEvent<QuorumReadResponse & { hasQuorum: boolean }>
+  /** `result` is the value that the read quorum produced. It is undefined if the get may have had no quorum. */
+  lateResponseReceived: GetEvent<QuorumReadResponse & { result: StoredValue; isNewer: boolean }>
+  responsesCompared: GetEvent<{ differ: boolean }>
+  getSucceeded: GetEvent<{ copy: StoredValue; takesFirstResponse: boolean }>
+  readSentToFallbacks: { fallbacks: readonly FallbackAssignment[] }
+  getRetried: GetEvent<{ replicas: readonly QuorumNodeName[] }>
+  /** The get's status says whether it returned `copy` without a quorum or is unavailable. */
+  getTimedOut: GetEvent<{ copy: StoredValue }>
+
+  asyncRepairSent: { copy: ReplicaValue; replicas: readonly QuorumNodeName[] }
+  blockingRepairStarted: GetEvent<{ isWriteBack: boolean }>
+  repairAckReceived: GetEvent<Sender & { hasNewer: boolean; isDuplicate: boolean }>
+  repairRefusalIgnored: GetEvent<Sender>
+  repairRefusalCounted: GetEvent<Sender>
+  repairSucceeded: GetEvent
+  repairFailed: GetEvent
+  repairTimedOut: GetEvent
+
+  duplicateReplyIgnored: Sender & { verb: 'put' | 'get' }
+  untrackedReplyIgnored: Sender & { message: QuorumMessage }
+  clockSkewSet: { skew_us: number }
+  pendingOperationsLost: { count: number }
+}>
+
+export type QuorumReplicaFact = FactOf<{
+  refusalsScheduled: { count: number }
+  diskWiped: { valueCount: number }
+  writeRefused: IncomingReplicaWrite
+  refusalSent: Receiver
+  /** `stored` also contains the old versions that are concurrent with `copy`. */
+  valueStored: IncomingReplicaWrite & { stored: ReplicaValue; checksVersion: boolean }
+  valueKept: IncomingReplicaWrite
+  unorderedUpdateApplied: IncomingReplicaWrite
+  ackSent: Receiver
+  valueRead: Receiver & { key: string; copy: StoredValue }
+
+  hintReceived: { home: QuorumNodeName; key: string; copy: ReplicaValue; isNew: boolean; isSloppy: boolean }
+  /** `lastAttemptsTo` has the intended replica of each hint that will not be sent again. */
+  handoffAttempted: { first: HandoffHint; count: number; lastAttemptsTo: readonly QuorumNodeName[] }
+  handoffAckSent: Receiver
+  handoffAckReceived: Sender & { copy: ReplicaValue; isHintDeleted: boolean }
+}>
+
+export type AntiEntropyFact = FactOf<{
+  comparisonStarted: Receiver & { rootHash: string | undefined; keys: number; periodic: boolean }
+  comparisonSkipped: Receiver
+  comparisonMessageIgnored: Sender
+  hashesCompared: Sender & {
+    hashes: readonly { path: string; received?: string; own?: string }[]
+    periodic: boolean
+    isEqual: boolean
+  }
+  childHashesSent: { count: number }
+  leafValuesSent: { count: number; leafCount: number }
+  /** `isFinal` is true if these values end the comparison. */
+  valuesMerged: Sender & { updates: readonly IncomingReplicaWrite[]; isFinal: boolean } & AntiEntropyCost
+  newerValuesReturned: Receiver & { count: number }
+  inSyncReceived: Sender & { wasEqual: boolean; periodic: boolean } & AntiEntropyCost
+}>
+
+/** The data that a comparison has sent, and the number of values that a full transfer would send. */
+export type AntiEntropyCost = Pick<MerkleComparison, 'spent' | 'keys'>
+
+export type LeaderSchemeFact = FactOf<{
+  requestSentToLeader: OperationEvent<Receiver>
+  requestRedirected: OperationEvent<Sender & Receiver>
+  leaderReplied: OperationEvent<Sender & { copy: StoredValue }>
+  leaderRefused: OperationEvent<Sender>
+  /** The operation is still pending if the client retries it with `newLeader`. */
+  leaderTimedOut: OperationEvent<{ oldLeader: QuorumNodeName; newLeader: QuorumNodeName; term: number }>
+  lateReplyIgnored: Sender & { message: QuorumMessage }
+
+  /** The replica rejects the message if its term is lower than `currentTerm`. */
+  termChecked: Sender & { message: QuorumMessage & { term: number }; currentTerm: number }
+  leaderRead: Receiver & { key: string; copy: StoredValue; wasQueued: boolean }
+  duplicatePutIgnored: { value: string }
+  putOrdered: { key: string; copy: ReplicaValue; waitsForFollowers: boolean }
+  putForwarded: { copy: ReplicaValue; followers: readonly QuorumNodeName[] }
+  putCommitted: IncomingReplicaWrite & { isNewer: boolean }
+  putAcknowledged: Receiver
+  lateForwardingStarted: NoFields
+  forwardedPutReceived: IncomingReplicaWrite & Sender & { isNewer: boolean }
+  followerAckIgnored: Sender
+  /** `entry` includes this ack, but has not been committed because of it yet. */
+  followerAckCounted: Sender & { entry: PutAwaitingReplication; ackAfter: number }
+
+  failoverStarted: { term: number; replicas: readonly QuorumNodeName[] }
+  requestQueued: Sender
+  latestValuesRequestedAgain: { term: number; replicas: readonly QuorumNodeName[] }
+  latestValueSent: Receiver & { term: number; copy: StoredValue }
+  latestValueIgnored: Sender
+  latestValueMerged: Sender & { copy: StoredValue; newest: StoredValue; count: number; need: number }
+  becameLeader: { term: number }
+  rejectionReceived: Sender & { term: number; oldTerm: number; stepsDown: boolean }
+}>
+
+export type QuorumFact = QuorumClientFact | QuorumReplicaFact | AntiEntropyFact | LeaderSchemeFact
+
+export interface QuorumContext extends HandlerContext<QuorumMessage, QuorumTimer, QuorumFact> {
+  readonly self: QuorumNodeName
+}
+
+export type QuorumRole<S> = Role<S, QuorumMessage, QuorumTimer, QuorumCommand, QuorumFact>
