@@ -1,4 +1,47 @@
-import { raftProtocol } from '../../protocols/raft/protocol.ts'
-import { withNarration } from '../narrateFacts.ts'
+import { nodeInSentence, say } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import {
+  areRaftTimersFrozen,
+  findRaftLeader,
+  raftServersOf,
+  serversReachingMajority,
+} from '../../protocols/raft/cluster.ts'
+import type { RaftFact } from '../../protocols/raft/facts.ts'
+import { isRaftHeartbeat, raftProtocol } from '../../protocols/raft/protocol.ts'
+import type { RaftNodeState } from '../../protocols/raft/state.ts'
+import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { raftClientSentences } from './clientSentences.ts'
+import { raftElectionSentences } from './electionSentences.ts'
+import { raftMarks } from './milestones.ts'
+import { raftReplicationSentences } from './replicationSentences.ts'
+import { raftServerSentences } from './serverSentences.ts'
 
-export const narratedRaftProtocol = withNarration(raftProtocol, {})
+export const narratedRaftProtocol = withNarration(raftProtocol, {
+  facts: narrateFacts<RaftFact, string>(
+    { ...raftElectionSentences, ...raftReplicationSentences, ...raftServerSentences, ...raftClientSentences },
+    raftMarks,
+  ),
+  stuck: explainMissingRaftLeader,
+  isLossRoutine: isRaftHeartbeat,
+  explainCrash: (name, world) =>
+    world.state(name)?.role === 'leader'
+      ? say`Leader ${nodeInSentence(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
+      : undefined,
+})
+
+/** Explains why a run ended without a leader, and suggests a remedy. */
+function explainMissingRaftLeader(world: World<RaftNodeState>): StuckWork[] {
+  if (findRaftLeader(world)) return []
+  const down = raftServersOf(world).filter(([name]) => world.status(name) !== 'up')
+  if (serversReachingMajority(world).length > 0) {
+    const remedy = areRaftTimersFrozen(world)
+      ? { label: 'Unfreeze timers', actions: [{ do: 'release' }] }
+      : { label: 'Wait 1 second', actions: [{ do: 'advance', seconds: 1 }] }
+    return [{ says: say`No server has won an election yet`, remedy }]
+  }
+  const remedy = world.networkPartition
+    ? { label: 'Heal the network', actions: [{ do: 'heal' }] }
+    : { label: 'Recover all servers', actions: down.map(([node]) => ({ do: 'recover', node })) }
+  return [{ says: say`Too few servers can reach each other to form a majority, so no entry can be committed`, remedy }]
+}

@@ -1,4 +1,4 @@
-import type { RaftClientRequest, RaftClusterMembership, RaftLogEntry, RaftMessage } from './state.ts'
+import type { RaftClientRequest, RaftLogEntry, RaftMessage } from './state.ts'
 
 /** Returns the short form of a request or a log entry: `x=9`, `x?`, `C(old,new)`. */
 export function encodeRaftCommand(command: RaftClientRequest | RaftLogEntry['command']): string {
@@ -28,20 +28,6 @@ export function formatRaftRequest(asked: RaftClientRequest): string {
   if (asked.do === 'put') return `put(${asked.key}, ${asked.value})`
   return asked.do === 'get' ? `get(${asked.key})` : `setMembers(${asked.members.length})`
 }
-
-/** `3 of 5 servers`; in a joint configuration, `1 of 3 old and 3 of 5 new servers`. */
-export function describeCountTowardMajority(
-  { members, old }: RaftClusterMembership,
-  counts: (name: string) => boolean,
-): string {
-  const formatFraction = (group: readonly string[]) => `${group.filter(counts).length} of ${group.length}`
-  return old
-    ? `${formatFraction(old)} old and ${formatFraction(members)} new servers`
-    : `${formatFraction(members)} servers`
-}
-
-export const formatLogEntryRange = (first: number, last: number): string =>
-  first === last ? `entry ${last}` : `entries ${first} to ${last}`
 
 export function raftMessageLabel(message: RaftMessage): string {
   switch (message.kind) {

@@ -1,5 +1,5 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { type Address, type Behavior, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import type { Address, Behavior } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
@@ -10,6 +10,7 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import { formatCount } from '../../engine/text/plural.ts'
 import { areRaftTimersFrozen, findRaftLeader, raftServersOf } from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
+import type { RaftFact, RaftNodeRole } from './facts.ts'
 import { raftFieldLabels } from './fieldLabels.ts'
 import { raftScenarioFormat } from './format.ts'
 import { raftInitialNodes } from './initialNodes.ts'
@@ -19,13 +20,12 @@ import { latestConfiguration, logIncludingSnapshot } from './log.ts'
 import { raftModelCheckSpec } from './modelCheckSpec.ts'
 import { raftClientRole } from './node/client.ts'
 import { raftServerRole } from './node/server.ts'
-import { explainMissingRaftLeader, hasRaftPendingWork, hasRaftWaitedTooLong } from './progress.ts'
+import { hasRaftPendingWork, hasRaftWaitedTooLong } from './progress.ts'
 import { raftProperties } from './properties.ts'
 import type {
   RaftClientRequest,
   RaftCommand,
   RaftMessage,
-  RaftNodeRole,
   RaftNodeState,
   RaftRequestOutcome,
   RaftServerState,
@@ -33,7 +33,8 @@ import type {
 } from './state.ts'
 
 const configOf = ({ config }: Scenario) => config as RaftConfig
-const isBeat = (message: RaftMessage) => 'isBeat' in message && message.isBeat
+/** Whether a message is a periodic heartbeat or the reply to one. */
+export const isRaftHeartbeat = (message: RaftMessage) => 'isBeat' in message && message.isBeat
 const followsWrite = (message: RaftMessage) =>
   (message.kind === 'vote' && message.voteGranted) ||
   (message.kind === 'appended' && message.success && !message.isBeat)
@@ -67,19 +68,11 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
   progress: {
     hasUnfinishedWork: hasRaftPendingWork,
     shouldStopWaiting: (world, waited_us, scenario) => hasRaftWaitedTooLong(world, waited_us, configOf(scenario)),
-    stuck: explainMissingRaftLeader,
   },
   checking: {
     monitors: raftMonitors,
     evaluateResult: (_, { operations }) => operations.length,
     modelCheckSpec: raftModelCheckSpec,
-  },
-  narration: {
-    isLossRoutine: isBeat,
-    explainCrash: (name, world) =>
-      world.state(name)?.role === 'leader'
-        ? say`Leader ${nodeInSentence(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
-        : undefined,
   },
   display: {
     bookkeeping: ['timer', 'loyalty', 'campaign', 'round', 'heardRound', 'isHeld', 'isPaused', 'past', 'tries'],
@@ -98,7 +91,7 @@ export function raftBehavior(
     role: (name) => (settings.clients.includes(name as string) ? client : server) as RaftNodeRole<RaftNodeState>,
     spawn: () => undefined,
     transit: (message, network) => network.delay() + (followsWrite(message) ? fromMilliseconds(settings.disk_ms) : 0),
-    isBackground: isBeat,
+    isBackground: isRaftHeartbeat,
   }
 }
 
@@ -133,13 +126,7 @@ function instructions(
     case 'pause':
       return [
         createCommandInstruction(action.node, { do: 'pause' }),
-        {
-          do: 'crash',
-          node: action.node,
-          note: {
-            says: say`Server ${nodeInSentence(action.node)} is paused. It receives no messages, but keeps its whole state`,
-          },
-        },
+        { do: 'crash', node: action.node, fact: { kind: 'paused' } satisfies RaftFact },
       ]
     case 'hold':
     case 'release':

@@ -1,4 +1,4 @@
-import type { HandlerContext, OperationId, Role, TimerId } from '../../engine/kernel/role.ts'
+import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
 import type { RaftConfig } from './config.ts'
 
@@ -174,15 +174,4 @@ export type RaftCommand =
   | { readonly do: 'replicate'; readonly to: string }
   | { readonly do: 'request'; readonly asked: RaftClientRequest; readonly via: string | null }
 
-export type RaftContext = HandlerContext<RaftMessage, RaftTimer>
-export type RaftNodeRole<S> = Role<S, RaftMessage, RaftTimer, RaftCommand>
-
 export type RaftSettings = RaftConfig & { readonly code: CodeVariant }
-
-/** The server and its environment during one step. Every rule receives this object. */
-export interface RaftStepContext {
-  readonly s: RaftServerState
-  readonly self: string
-  readonly ctx: RaftContext
-  readonly settings: RaftSettings
-}

@@ -1,22 +1,13 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import {
-  describeCountTowardMajority,
-  formatLogEntryRange,
-  formatRaftCommand,
-  formatRaftRequest,
-  raftMessageLabel,
-} from '../labels.ts'
+import type { RaftMajorityCount, RaftStepContext } from '../facts.ts'
 import {
   appendLogEntry,
-  formatCountTowardMajority,
   hasMajorityInConfiguration,
   lastLogIndex,
   lastLogTerm,
   latestConfiguration,
   logTermAt,
 } from '../log.ts'
-import { raftMilestones } from '../milestones.ts'
-import type { RaftMessageOfKind, RaftStepContext } from '../state.ts'
+import type { RaftMessageOfKind } from '../state.ts'
 import { advanceMembershipChange } from './membership.ts'
 import { broadcastAppendEntries, replicateToFollower } from './replication.ts'
 import {
@@ -34,100 +25,63 @@ export function onRaftClientRequest(
   { seq, asked }: RaftMessageOfKind<'request'>,
   client: string,
 ): void {
-  const { s, self, ctx, settings } = turn
+  const { s, ctx, settings } = turn
   const serial = Object.freeze({ client, seq })
-  ctx.explain?.({ line: 'serve.redirect', value: s.role, outcome: s.role !== 'leader' })
   if (s.role !== 'leader') {
     const redirect = { kind: 'redirect', seq, leaderId: s.leaderId } as const
     ctx.send(client, redirect)
-    return ctx.explain?.({
-      says: say`Server ${nodeInSentence(self)} is not the leader, so it cannot handle the request`,
-      sends: say`sends ${messageInSentence(raftMessageLabel(redirect))} to client ${nodeInSentence(client)}`,
-    })
+    return ctx.note?.({ kind: 'requestRedirected', client, role: s.role, redirect })
   }
-  const isKnown = settings.code.has('serve.known') && isRequestApplied(s.machine, serial)
-  if (settings.code.has('serve.known')) ctx.explain?.({ line: 'serve.known', value: `seq ${seq}`, outcome: isKnown })
-  if (isKnown) {
-    ctx.explain?.({
-      says: say`Leader ${nodeInSentence(self)} detects a duplicate: it has already applied request ${seq} of client ${nodeInSentence(client)}`,
-    })
-    return sendSavedReply(turn, serial)
-  }
+  const isDuplicate = settings.code.has('serve.known') ? isRequestApplied(s.machine, serial) : undefined
+  ctx.note?.({ kind: 'requestAccepted', client, seq, isDuplicate })
+  if (isDuplicate) return sendSavedReply(turn, serial)
   if (asked.do === 'change') {
     s.goal = Object.freeze({ members: Object.freeze([...asked.members]), serial })
-    ctx.explain?.({
-      line: 'change.catchUp',
-      says: say`Leader ${nodeInSentence(self)} is asked to change the membership`,
-    })
+    ctx.note?.({ kind: 'changeRequested' })
   } else if (asked.do === 'get' && settings.readIndex) {
     s.reads.push({ ...serial, key: asked.key, round: ++s.round })
-    ctx.explain?.({
-      line: 'serve.read',
-      says: say`Leader ${nodeInSentence(self)} does not add ${messageInSentence(formatRaftRequest(asked))} to its log, but must check that it is still the leader`,
-    })
+    ctx.note?.({ kind: 'readQueued', asked })
   } else {
     appendLogEntry(s, { command: asked, serial })
-    ctx.explain?.({
-      line: 'serve.append',
-      value: `index ${lastLogIndex(s)}`,
-      says: say`Leader ${nodeInSentence(self)} ${changedValueInSentence(`appends ${formatRaftCommand(asked)}`)} to its log as entry ${lastLogIndex(s)}`,
-    })
+    ctx.note?.({ kind: 'commandAppended', asked, index: lastLogIndex(s) })
   }
   // A new leader does not know which entries are committed until it commits an entry of its own term. So it appends a
   // no-op entry if its log has no entry of this term.
   if (lastLogTerm(s) !== s.currentTerm) appendLogEntry(s, { command: { do: 'noop' } })
-  broadcastAppendEntries(turn, asked.do === 'change' ? 'change.catchUp' : 'serve.send')
+  broadcastAppendEntries(turn, asked.do === 'change' ? 'changeRequest' : 'clientRequest')
   processPendingLeaderWork(turn)
 }
 
+/** If AppendEntries succeeded, updates nextIndex and matchIndex. If it failed, decrements nextIndex and retries. */
 export function onAppendEntriesReply(
   turn: RaftStepContext,
-  { term, success, index, round }: RaftMessageOfKind<'appended'>,
+  reply: RaftMessageOfKind<'appended'>,
   follower: string,
 ): void {
-  const { s, self, ctx } = turn
-  const termChange = updateTerm(turn, term, 'commit')
-  if (termChange)
-    return ctx.explain?.({
-      says: say`Server ${nodeInSentence(self)} receives a reply from ${nodeInSentence(follower)} and ${changedValueInSentence(termChange)}`,
-    })
+  const { s, ctx } = turn
+  const { term, success, index, round } = reply
+  if (updateTerm(turn, reply, follower)) return
   const isCurrent = s.role === 'leader' && term === s.currentTerm
-  const [match = 0, next = 1] = [s.matchIndex[follower], s.nextIndex[follower]]
+  const [matchIndex = 0, nextIndex = 1] = [s.matchIndex[follower], s.nextIndex[follower]]
   const confirms = isCurrent && round > (s.heardRound[follower] ?? 0)
   if (confirms) s.heardRound[follower] = round
-  if (isCurrent && success && index > match) return onMatch(turn, follower, index)
-  if (isCurrent && !success && index + 1 < next && index >= match) {
+  if (isCurrent && success && index > matchIndex) return onMatch(turn, follower, index)
+  if (isCurrent && !success && index + 1 < nextIndex && index >= matchIndex) {
     s.nextIndex[follower] = index + 1
-    ctx.explain?.({
-      line: 'commit.back',
-      value: 'failure',
-      outcome: true,
-      says: say`Leader ${nodeInSentence(self)} learns that the log of ${nodeInSentence(follower)} does not match its own, and ${changedValueInSentence(`lowers nextIndex to ${index + 1}`)}`,
-    })
+    ctx.note?.({ kind: 'nextIndexLowered', follower, nextIndex: index + 1 })
     replicateToFollower(turn, follower)
-  } else if (confirms && s.reads.length > 0)
-    ctx.explain?.({
-      line: 'serve.confirm',
-      says: say`Server ${nodeInSentence(follower)} confirms that ${nodeInSentence(self)} is still the leader, so ${nodeInSentence(self)} checks whether it can answer the waiting reads`,
-    })
-  else
-    return ctx.announce?.({
-      routine: true,
-      says: say`Server ${nodeInSentence(self)} receives a reply from ${nodeInSentence(follower)} that contains no new information`,
-    })
+  } else if (confirms && s.reads.length > 0) ctx.note?.({ kind: 'leadershipConfirmed', follower })
+  else return ctx.note?.({ kind: 'redundantReplyReceived', follower })
   serveReads(turn)
 }
 
 function onMatch(turn: RaftStepContext, follower: string, index: number): void {
-  const { s, self, ctx } = turn
+  const { s, ctx } = turn
   s.matchIndex[follower] = index
   s.nextIndex[follower] = index + 1
-  ctx.explain?.({ line: 'commit.match', value: String(index) })
-  if (index <= s.commitIndex)
-    ctx.explain?.({
-      says: say`Leader ${nodeInSentence(self)} records that ${nodeInSentence(follower)} now stores entry ${index}, which is already committed`,
-    })
-  else tryCommit(turn, index)
+  const isCommitted = index <= s.commitIndex
+  ctx.note?.({ kind: 'matchIndexRaised', follower, index, isCommitted })
+  if (!isCommitted) advanceCommitIndex(turn, index)
   if (index < lastLogIndex(s) && !s.isHeld) replicateToFollower(turn, follower)
   processPendingLeaderWork(turn)
 }
@@ -149,38 +103,35 @@ function lastOnMajority(turn: RaftStepContext, upTo: number): number {
 }
 
 /**
- * Commits the entries that a majority stores. An entry from an earlier term is not committed by counting replicas,
- * because a server whose log ends in a later term could still be elected (§5.4.2).
+ * If there is an N > commitIndex such that a majority has matchIndex ≥ N and log[N].term = currentTerm, sets
+ * commitIndex = N. An entry from an earlier term is not committed by counting replicas, because a server whose log ends
+ * in a later term could still be elected (§5.4.2).
  */
-function tryCommit(turn: RaftStepContext, upTo: number): void {
-  const { s, self, ctx, settings } = turn
-  const found = lastOnMajority(turn, upTo)
-  const isOnMajority = found > s.commitIndex
-  const n = isOnMajority ? found : upTo
-  const replicaCount = ctx.explain
-    ? formatCountTowardMajority(latestConfiguration(s, settings.servers), storesEntry(turn, n))
-    : ''
-  const holders = ctx.explain
-    ? describeCountTowardMajority(latestConfiguration(s, settings.servers), storesEntry(turn, n))
-    : ''
-  const knows = say`Leader ${nodeInSentence(self)} knows that entry ${n} is on ${holders}`
-  ctx.explain?.({ line: 'commit.majority', value: replicaCount, outcome: isOnMajority })
-  if (!isOnMajority) return ctx.explain?.({ says: say`${knows}, which is not enough to commit it` })
-  if (settings.code.has('commit.ownTerm')) {
-    const term = logTermAt(s, n) as number
-    ctx.explain?.({ line: 'commit.ownTerm', value: `${term} = ${s.currentTerm}`, outcome: term === s.currentTerm })
-    if (term !== s.currentTerm)
-      return ctx.explain?.({
-        says: say`${knows}, but does not commit it: the entry is from term ${term}, not the current term ${s.currentTerm}`,
-      })
-  }
-  ctx.announce?.({
-    line: 'commit.apply',
-    says: say`Leader ${nodeInSentence(self)} ${changedValueInSentence(`commits ${formatLogEntryRange(s.commitIndex + 1, n)}`)}, ${n === s.commitIndex + 1 ? 'which' : `because entry ${n}`} is on a majority (${holders})`,
-    milestone: raftMilestones.commit(self, n),
+function advanceCommitIndex(turn: RaftStepContext, upTo: number): void {
+  const { s, ctx, settings } = turn
+  const { currentTerm, commitIndex: oldCommitIndex } = s
+  const n = lastOnMajority(turn, upTo)
+  const isOnMajority = n > oldCommitIndex
+  const entryTerm = isOnMajority && settings.code.has('commit.ownTerm') ? logTermAt(s, n) : undefined
+  const commits = isOnMajority && (entryTerm === undefined || entryTerm === currentTerm)
+  const index = isOnMajority ? n : upTo
+  ctx.note?.({
+    kind: 'replicasCounted',
+    index,
+    holders: findHolders(turn, index),
+    isOnMajority,
+    entryTerm,
+    currentTerm,
+    oldCommitIndex,
+    commits,
   })
-  commitAndApplyUpTo(turn, n)
+  if (commits) commitAndApplyUpTo(turn, n)
 }
+
+const findHolders = (turn: RaftStepContext, index: number): RaftMajorityCount => ({
+  configuration: latestConfiguration(turn.s, turn.settings.servers),
+  servers: turn.settings.servers.filter(storesEntry(turn, index)),
+})
 
 /**
  * Does all the work that a leader can do without waiting for another reply: commits entries, answers reads and
@@ -191,7 +142,7 @@ export function processPendingLeaderWork(turn: RaftStepContext): void {
   const { s } = turn
   do {
     const n = lastOnMajority(turn, lastLogIndex(s))
-    if (n > s.commitIndex && logTermAt(s, n) === s.currentTerm) tryCommit(turn, n)
+    if (n > s.commitIndex && logTermAt(s, n) === s.currentTerm) advanceCommitIndex(turn, n)
     serveReads(turn)
   } while (advanceMembershipChange(turn))
 }

@@ -1,8 +1,6 @@
-import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
-import { encodeRaftCommand } from '../labels.ts'
+import type { RaftBroadcastCause, RaftStepContext } from '../facts.ts'
 import { appendLogEntry, latestConfiguration, logTermAt } from '../log.ts'
-import { raftMilestones } from '../milestones.ts'
-import type { RaftClusterMembership, RaftStepContext } from '../state.ts'
+import type { RaftClusterMembership } from '../state.ts'
 import { broadcastAppendEntries } from './replication.ts'
 import { isRequestApplied, replyToRaftClient } from './stateMachine.ts'
 import { becomeFollower } from './termsAndTimers.ts'
@@ -21,16 +19,16 @@ export function advanceMembershipChange(turn: RaftStepContext): boolean {
   // A new leader must commit an entry of its own term before it changes the membership. Until then, an uncommitted
   // change by an earlier leader could still take effect.
   if (settings.code.has('change.ownTerm') && logTermAt(s, s.commitIndex) !== s.currentTerm) {
-    if (s.goal) ctx.explain?.({ line: 'change.ownTerm', value: `no commit in term ${s.currentTerm}` })
+    if (s.goal) ctx.note?.({ kind: 'changePostponed', currentTerm: s.currentTerm })
     return false
   }
-  if (old) return configure(turn, { members }, 'change.finish')
+  if (old) return configure(turn, { members }, 'finalConfiguration')
   if (s.goal && isSame(members, s.goal.members)) {
     if (!isRequestApplied(s.machine, s.goal.serial)) replyToRaftClient(turn, s.goal.serial, null)
     s.goal = null
   }
   if (!members.includes(self)) {
-    ctx.explain?.({ line: 'change.leave', sends: say`${changedValueInSentence('steps down')}` })
+    ctx.note?.({ kind: 'removedFromCluster' })
     becomeFollower(turn)
   }
   if (s.goal === null) return false
@@ -38,27 +36,27 @@ export function advanceMembershipChange(turn: RaftStepContext): boolean {
   const joining = without(wanted, members)
   if (joining.some((name) => (s.matchIndex[name] ?? 0) < s.commitIndex)) return false
   if (settings.membership !== 'single')
-    return configure(turn, { members: wanted, ...(settings.membership === 'joint' && { old: members }) }, 'change.next')
+    return configure(
+      turn,
+      { members: wanted, ...(settings.membership === 'joint' && { old: members }) },
+      'nextConfiguration',
+    )
   // The leader removes itself last.
   const leaving = without(members, [...wanted, self])[0] ?? self
   return configure(
     turn,
     { members: joining.length > 0 ? [...members, ...joining.slice(0, 1)] : without(members, [leaving]) },
-    'change.next',
+    'nextConfiguration',
   )
 }
 
-function configure(turn: RaftStepContext, configuration: RaftClusterMembership, line: string): true {
+function configure(turn: RaftStepContext, configuration: RaftClusterMembership, cause: RaftBroadcastCause): true {
   const { s, ctx } = turn
   const { goal } = s
   const command = { do: 'configure', ...configuration } as const
   const isLast = goal && !configuration.old && isSame(configuration.members, goal.members)
   appendLogEntry(s, { command, ...(isLast && { serial: goal.serial }) })
-  ctx.announce?.({
-    line,
-    sends: say`${changedValueInSentence(`appends ${encodeRaftCommand(command)}`)}`,
-    milestone: configuration.old ? raftMilestones.appendJointConfig() : raftMilestones.appendNewConfig(),
-  })
-  broadcastAppendEntries(turn, line)
+  ctx.note?.({ kind: 'configurationAppended', command, cause })
+  broadcastAppendEntries(turn, cause)
   return true
 }

@@ -1,7 +1,6 @@
-import { messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { raftMessageLabel } from '../labels.ts'
+import type { RaftBroadcastCause, RaftStepContext } from '../facts.ts'
 import { latestConfiguration, logEntriesBetween, logTermAt, votersInConfiguration } from '../log.ts'
-import type { RaftMessage, RaftStepContext } from '../state.ts'
+import type { RaftMessage } from '../state.ts'
 import { resetRaftServerTimer } from './termsAndTimers.ts'
 
 /**
@@ -39,35 +38,21 @@ function sendEntries(
   return message
 }
 
-const withArticle = (name: string) => say`${name === 'heartbeat' ? 'a ' : ''}${messageInSentence(name)}`
-
 /** Sends a follower the entries from its `nextIndex`, or the snapshot if those entries were discarded. */
 export function replicateToFollower(turn: RaftStepContext, follower: string, maxEntries?: number): RaftMessage {
   const message = sendEntries(turn, follower, false, maxEntries)
-  turn.ctx.explain?.({ sends: say`sends ${withArticle(raftMessageLabel(message))} to ${nodeInSentence(follower)}` })
+  turn.ctx.note?.({ kind: 'entriesSent', follower, message })
   return message
 }
 
-export function broadcastAppendEntries(turn: RaftStepContext, line: string): void {
+export function broadcastAppendEntries(turn: RaftStepContext, cause: RaftBroadcastCause): void {
   if (turn.s.isHeld) return
-  const sent = followersOf(turn).map((name) => sendEntries(turn, name))
-  if (turn.ctx.explain === undefined || sent.length === 0) return
-  const [firstLabel, ...others] = new Set(sent.map(raftMessageLabel))
-  turn.ctx.explain({
-    line,
-    sends:
-      others.length === 0
-        ? say`sends ${withArticle(firstLabel as string)} to its followers`
-        : say`sends AppendEntries to its followers`,
-  })
+  const messages = followersOf(turn).map((name) => sendEntries(turn, name))
+  if (messages.length > 0) turn.ctx.note?.({ kind: 'entriesBroadcast', cause, messages })
 }
 
 export function sendLeaderHeartbeats(turn: RaftStepContext): void {
   for (const name of followersOf(turn)) sendEntries(turn, name, true)
   resetRaftServerTimer(turn)
-  turn.ctx.announce?.({
-    routine: true,
-    line: 'send.entries',
-    says: say`Leader ${nodeInSentence(turn.self)} sends its periodic heartbeats, so that the followers do not start an election`,
-  })
+  turn.ctx.note?.({ kind: 'heartbeatsSent' })
 }

@@ -1,15 +1,6 @@
-import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import type { RaftContext, RaftNodeRole, RaftStepContext } from '../facts.ts'
 import { runStepAndRecordHistory } from '../historyVariables.ts'
-import type {
-  RaftCommand,
-  RaftContext,
-  RaftMessage,
-  RaftNodeRole,
-  RaftServerState,
-  RaftSettings,
-  RaftStepContext,
-  RaftTimer,
-} from '../state.ts'
+import type { RaftCommand, RaftMessage, RaftServerState, RaftSettings, RaftTimer } from '../state.ts'
 import { onElectionTimeout, onRequestPreVote, onRequestVote, onVoteReply } from './election.ts'
 import { onLeaderMessage } from './follower.ts'
 import { onAppendEntriesReply, onRaftClientRequest } from './leader.ts'
@@ -60,10 +51,7 @@ function onMessage(turn: RaftStepContext, message: RaftMessage, from: string): v
 function onTimer(turn: RaftStepContext, { kind }: RaftTimer): void {
   if (kind === 'loyalty') {
     turn.s.loyalty = null
-    return turn.ctx.announce?.({
-      routine: true,
-      says: say`Server ${nodeInSentence(turn.self)} has not heard from the leader for a while, so it no longer assumes that the leader is alive`,
-    })
+    return turn.ctx.note?.({ kind: 'leaderPresumedDead' })
   }
   turn.s.timer = null
   if (kind === 'heartbeat') sendLeaderHeartbeats(turn)
@@ -71,60 +59,44 @@ function onTimer(turn: RaftStepContext, { kind }: RaftTimer): void {
 }
 
 function onCommand(turn: RaftStepContext, command: RaftCommand): void {
-  const { s, self, ctx } = turn
+  const { s, ctx } = turn
   switch (command.do) {
     case 'timeout': {
       const { do: _, ...campaign } = command
       return s.role === 'leader'
-        ? ctx.explain?.({ says: say`Server ${nodeInSentence(self)} is the leader, so it has no election timeout` })
+        ? ctx.note?.({ kind: 'commandIgnored', verb: 'timeout' })
         : onElectionTimeout(turn, campaign)
     }
     case 'replicate': {
-      if (s.role !== 'leader')
-        return ctx.explain?.({
-          says: say`Server ${nodeInSentence(self)} is not the leader, so it cannot send AppendEntries`,
-        })
+      if (s.role !== 'leader') return ctx.note?.({ kind: 'commandIgnored', verb: 'replicate' })
       const { kind } = replicateToFollower(turn, command.to, 1)
-      return ctx.explain?.({
-        line: kind === 'installSnapshot' ? 'send.snapshot' : 'send.entries',
-        says: say`Leader ${nodeInSentence(self)} replicates its log`,
-      })
+      return ctx.note?.({ kind: 'replicationRequested', sent: kind })
     }
     case 'snapshot':
-      ctx.explain?.({ line: 'compact.save', says: say`Server ${nodeInSentence(self)} compacts its log` })
+      ctx.note?.({ kind: 'snapshotRequested' })
       return takeRaftSnapshot(turn)
     case 'pause':
       s.isPaused = true
-      return ctx.announce?.({ routine: true, says: say`Server ${nodeInSentence(self)} is about to be paused` })
+      return ctx.note?.({ kind: 'pauseRequested' })
     default:
       if (command.do !== 'start') s.isHeld = command.do === 'hold'
       cancelLeaderAliveTimer(turn)
       resetRaftServerTimer(turn)
-      ctx.announce?.({
-        routine: true,
-        says: say`Server ${nodeInSentence(self)} ${s.isHeld ? 'freezes' : 'starts'} its ${s.role === 'leader' ? 'heartbeat' : 'election'} timer`,
-      })
+      ctx.note?.({ kind: 'timerSwitched', isHeld: s.isHeld, isLeader: s.role === 'leader' })
   }
 }
 
 function onRecover(turn: RaftStepContext): void {
-  const { s, self, ctx, settings } = turn
-  if (s.isPaused)
-    ctx.explain?.({
-      says: say`Server ${nodeInSentence(self)} resumes with its state unchanged: it is still a ${s.role} in term ${s.currentTerm}`,
-    })
+  const { s, ctx, settings } = turn
+  if (s.isPaused) ctx.note?.({ kind: 'resumed', role: s.role, currentTerm: s.currentTerm })
   else {
     Object.assign(s, initialFollowerFields(), {
       commitIndex: s.snapshot.lastIncludedIndex,
       machine: s.snapshot.machine,
     })
-    ctx.explain?.({ line: 'restart.keep', value: `term ${s.currentTerm}` })
-    if (settings.code.has('restart.vote')) ctx.explain?.({ line: 'restart.vote', value: String(s.votedFor) })
-    else s.votedFor = null
-    ctx.explain?.({
-      line: 'restart.follow',
-      says: say`Server ${nodeInSentence(self)} recovers as a follower. It reads its term and log from disk, but must learn commitIndex again from a leader`,
-    })
+    const readsVote = settings.code.has('restart.vote')
+    if (!readsVote) s.votedFor = null
+    ctx.note?.({ kind: 'restarted', currentTerm: s.currentTerm, votedFor: readsVote ? s.votedFor : undefined })
   }
   Object.assign(s, { timer: null, loyalty: null, isPaused: false })
   resetRaftServerTimer(turn)

@@ -1,8 +1,7 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatLogEntryRange, raftMessageLabel } from '../labels.ts'
+import type { RaftStepContext } from '../facts.ts'
 import { latestConfiguration, logEntriesBetween, logTermAt } from '../log.ts'
 import { concatLogs } from '../longLogs.ts'
-import type { RaftLogEntry, RaftRequestId, RaftStateMachine, RaftStepContext } from '../state.ts'
+import type { RaftLogEntry, RaftRequestId, RaftStateMachine } from '../state.ts'
 
 export const readStateMachine = ({ values }: RaftStateMachine, key: string): string | null =>
   values.find(([one]) => one === key)?.[1] ?? null
@@ -15,9 +14,9 @@ export function replyToRaftClient(
   { client, seq }: RaftRequestId,
   value: string | null,
 ): void {
-  const message = { kind: 'reply', seq, value } as const
-  ctx.send(client, message)
-  ctx.explain?.({ sends: say`sends ${messageInSentence(raftMessageLabel(message))} to ${nodeInSentence(client)}` })
+  const reply = { kind: 'reply', seq, value } as const
+  ctx.send(client, reply)
+  ctx.note?.({ kind: 'clientAnswered', client, reply })
 }
 
 /** Sends the saved reply to a request, unless its client has already moved on to a later request. */
@@ -68,5 +67,5 @@ export function takeRaftSnapshot({ s, ctx, settings }: RaftStepContext): void {
     configuration: index > 0 ? configuration : snapshot.configuration,
     covers,
   })
-  ctx.explain?.({ sends: say`${changedValueInSentence(`takes a snapshot of ${formatLogEntryRange(1, commitIndex)}`)}` })
+  ctx.note?.({ kind: 'snapshotTaken', lastIncludedIndex: commitIndex })
 }

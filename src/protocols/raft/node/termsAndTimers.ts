@@ -1,6 +1,6 @@
 import { fromMilliseconds } from '../../../engine/kernel/time.ts'
-import { raftMilestones } from '../milestones.ts'
-import type { RaftServerState, RaftStepContext } from '../state.ts'
+import type { RaftStepContext, RaftTermChange } from '../facts.ts'
+import type { RaftMessage, RaftServerState } from '../state.ts'
 
 /** Restarts a server's timer: the next heartbeat for a leader, and otherwise a randomized election timeout. */
 export function resetRaftServerTimer({
@@ -45,34 +45,30 @@ export function becomeFollower(turn: RaftStepContext): void {
   Object.assign(turn.s, initialFollowerFields())
   if (!wasLeader) return
   resetRaftServerTimer(turn)
-  turn.ctx.announce?.({ milestone: raftMilestones.stepDown(turn.self) })
+  turn.ctx.note?.({ kind: 'steppedDown' })
 }
 
-/**
- * Applies the rule for all servers: on seeing a higher term, adopt it and become a follower. Returns a phrase that
- * describes the change, or an empty string if the term is not higher.
- */
-export function updateTerm(turn: RaftStepContext, term: number, procedure: string): string {
+/** The rule for all servers: if a request or a reply has term T > currentTerm, set currentTerm = T and become a follower. */
+export function updateTerm(
+  turn: RaftStepContext,
+  message: Extract<RaftMessage, { term: number }>,
+  from: string,
+): RaftTermChange | undefined {
   const { s, ctx } = turn
-  const isNewer = term > s.currentTerm
-  ctx.explain?.({ line: `${procedure}.newer`, value: `${term} > ${s.currentTerm}`, outcome: isNewer })
-  if (!isNewer) return ''
-  const description = s.role === 'leader' ? `becomes a follower in term ${term}` : `moves to term ${term}`
+  const { term } = message
+  const wasLeader = s.role === 'leader'
+  ctx.noteDetail?.({ kind: 'termCompared', message, from, currentTerm: s.currentTerm, wasLeader })
+  if (term <= s.currentTerm) return undefined
   s.currentTerm = term
   s.votedFor = null
   becomeFollower(turn)
-  return description
+  return { term, wasLeader }
 }
 
-export function isStaleTerm({ s, ctx }: RaftStepContext, term: number, procedure: string): boolean {
-  ctx.explain?.({ line: `${procedure}.older`, value: `${term} < ${s.currentTerm}`, outcome: term < s.currentTerm })
-  return term < s.currentTerm
-}
-
-export function followLeader(turn: RaftStepContext, leader: string): void {
+export function followLeader(turn: RaftStepContext, leaderId: string): void {
   const { s, ctx, settings } = turn
   if (s.role !== 'follower') becomeFollower(turn)
-  s.leaderId = leader
+  s.leaderId = leaderId
   resetRaftServerTimer(turn)
   if (!settings.preVote || s.isHeld) return
   cancelLeaderAliveTimer(turn)

@@ -1,0 +1,176 @@
+import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
+import type {
+  RaftClientRequest,
+  RaftClusterMembership,
+  RaftCommand,
+  RaftLogEntry,
+  RaftMessage,
+  RaftMessageOfKind,
+  RaftRequestId,
+  RaftServerState,
+  RaftSettings,
+  RaftTimer,
+} from './state.ts'
+
+/** The servers that count toward a majority of a configuration, because they have voted or store an entry. */
+export interface RaftMajorityCount {
+  readonly configuration: RaftClusterMembership
+  readonly servers: readonly string[]
+}
+
+/** A server has adopted a higher term from a message. */
+export interface RaftTermChange {
+  readonly term: number
+  readonly wasLeader: boolean
+}
+
+/** The last entries of a candidate's log and of the voter's log, compared by their terms or else by their indexes. */
+export interface RaftLogComparison {
+  readonly by: 'term' | 'index'
+  readonly candidate: number
+  readonly own: number
+}
+
+/** A server starts an election after a timeout or after a pre-vote. It wins a vote with a majority, or alone. */
+export type RaftElectionCause = 'timeout' | 'onlyMember' | RaftMajorityCount
+
+/** The reason why a leader sends AppendEntries to all followers. */
+export type RaftBroadcastCause =
+  | 'elected'
+  | 'clientRequest'
+  | 'changeRequest'
+  | 'nextConfiguration'
+  | 'finalConfiguration'
+
+/** The effect of AppendEntries or InstallSnapshot on the receiver's log. `index` is the index in its reply. */
+export type RaftLogUpdate = { readonly index: number } & (
+  | { readonly outcome: 'staleTerm' }
+  | { readonly outcome: 'snapshotKnown' }
+  | { readonly outcome: 'snapshotLoaded'; readonly keptEntries: number }
+  | { readonly outcome: 'mismatch'; readonly ownTerm: number | undefined }
+  | {
+      readonly outcome: 'match'
+      readonly checksMatch: boolean
+      /** Undefined if the log already had all the entries. */
+      readonly firstNewIndex: number | undefined
+      readonly oldLastIndex: number
+      readonly oldCommitIndex: number
+    }
+)
+
+export type RaftVoteRefusal = 'staleTerm' | 'alreadyVoted' | 'logBehind'
+
+export type RaftElectionFact = FactOf<{
+  termCompared: {
+    message: Extract<RaftMessage, { term: number }>
+    from: string
+    currentTerm: number
+    wasLeader: boolean
+  }
+  steppedDown: NoFields
+
+  nonMemberTimedOut: NoFields
+  preVoteStarted: { currentTerm: number }
+  becameCandidate: { term: number; cause: RaftElectionCause }
+  /** `receivers` is present if the user restricted the request to some servers. */
+  votesRequested: { request: RaftMessage; receivers: readonly string[] | undefined }
+  nonMemberIgnored: { candidateId: string }
+  /** `votedFor` (before the request) and `logs` are undefined if the user has disabled the rule that checks them. */
+  voteDecided: {
+    candidateId: string
+    term: number
+    reply: RaftMessageOfKind<'vote'>
+    termChange: RaftTermChange | undefined
+    votedFor: string | null | undefined
+    logs: RaftLogComparison | undefined
+    refusal: RaftVoteRefusal | undefined
+  }
+  preVoteDecided: { candidateId: string; reply: RaftMessageOfKind<'preVote'>; hasLiveLeader: boolean }
+  lateVoteIgnored: { voter: string }
+  voteCounted: { voter: string; reply: RaftMessageOfKind<'vote' | 'preVote'>; votes: RaftMajorityCount; wins: boolean }
+  becameLeader: { term: number; cause: RaftElectionCause; nextIndex: number }
+  /** `isRule` is false if only the user's `timeout` action asked for the entry. */
+  noopAppended: { isRule: boolean }
+}>
+
+export type RaftReplicationFact = FactOf<{
+  leaderMessageHandled: {
+    leaderId: string
+    message: RaftMessageOfKind<'appendEntries' | 'installSnapshot'>
+    reply: RaftMessageOfKind<'appended'>
+    termChange: RaftTermChange | undefined
+    checksTerm: boolean
+    isNewLeader: boolean
+    update: RaftLogUpdate
+  }
+
+  requestRedirected: { client: string; role: RaftServerState['role']; redirect: RaftMessage }
+  /** `isDuplicate` is undefined if the user has disabled the check for duplicates. */
+  requestAccepted: RaftRequestId & { isDuplicate: boolean | undefined }
+  changeRequested: NoFields
+  readQueued: { asked: RaftClientRequest }
+  commandAppended: { asked: RaftClientRequest; index: number }
+  clientAnswered: { client: string; reply: RaftMessage }
+  entriesSent: { follower: string; message: RaftMessage }
+  entriesBroadcast: { cause: RaftBroadcastCause; messages: readonly RaftMessage[] }
+  heartbeatsSent: NoFields
+  nextIndexLowered: { follower: string; nextIndex: number }
+  leadershipConfirmed: { follower: string }
+  redundantReplyReceived: { follower: string }
+  matchIndexRaised: { follower: string; index: number; isCommitted: boolean }
+  /** `entryTerm` is undefined if the user has disabled the rule that checks it. */
+  replicasCounted: {
+    index: number
+    holders: RaftMajorityCount
+    isOnMajority: boolean
+    entryTerm: number | undefined
+    currentTerm: number
+    oldCommitIndex: number
+    commits: boolean
+  }
+}>
+
+/** Membership changes, snapshots, timers and recovery. */
+export type RaftServerFact = FactOf<{
+  changePostponed: { currentTerm: number }
+  configurationAppended: { command: Extract<RaftLogEntry['command'], { do: 'configure' }>; cause: RaftBroadcastCause }
+  removedFromCluster: NoFields
+  snapshotRequested: NoFields
+  snapshotTaken: { lastIncludedIndex: number }
+
+  leaderPresumedDead: NoFields
+  commandIgnored: { verb: 'timeout' | 'replicate' }
+  replicationRequested: { sent: RaftMessage['kind'] }
+  timerSwitched: { isHeld: boolean; isLeader: boolean }
+  pauseRequested: NoFields
+  paused: NoFields
+  resumed: Pick<RaftServerState, 'role' | 'currentTerm'>
+  /** `votedFor` is undefined if the user has disabled reading it from disk. */
+  restarted: { currentTerm: number; votedFor: string | null | undefined }
+}>
+
+export type RaftClientFact = FactOf<{
+  requestQueued: { asked: RaftClientRequest; awaitedSeq: number }
+  requestStarted: { seq: number }
+  requestSent: { asked: RaftClientRequest; server: string; seq: number; isRetry: boolean }
+  requestTimedOut: { after_ms: number }
+  requestAbandoned: { asked: RaftClientRequest }
+  redirectReceived: { from: Address; leaderId: string | null }
+  replyReceived: { from: Address; asked: RaftClientRequest; value: string | null }
+  replyIgnored: NoFields
+  retryTimerSwitched: { isHeld: boolean }
+}>
+
+export type RaftFact = RaftElectionFact | RaftReplicationFact | RaftServerFact | RaftClientFact
+
+export type RaftContext = HandlerContext<RaftMessage, RaftTimer, RaftFact>
+export type RaftNodeRole<S> = Role<S, RaftMessage, RaftTimer, RaftCommand, RaftFact>
+
+/** The server and its environment during one step. Every rule receives this object. */
+export interface RaftStepContext {
+  readonly s: RaftServerState
+  readonly self: string
+  readonly ctx: RaftContext
+  readonly settings: RaftSettings
+}
