@@ -1,4 +1,4 @@
-import { keyInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { keyInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -8,6 +8,7 @@ import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordOperation, ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
+import { dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
 import { findRepairForLargeRing } from './repairLargeRing.ts'
 
 /**
@@ -102,8 +103,8 @@ function whyUnanswered(operation: UserOperation, world: World<ChordState>): Sent
   const what = say`The ${verb === 'get' ? 'read' : verb === 'put' ? 'write' : verb} of ${keyInSentence(sought)} got no reply`
   const asked = operation.node
   return world.status(asked) === 'up'
-    ? say`${what}: a message was lost, and node ${nodeInSentence(asked)} does not retry`
-    : say`${what}, because node ${nodeInSentence(asked)}, where it started, is down`
+    ? say`${what}: a message was lost, and ${node(asked)} does not retry`
+    : say`${what}, because ${node(asked)}, where it started, is down`
 }
 
 /** Suggests repairing the ring and retrying an operation, from the same node if that node is alive. */
@@ -133,8 +134,8 @@ function describeWrongPointers(
   if (lost !== undefined) {
     const dead = states.get(lost)?.successor as DhtId
     return successors === 1
-      ? say`Node ${nodeInSentence(lost)}’s only successor, node ${nodeInSentence(dead)}, is down. The ring needs successor lists to survive this`
-      : say`Every node in node ${nodeInSentence(lost)}’s successor list is down`
+      ? say`${subject(lost)}’s only successor, ${node(dead)}, is down. The ring needs successor lists to survive this`
+      : say`Every node in ${node(lost)}’s successor list is down`
   }
   if (cycles.length > 1) return say`The nodes have split into ${String(cycles.length)} separate rings`
   if (wrong.length > MAX_SINGLE_NODE_TRIALS) return say`${String(wrong.length)} nodes still have incorrect pointers`
@@ -143,15 +144,15 @@ function describeWrongPointers(
     const { successor } = states.get(id) as ChordState
     if (successor === next) continue
     return world.status(successor as DhtId) === 'up'
-      ? say`Node ${nodeInSentence(id)} does not yet point to its correct successor, node ${nodeInSentence(next)}`
-      : say`Node ${nodeInSentence(id)} still points to node ${nodeInSentence(successor as DhtId)}, which is down`
+      ? say`${subject(id)} does not yet point to its correct successor, ${node(next)}`
+      : say`${subject(id)} still points to ${node(successor as DhtId)}, which is down`
   }
   for (const [i, id] of live.entries()) {
     const before = live[(i - 1 + live.length) % live.length] as DhtId
     if (live.length > 1 && states.get(id)?.predecessor !== before)
-      return say`Node ${nodeInSentence(id)} does not yet point to its correct predecessor, node ${nodeInSentence(before)}`
+      return say`${subject(id)} does not yet point to its correct predecessor, ${node(before)}`
   }
-  return say`Node ${nodeInSentence(wrong[0] as DhtId)}’s successor list is still out of date`
+  return say`${subject(wrong[0] as DhtId)}’s successor list is still out of date`
 }
 
 /**
@@ -162,8 +163,8 @@ function explainFailedJoin(outside: DhtId, world: World<ChordState>, { members, 
   const before = members.findLast((id) => id < outside) ?? members.at(-1)
   const successor = before === undefined ? null : (states.get(before)?.successor ?? null)
   return successor === null || world.status(successor) === 'up'
-    ? say`Node ${nodeInSentence(outside)} has not joined, because its join request got no reply`
-    : say`Node ${nodeInSentence(outside)} has not joined, because node ${nodeInSentence(before as DhtId)} still points to node ${nodeInSentence(successor)}, which is down`
+    ? say`${subject(outside)} has not joined, because its join request got no reply`
+    : say`${subject(outside)} has not joined, because ${node(before as DhtId)} still points to ${node(successor)}, which is down`
 }
 
 /**

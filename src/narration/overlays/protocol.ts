@@ -1,18 +1,43 @@
-import type { DhtFact } from '../../protocols/dht/facts.ts'
+import { errorInSentence, say } from '../../engine/kernel/role.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
+import { isWrongOverlayAnswer, type OverlayAnswerVerdict } from '../../protocols/overlays/checkAnswer.ts'
+import type { OverlayFact } from '../../protocols/overlays/facts.ts'
+import { clearPendingOverlayWork } from '../../protocols/overlays/peer.ts'
 import { overlayProtocol } from '../../protocols/overlays/protocol.ts'
-import { dhtMarks } from '../dht/milestones.ts'
-import { dhtSentences } from '../dht/sentences.ts'
+import { dhtSentences, dhtNodeWithNoun as node } from '../dht/sentences.ts'
+import type { FactSentences } from '../narrateFacts.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
+import { canOverlaySentences } from './canSentences.ts'
+import { kademliaOverlaySentences } from './kademliaSentences.ts'
+import { OVERLAY_PROPERTY_MILESTONES, overlayMarks } from './milestones.ts'
+import { prefixOverlaySentences } from './prefixSentences.ts'
+import { sharedOverlaySentences } from './sharedSentences.ts'
+import { findUnfinishedOverlayWork } from './stuckWork.ts'
+
+const sentences: FactSentences<OverlayFact, DhtId> = {
+  ...dhtSentences,
+  duplicateDiscarded: (fact, self) => ({ line: 'receive.duplicate', ...dhtSentences.duplicateDiscarded(fact, self) }),
+  ...sharedOverlaySentences,
+  ...canOverlaySentences,
+  ...prefixOverlaySentences,
+  ...kademliaOverlaySentences,
+}
 
 export const narratedOverlayProtocol = withNarration(overlayProtocol, {
-  facts: narrateFacts<DhtFact>(
-    {
-      ...dhtSentences,
-      duplicateDiscarded: (fact, self) => ({
-        line: 'receive.duplicate',
-        ...dhtSentences.duplicateDiscarded(fact, self),
-      }),
-    },
-    { ...dhtMarks, duplicateDiscarded: () => 'routine' },
-  ),
+  facts: narrateFacts(sentences, overlayMarks),
+  milestonesOfProperty: (name) => OVERLAY_PROPERTY_MILESTONES[name],
+  stuck: (world, scenario) =>
+    findUnfinishedOverlayWork(
+      world,
+      createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork),
+    ),
+  remark(operation) {
+    if (!isWrongOverlayAnswer(operation)) return undefined
+    const { responsible } = operation.judgement as OverlayAnswerVerdict
+    return say`, which is ${errorInSentence('wrong')}: ${responsible === null ? 'no live node' : node(responsible)} is responsible`
+  },
+  // Do not show the loss of a maintenance message as a step of its own. The user sees the timeout that follows instead.
+  isLossRoutine: (message) =>
+    message.kind === 'find_node' ? message.isUpkeep : ['probe', 'survey', 'ping'].includes(message.kind),
 })

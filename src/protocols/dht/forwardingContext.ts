@@ -14,7 +14,12 @@ export function createDelegatingContext<M, T, F>(ctx: HandlerContext<M, T, F>): 
     stop: () => ctx.stop(),
     note: ctx.note,
     noteDetail: ctx.noteDetail,
-    ...(ctx.explain && { explain: (words) => ctx.explain?.(words) }),
-    ...(ctx.announce && { announce: (note) => ctx.announce?.(note) }),
   }
 }
+
+/** Returns a context that discards facts. Use it for a batch of work that the caller reports as a single fact. */
+export const createSilentDhtContext = <M, T, F>(ctx: HandlerContext<M, T, F>): HandlerContext<M, T, F> => ({
+  ...createDelegatingContext(ctx),
+  note: undefined,
+  noteDetail: undefined,
+})

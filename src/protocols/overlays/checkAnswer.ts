@@ -1,4 +1,3 @@
-import { errorInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { RunningWorld, UserOperation } from '../../engine/kernel/world.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult, DhtLookupVerdict, DhtOperation } from '../dht/lookupResults.ts'
@@ -25,9 +24,3 @@ export function checkOverlayAnswer(
 /** Whether an answer names the wrong node. A failed lookup names no node, so it does not count as wrong. */
 export const isWrongOverlayAnswer = ({ result, judgement }: UserOperation): boolean =>
   (judgement as DhtLookupVerdict | undefined)?.ok === false && (result as DhtLookupResult).owner !== null
-
-export function explainWrongOverlayAnswer(operation: UserOperation): Sentence | undefined {
-  if (!isWrongOverlayAnswer(operation)) return undefined
-  const { responsible } = operation.judgement as OverlayAnswerVerdict
-  return say`, which is ${errorInSentence('wrong')}: ${responsible === null ? 'no live node' : say`node ${nodeInSentence(responsible)}`} is responsible`
-}

@@ -1,32 +1,12 @@
-import {
-  changedValueInSentence,
-  errorInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { defineProcedure } from '../defineProcedure.ts'
+import { createSilentDhtContext } from '../dht/forwardingContext.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../dht/lookupResults.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../dht/simulateLookup.ts'
-import { milestoneForOverlayAnswer } from './answerMilestone.ts'
-import {
-  formatOverlayKeyOperation,
-  formatOverlayMessage,
-  type OverlayContext,
-  type OverlayMessage,
-  type OverlayMessageOf,
-} from './messages.ts'
-import { overlayMilestones } from './milestones.ts'
-import {
-  contextWithoutNarration,
-  currentNodeInSentence,
-  explainLateReply,
-  overlayKeysInSentence,
-} from './narrationText.ts'
+import type { OverlayContext } from './facts.ts'
+import type { OverlayMessage, OverlayMessageOf } from './messages.ts'
 import {
   deleteKeyAfterTransfer,
   EMPTY_LIST,
@@ -43,7 +23,7 @@ import { isOverlayCodeLineEnabled } from './settings.ts'
 /** The protocol-specific part of recursive routing, in which nodes forward a query hop by hop. */
 export interface QueryForwarder<S> {
   /**
-   * Chooses and narrates the next hop. The hop has `owner` set if the query has arrived. Returns null if there is no
+   * Chooses and reports the next hop. The hop has `owner` set if the query has arrived. Returns null if there is no
    * route.
    */
   chooseNextHop(n: S, query: OverlayQuery, ctx: OverlayContext): DhtNextHop | null
@@ -92,13 +72,7 @@ export function startOverlayQuery<S extends OverlayPeer>(
 export function sendOverlayJoinQuery(n: OverlayPeer, via: DhtId, ctx: OverlayContext): void {
   const query = createQuery(n, { do: 'join', key: dhtIdOfCurrentNode(ctx) }, [dhtIdOfCurrentNode(ctx)], ctx)
   ctx.send(via, { kind: 'route', query, request: registerPendingRequest(n, via, { for: 'hop', query }, ctx) })
-  ctx.announce?.({
-    line: 'join.ask',
-    value: `via ${via}`,
-    says: say`${currentNodeInSentence(ctx)} runs join()`,
-    sends: say`sends ${messageInSentence(formatOverlayKeyOperation(query.errand))} to node ${nodeInSentence(via)}, the only member that it knows`,
-    milestone: overlayMilestones.sendJoin(dhtIdOfCurrentNode(ctx), via),
-  })
+  ctx.note?.({ kind: 'joinRequested', via })
 }
 
 function createQuery(
@@ -128,25 +102,17 @@ function route<S extends OverlayPeer>(
   if (hop.owner) return forwarder.deliver(n, query, ctx)
   const request = registerPendingRequest(n, hop.next, { for: 'hop', query }, ctx)
   ctx.send(hop.next, { kind: 'route', query: { ...query, path: [...query.path, dhtIdOfCurrentNode(ctx)] }, request })
-  ctx.explain?.({
-    line: 'route.forward',
-    value: `to ${hop.next}`,
-    sends: say`forwards ${messageInSentence(formatOverlayKeyOperation(query.errand))} to node ${nodeInSentence(hop.next)}`,
-  })
+  ctx.note?.({ kind: 'queryForwarded', task: query.errand, to: hop.next })
 }
 
 /** Stores or reads the key at the query's destination, and replies to the origin. */
 export function serveOverlayQuery(n: OverlayPeer, query: OverlayQuery, ctx: OverlayContext): void {
   const { errand } = query
   if (errand.item !== undefined && storeOverlayKey(n, errand.key, errand.item)) {
-    ctx.explain?.({
-      line: 'deliver.serve',
-      value: errand.item.value,
-      says: say`It ${changedValueInSentence('stores the value')}`,
-    })
+    ctx.note?.({ kind: 'valueStored', value: errand.item.value })
   }
   const value = errand.do === 'get' ? (n.keys[errand.key]?.value ?? null) : null
-  if (errand.do === 'get') ctx.explain?.({ line: 'deliver.serve', value: value ?? 'nil' })
+  if (errand.do === 'get') ctx.note?.({ kind: 'valueRead', value })
   respond(n, query, { owner: dhtIdOfCurrentNode(ctx), value }, ctx)
 }
 
@@ -163,10 +129,7 @@ function respond(
   }
   if (origin === ctx.self) return handleAnswer(n, message, origin, ctx)
   ctx.send(origin, message)
-  ctx.explain?.({
-    line: owner === null ? undefined : 'deliver.answer',
-    sends: say`sends ${messageInSentence(formatOverlayMessage(message))} to node ${nodeInSentence(origin)}`,
-  })
+  ctx.note?.({ kind: 'answerSent', message, to: origin })
 }
 
 function handleAnswer(
@@ -177,37 +140,14 @@ function handleAnswer(
 ): void {
   const waiting = endDhtRequest(n, request, ctx)
   if (waiting?.for === 'answer') finish(n, waiting.errand, answer, ctx)
-  else if (from !== ctx.self) explainLateReply(from, 'answered.return', ctx)
+  else if (from !== ctx.self) ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'answer' })
 }
 
 function finish(n: OverlayPeer, task: OverlayKeyOperation, answer: DhtLookupResult, ctx: OverlayContext): void {
-  const { owner } = answer
-  if (task.operation !== undefined) {
-    ctx.reply(task.operation, answer)
-    ctx.announce?.({ milestone: milestoneForOverlayAnswer(task, answer) })
-  }
-  if (owner === null)
-    return ctx.explain?.({
-      line: 'route.retry',
-      says: say`${currentNodeInSentence(ctx)} reports that ${messageInSentence(formatOverlayKeyOperation(task))} ${errorInSentence('failed')}`,
-    })
-  if (owner === ctx.self && task.do !== 'get') return
-  ctx.explain?.({
-    line: 'answered.return',
-    value: `${owner}`,
-    says: say`${currentNodeInSentence(ctx)} learns that node ${nodeInSentence(owner)} ${describeResult(task, answer)} ${keyInSentence(task.key)}`,
-  })
-  if (task.do === 'move' && deleteKeyAfterTransfer(n, task))
-    ctx.explain?.({
-      line: 'answered.drop',
-      says: say`It ${changedValueInSentence('deletes the key')} from its own store`,
-    })
-}
-
-function describeResult({ do: verb, item }: OverlayKeyOperation, { value }: DhtLookupResult): string {
-  if (verb === 'get') return value === null ? 'has no value for' : `has the value ${value} for`
-  if (verb === 'lookup') return 'is responsible for'
-  return item === undefined ? 'is the root of' : 'stores'
+  if (task.operation !== undefined) ctx.reply(task.operation, answer)
+  ctx.note?.({ kind: 'queryFinished', task, answer })
+  const isHandedOver = task.do === 'move' && answer.owner !== null && answer.owner !== ctx.self
+  if (isHandedOver && deleteKeyAfterTransfer(n, task)) ctx.note?.({ kind: 'handedOverKeyDeleted' })
 }
 
 /** Sends keys to their owners. The node keeps each key until the owner confirms that it has arrived. */
@@ -222,8 +162,8 @@ export function transferKeysToOwners<S extends OverlayPeer>(
   )
   const foreign = getKeysStoredOnPeer(n).filter((item) => isForeign(item) && !moving.has(item))
   for (const one of foreign)
-    startOverlayQuery(forwarder, n, { do: 'move', key: one, item: n.keys[one] }, contextWithoutNarration(ctx))
-  if (foreign.length > 0) ctx.explain?.({ sends: say`hands over ${overlayKeysInSentence(foreign)}` })
+    startOverlayQuery(forwarder, n, { do: 'move', key: one, item: n.keys[one] }, createSilentDhtContext(ctx))
+  if (foreign.length > 0) ctx.note?.({ kind: 'keysHandedOver', keys: foreign })
 }
 
 /** Handles `route`, `ack` and `answer` messages, and ignores all others. */
@@ -240,11 +180,7 @@ export function handleQueryMessage<S extends OverlayPeer>(
       return route(forwarder, n, message.query, ctx)
     case 'ack':
       endDhtRequest(n, message.request, ctx)
-      return ctx.announce?.({
-        line: 'route.forward',
-        says: say`${currentNodeInSentence(ctx)} receives an acknowledgment from node ${nodeInSentence(from)}, so it knows that the request has arrived`,
-        routine: true,
-      })
+      return ctx.note?.({ kind: 'hopAcknowledged', from })
     case 'answer':
       return handleAnswer(n, message, from, ctx)
   }
@@ -258,17 +194,12 @@ export function handleQueryTimeout<S extends OverlayPeer>(
   ctx: OverlayContext,
 ): void {
   if (waiting.for === 'answer') {
-    ctx.explain?.({ says: say`No reply arrives before the timeout` })
+    ctx.note?.({ kind: 'answerTimedOut' })
     finish(n, waiting.errand, FAILED_DHT_LOOKUP, ctx)
   }
   if (waiting.for !== 'hop') return
   const query = { ...waiting.query, dead: [...waiting.query.dead, waiting.to] }
-  ctx.announce?.({
-    line: 'route.retry',
-    value: `${waiting.to} timed out`,
-    says: say`The request to node ${nodeInSentence(waiting.to)} ${errorInSentence('times out')}`,
-    milestone: overlayMilestones.hopTimeout(waiting.to),
-  })
+  ctx.note?.({ kind: 'hopTimedOut', to: waiting.to })
   const isOwnJoin = query.errand.do === 'join' && query.origin === ctx.self
   if (!isOwnJoin && isOverlayCodeLineEnabled(n.rules, 'route.retry')) route(forwarder, n, query, ctx)
   else respond(n, query, FAILED_DHT_LOOKUP, ctx)

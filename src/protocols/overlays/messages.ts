@@ -1,8 +1,6 @@
-import type { HandlerContext } from '../../engine/kernel/role.ts'
 import type { MessageWithSequenceNumber } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
-import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
 import type { AdvertisedCanNodeInfo, CanNeighbor, VacantCanZone } from './can/state.ts'
 import type { CanZone } from './can/zones.ts'
 import type { OverlayKeyOperation, OverlayQuery, OverlayStoredValue } from './peer.ts'
@@ -71,8 +69,6 @@ export type OverlayCommand =
   | { readonly do: 'lookup' | 'get'; readonly key: DhtId }
   /** `version` is set only for the keys that are stored before the run starts. */
   | { readonly do: 'put'; readonly key: DhtId; readonly value: string; readonly version?: number }
-
-export type OverlayContext = HandlerContext<OverlayMessage, DhtRequestTimeout>
 
 export const formatOverlayKeyOperation = (task: OverlayKeyOperation): string => `${task.do}(${task.key})`
 

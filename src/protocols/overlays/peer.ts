@@ -85,7 +85,7 @@ export function registerPendingRequest(
   n: OverlayPeer,
   to: DhtId,
   purpose: OverlayRequestPurpose,
-  ctx: HandlerContext<never, DhtRequestTimeout>,
+  ctx: HandlerContext<never, DhtRequestTimeout, never>,
   timeouts = 1,
 ): number {
   return beginDhtRequest(n, to, purpose, timeouts * n.rules.timeout_us, 'foreground', ctx)

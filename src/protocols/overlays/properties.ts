@@ -12,7 +12,6 @@ import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import { isWrongOverlayAnswer } from './checkAnswer.ts'
 import type { OverlayName } from './config.ts'
 import { getOverlayGlobalView, OverlayGlobalView } from './globalView.ts'
-import { overlayMilestones } from './milestones.ts'
 import type { RoutingTableInvariantName } from './overlay.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import type { OverlayPeer } from './peer.ts'
@@ -30,7 +29,6 @@ const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableInvari
     meaning:
       'The neighbor list of every node contains exactly the live nodes whose zones touch its own zone, with up-to-date zone borders.',
     kind: 'eventually',
-    restored: overlayMilestones.neighborsRepaired(),
   },
   {
     name: 'LeafSetsRight',
@@ -38,7 +36,6 @@ const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableInvari
     meaning:
       'Every leaf set contains the numerically closest live nodes on both sides (Rowstron and Druschel 2001, section 2.1).',
     kind: 'eventually',
-    restored: overlayMilestones.leafSetsRepaired(),
   },
   {
     name: 'NoFalseHoles',
@@ -46,7 +43,6 @@ const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableInvari
     meaning:
       'If any live node has the prefix of a routing table entry, that entry contains a live node (Zhao et al. 2004, section III).',
     kind: 'eventually',
-    restored: overlayMilestones.tablesRepaired(),
   },
   {
     name: 'OneRoot',
@@ -67,7 +63,6 @@ const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableInvari
     meaning:
       'If the ID range of a bucket contains a live node, the bucket has a live contact. A lookup can then always get one bit closer to the key.',
     kind: 'eventually',
-    restored: overlayMilestones.bucketsRepaired(),
   },
   {
     name: 'NearestSubtreeKnown',

@@ -14,8 +14,7 @@ import { toCheckedDhtLookup } from '../dht/lookupResults.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
 import { dhtPreconditionErrors } from '../dht/preconditions.ts'
 import { shouldSkipMaintenanceAction } from '../dht/skipsMaintenance.ts'
-import { createDhtWhatIfSimulator } from '../dht/trialRun.ts'
-import { checkOverlayAnswer, explainWrongOverlayAnswer } from './checkAnswer.ts'
+import { checkOverlayAnswer } from './checkAnswer.ts'
 import type { OverlayAction, OverlayConfig } from './config.ts'
 import { OVERLAY_FIELD_LABELS } from './fieldLabels.ts'
 import { overlayScenarioFormat } from './format.ts'
@@ -23,12 +22,11 @@ import type { KademliaNodeState } from './kademlia/buckets.ts'
 import { hasContactInWrongBucket } from './kademlia/kademlia.ts'
 import { formatOverlayMessage, type OverlayCommand, type OverlayMessage } from './messages.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
-import { clearPendingOverlayWork, type OverlayPeer } from './peer.ts'
+import type { OverlayPeer } from './peer.ts'
 import { createInitialOverlayNodes } from './population.ts'
 import { overlayProperties } from './properties.ts'
 import { createOverlayBehavior } from './role.ts'
 import { getOverlaySettings } from './settings.ts'
-import { findUnfinishedOverlayWork } from './stuckWork.ts'
 
 type OverlayBehavior = Behavior<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
@@ -76,24 +74,10 @@ export const overlayProtocol: OverlayProtocol = {
     checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.isMember, 'overlay'),
     skipsAction: (action, world) => shouldSkipMaintenanceAction(action, world, (n) => n.isMember),
   },
-  progress: {
-    stuck: (world, scenario) =>
-      findUnfinishedOverlayWork(
-        world,
-        createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork),
-      ),
-  },
   checking: {
     monitors: createOverlayMonitors,
     evaluateResult: checkOverlayAnswer,
     modelCheckSpec: () => ({ arrivesImmediately: ({ kind }) => kind === 'ack' }),
-  },
-  narration: {
-    remark: explainWrongOverlayAnswer,
-    // Do not show the loss of a maintenance message as a step of its own. The user sees the timeout that follows
-    // instead.
-    isLossRoutine: (message) =>
-      message.kind === 'find_node' ? message.isUpkeep : ['probe', 'survey', 'ping'].includes(message.kind),
   },
   display: {
     fieldLabels: OVERLAY_FIELD_LABELS,

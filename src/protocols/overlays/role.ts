@@ -1,15 +1,9 @@
-import { type Behavior, messageInSentence, type Role, say } from '../../engine/kernel/role.ts'
+import type { Behavior, Role } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { type DhtOperation, FAILED_DHT_LOOKUP } from '../dht/lookupResults.ts'
 import { type DhtRequestTimeout, dhtIdOfCurrentNode, endDhtRequest } from '../dht/pendingRequests.ts'
-import {
-  formatOverlayKeyOperation,
-  formatOverlayMessage,
-  type OverlayCommand,
-  type OverlayContext,
-  type OverlayMessage,
-} from './messages.ts'
-import { currentNodeInSentence } from './narrationText.ts'
+import type { OverlayContext, OverlayFact } from './facts.ts'
+import type { OverlayCommand, OverlayMessage } from './messages.ts'
 import type { OverlayAlgorithm } from './overlay.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import { clearPendingOverlayWork, EMPTY_LIST, type OverlayKeyOperation, type OverlayPeer } from './peer.ts'
@@ -30,7 +24,7 @@ export function createOverlayBehavior(
   rules: OverlaySettings,
 ): Behavior<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand> {
   const overlay = OVERLAYS_BY_NAME[rules.overlay]
-  const role: Role<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand> = {
+  const role: Role<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand, OverlayFact> = {
     onCommand(n, command, ctx) {
       if (command.do === 'join') join(overlay, n, command.via, ctx)
       else if (command.do === 'repair') repair(overlay, n, command.via, ctx)
@@ -38,7 +32,7 @@ export function createOverlayBehavior(
     },
     onMessage(n, message, from, ctx) {
       if (n.isMember || !MEMBER_ONLY_MESSAGES.has(message.kind)) overlay.receive(n, message, from as DhtId, ctx)
-      else explainNotJoined(formatOverlayMessage(message), ctx)
+      else ctx.note?.({ kind: 'refusedBeforeJoin', input: message })
     },
     onTimer(n, { request }, ctx) {
       const waiting = endDhtRequest(n, request, ctx)
@@ -63,14 +57,10 @@ function repair(
   via: DhtId | undefined,
   ctx: OverlayContext,
 ): void {
-  if (!n.isMember) explainNotJoined('repair', ctx)
-  else if (n.upkeep === undefined) overlay.repair(n, via === undefined || via === ctx.self ? EMPTY_LIST : [via], ctx)
-  else
-    ctx.announce?.({
-      line: 'repair.probe',
-      says: say`${currentNodeInSentence(ctx)} is already running repair()`,
-      routine: true,
-    })
+  if (!n.isMember) return ctx.note?.({ kind: 'refusedBeforeJoin', input: 'repair' })
+  if (n.upkeep !== undefined) return ctx.note?.({ kind: 'repairAlreadyRunning' })
+  ctx.note?.({ kind: 'repairStarted', overlay: n.rules.overlay })
+  overlay.repair(n, via === undefined || via === ctx.self ? EMPTY_LIST : [via], ctx)
 }
 
 function startUserOperation(
@@ -85,12 +75,5 @@ function startUserOperation(
   const task: OverlayKeyOperation = { do: command.do, key: command.key, item, operation }
   if (n.isMember) return overlay.startTask(n, task, ctx)
   ctx.reply(operation, FAILED_DHT_LOOKUP)
-  explainNotJoined(formatOverlayKeyOperation(task), ctx)
-}
-
-function explainNotJoined(operationName: string, ctx: OverlayContext): void {
-  ctx.explain?.({
-    line: 'join.ask',
-    says: say`${currentNodeInSentence(ctx)} cannot run ${messageInSentence(operationName)}, because it has not joined yet`,
-  })
+  ctx.note?.({ kind: 'refusedBeforeJoin', input: task })
 }

@@ -1,24 +1,14 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import type { OverlayContext } from '../facts.ts'
 import { type QueryForwarder, serveOverlayQuery, transferKeysToOwners } from '../forwarding.ts'
-import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
-import { overlayMilestones } from '../milestones.ts'
-import { currentNodeInSentence, explainLateReply } from '../narrationText.ts'
+import type { OverlayMessageOf } from '../messages.ts'
 import type { OverlayQuery } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { getAdvertisedCanNodeInfo, getCanNeighborIds, sendCanZoneUpdate, setCanZones } from './neighbors.ts'
 import { chooseCanNextHop } from './routing.ts'
 import type { CanNodeState } from './state.ts'
-import {
-  anyZoneContains,
-  CAN_AXES,
-  type CanZone,
-  formatCanZone,
-  idToCanPoint,
-  splitZoneAroundPoint,
-  zoneContains,
-} from './zones.ts'
+import { anyZoneContains, type CanZone, idToCanPoint, splitZoneAroundPoint, zoneContains } from './zones.ts'
 
 export const queryForwarderForCan: QueryForwarder<CanNodeState> = {
   chooseNextHop: chooseCanNextHop,
@@ -46,23 +36,13 @@ function splitZone(n: CanNodeState, { origin, request }: OverlayQuery, ctx: Over
     neighbours: [...otherNeighbors, { id: dhtIdOfCurrentNode(ctx), ...getAdvertisedCanNodeInfo(n) }],
     request,
   })
-  const actionText = zone === whole ? 'gives up one of its zones' : 'splits its zone in half'
-  if (zone !== whole) ctx.explain?.({ line: 'split.halve', value: CAN_AXES[whole.code.length % n.rules.dimensions] })
-  ctx.announce?.({
-    line: 'split.give',
-    value: `${origin}`,
-    says: say`It ${changedValueInSentence(actionText)}`,
-    sends: say`gives ${zone === whole ? 'that zone' : 'one half'} to node ${nodeInSentence(origin)}`,
-    milestone:
-      zone === whole
-        ? overlayMilestones.handOverZone(dhtIdOfCurrentNode(ctx))
-        : overlayMilestones.splitZone(dhtIdOfCurrentNode(ctx)),
-  })
+  const splitAxis = zone === whole ? undefined : whole.code.length % n.rules.dimensions
+  ctx.note?.({ kind: 'zoneGiven', to: origin, splitAxis })
   if (isOverlayCodeLineEnabled(n.rules, 'split.update'))
     sendCanZoneUpdate(
       n,
       otherNeighbors.map(({ id }) => id),
-      'split.update',
+      'split',
       ctx,
     )
 }
@@ -74,16 +54,12 @@ export function handleZoneGrantedOnJoin(
   ctx: OverlayContext,
 ): void {
   endDhtRequest(n, request, ctx)
-  if (n.isMember) return explainLateReply(from, 'join.zone', ctx)
+  if (n.isMember) return ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'zone' })
   n.isMember = true
   setCanZones(n, [zone], neighbours)
-  ctx.announce?.({
-    line: 'join.zone',
-    says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('now owns the zone')} ${formatCanZone(zone)}`,
-    milestone: overlayMilestones.receiveZone(dhtIdOfCurrentNode(ctx)),
-  })
+  ctx.note?.({ kind: 'zoneReceived', zone })
   if (isOverlayCodeLineEnabled(n.rules, 'join.announce'))
-    sendCanZoneUpdate(n, [...getCanNeighborIds(n), from], 'join.announce', ctx)
+    sendCanZoneUpdate(n, [...getCanNeighborIds(n), from], 'join', ctx)
 }
 
 /**

@@ -1,9 +1,7 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
-import type { OverlayContext, OverlayMessage, OverlayMessageOf } from '../messages.ts'
-import { overlayMilestones } from '../milestones.ts'
-import { currentNodeInSentence, overlayNodesInSentence } from '../narrationText.ts'
+import type { CanZoneUpdateCause, OverlayContext } from '../facts.ts'
+import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
 import { EMPTY_LIST } from '../peer.ts'
 import type { AdvertisedCanNodeInfo, CanNeighbor, CanNodeState, NodeWithCanZones } from './state.ts'
 import { anyZonesOverlap, anyZonesTouch, areZonesEqual, type CanZone, splitZoneInHalf, subtractZone } from './zones.ts'
@@ -32,7 +30,7 @@ export function setCanZones(n: CanNodeState, zones: readonly CanZone[], candidat
 export function sendCanZoneUpdate(
   n: CanNodeState,
   to: readonly DhtId[],
-  line: string,
+  cause: CanZoneUpdateCause,
   ctx: OverlayContext,
   more?: Pick<OverlayMessageOf<'update'>, 'dead' | 'corrects'>,
 ): void {
@@ -40,7 +38,7 @@ export function sendCanZoneUpdate(
   if (others.length === 0) return
   const message: OverlayMessage = { kind: 'update', view: getAdvertisedCanNodeInfo(n), ...more }
   for (const id of others) ctx.send(id, message)
-  ctx.explain?.({ line, sends: say`sends an ${messageInSentence('update')} to ${overlayNodesInSentence(others)}` })
+  ctx.note?.({ kind: 'zoneUpdateSent', to: others, cause })
 }
 
 /**
@@ -69,25 +67,13 @@ export function mergeAdvertisedNeighborInfo(
   if (!areZonesEqual(kept, n.zones)) {
     const previousNeighbors = getCanNeighborIds(n)
     setCanZones(n, kept)
-    ctx.announce?.({
-      says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('gives up')} the area that node ${nodeInSentence(from)} also owns`,
-      milestone: overlayMilestones.yieldZone(dhtIdOfCurrentNode(ctx), from),
-    })
-    sendCanZoneUpdate(n, previousNeighbors, 'update.yield', ctx)
+    ctx.note?.({ kind: 'sharedAreaYielded', to: from })
+    sendCanZoneUpdate(n, previousNeighbors, 'conflict', ctx)
     return true
   }
-  const abuts = n.neighbours.includes(latest)
-  const hasChanged = known === undefined ? abuts : !areZonesEqual(known.zones, latest.zones)
-  const changeText =
-    known === undefined ? 'gets a new neighbor,' : abuts ? 'records the new zones of' : 'no longer borders'
-  ctx.explain?.({
-    line: 'update.neighbour',
-    value: `${from}`,
-    outcome: abuts,
-    says: hasChanged
-      ? say`${currentNodeInSentence(ctx)} ${changedValueInSentence(changeText)} node ${nodeInSentence(from)}`
-      : say`${currentNodeInSentence(ctx)} checks the zones of node ${nodeInSentence(from)}: no change`,
-  })
+  const isNeighbor = n.neighbours.includes(latest)
+  const hasChanged = known === undefined ? isNeighbor : !areZonesEqual(known.zones, latest.zones)
+  ctx.note?.({ kind: 'zonesOfNodeChecked', other: from, wasNeighbor: known !== undefined, isNeighbor, hasChanged })
   return hasChanged
 }
 
@@ -129,7 +115,7 @@ export function handleCanZoneUpdate(
   const believed = view.neighbours.find(({ id }) => id === ctx.self)
   const isMistaken =
     believed === undefined ? anyZonesTouch(view.zones, n.zones) : !areZonesEqual(believed.zones, n.zones)
-  if (isMistaken && n.version === version) sendCanZoneUpdate(n, [from], 'update.neighbour', ctx, { corrects: true })
+  if (isMistaken && n.version === version) sendCanZoneUpdate(n, [from], 'correction', ctx, { corrects: true })
   if (corrects === undefined) return
   const known = getCanNeighborIds(n)
   const unknownNeighbors = view.neighbours.filter(
@@ -138,7 +124,7 @@ export function handleCanZoneUpdate(
   sendCanZoneUpdate(
     n,
     unknownNeighbors.map(({ id }) => id),
-    'update.neighbour',
+    'correction',
     ctx,
   )
 }

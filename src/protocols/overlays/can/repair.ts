@@ -1,15 +1,7 @@
-import { changedValueInSentence, messageInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
-import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
-import { overlayMilestones } from '../milestones.ts'
-import {
-  currentNodeInSentence,
-  describeNoReply,
-  explainLateReply,
-  formatShortNodeList,
-  overlayNodesInSentence,
-} from '../narrationText.ts'
+import type { OverlayContext, OverlayProbeReason } from '../facts.ts'
+import type { OverlayMessageOf } from '../messages.ts'
 import { EMPTY_LIST, hasPendingRequestFor, type PendingOverlayRequest, registerPendingRequest } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { transferKeysToZoneOwners } from './join.ts'
@@ -23,7 +15,7 @@ import {
   setCanZones,
 } from './neighbors.ts'
 import type { CanNodeState, NodeWithCanZones, ZoneRepairProgress } from './state.ts'
-import { addAndMergeZone, anyZonesOverlap, anyZonesTouch, formatCanZone, totalVolumeOfZones } from './zones.ts'
+import { addAndMergeZone, anyZonesOverlap, anyZonesTouch, totalVolumeOfZones } from './zones.ts'
 import { CanZoneTree } from './zoneTree.ts'
 
 /**
@@ -46,11 +38,7 @@ export function startCanZoneRepair(n: CanNodeState, besides: readonly DhtId[], c
     turns,
     vacant: EMPTY_LIST,
   })
-  ctx.explain?.({
-    line: 'repair.probe',
-    says: say`${currentNodeInSentence(ctx)} runs repair() to check that its neighbors are alive`,
-  })
-  probe(n, [...getCanNeighborIds(n), ...besides], 'repair.probe', ctx)
+  probe(n, [...getCanNeighborIds(n), ...besides], 'known', ctx)
   probeNextRing(n, ctx)
 }
 
@@ -60,18 +48,14 @@ function updateRepairState(n: CanNodeState, found: Partial<ZoneRepairProgress>):
   n.upkeep = Object.freeze({ ...getRepairState(n), ...found })
 }
 
-function probe(n: CanNodeState, ids: readonly DhtId[], line: string, ctx: OverlayContext): void {
+function probe(n: CanNodeState, ids: readonly DhtId[], reason: OverlayProbeReason, ctx: OverlayContext): void {
   const ring = [...new Set(ids)]
   if (ring.length === 0) return
   const view = getAdvertisedCanNodeInfo(n)
   updateRepairState(n, { asked: [...getRepairState(n).asked, ...ring] })
   for (const id of ring)
     ctx.send(id, { kind: 'survey', view, request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
-  ctx.explain?.({
-    line,
-    value: formatShortNodeList(ring),
-    sends: say`sends a ${messageInSentence('probe')} to ${overlayNodesInSentence(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
-  })
+  ctx.note?.({ kind: 'probesSent', to: ring, reason })
 }
 
 function reply(n: CanNodeState, to: DhtId, request: number, ctx: OverlayContext): void {
@@ -84,9 +68,9 @@ export function handleCanProbe(
   from: DhtId,
   ctx: OverlayContext,
 ): void {
-  if (!mergeAdvertisedNeighborInfo(n, from, view, ctx)) ctx.announce?.({ routine: true })
+  if (!mergeAdvertisedNeighborInfo(n, from, view, ctx)) ctx.note?.({ kind: 'nothingChanged' })
   reply(n, from, request, ctx)
-  ctx.explain?.({ sends: say`replies with its own zones and neighbors` })
+  ctx.note?.({ kind: 'canProbeAnswered' })
 }
 
 export function handleCanProbeReply(
@@ -96,7 +80,7 @@ export function handleCanProbeReply(
   ctx: OverlayContext,
 ): void {
   const waiting = endDhtRequest(n, request, ctx)
-  if (waiting === undefined) return explainLateReply(from, 'repair.probe', ctx)
+  if (waiting === undefined) return ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'view' })
   const { alive, hearsay, hasRival, dead } = getRepairState(n)
   const { requests, zones } = n
   const hasChanged = mergeAdvertisedNeighborInfo(n, from, view, ctx)
@@ -108,14 +92,17 @@ export function handleCanProbeReply(
   if (waiting.for === 'takeover') assignVacantZones(n, ctx)
   else probeNextRing(n, ctx)
   const hasRepaired = n.zones !== zones || (n.upkeep === undefined && dead.length > 0)
-  if (!hasChanged && !hasRepaired && n.requests === requests) ctx.announce?.({ routine: true })
+  if (!hasChanged && !hasRepaired && n.requests === requests) ctx.note?.({ kind: 'nothingChanged' })
 }
 
 export function handleCanZoneRepairTimeout(n: CanNodeState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
   const { alive, dead, besides, turns } = getRepairState(n)
-  if (waiting.for === 'turn') return startCanZoneRepair(n, besides, ctx, turns + 1)
+  if (waiting.for === 'turn') {
+    ctx.note?.({ kind: 'repairStarted', overlay: 'can' })
+    return startCanZoneRepair(n, besides, ctx, turns + 1)
+  }
   updateRepairState(n, { dead: [...dead, waiting.to], alive: alive.filter(({ id }) => id !== waiting.to) })
-  ctx.explain?.({ line: 'repair.probe', value: `${waiting.to} timed out`, says: describeNoReply(waiting.to, ctx) })
+  ctx.note?.({ kind: 'canProbeTimedOut', to: waiting.to })
   probeNextRing(n, ctx)
 }
 
@@ -136,7 +123,7 @@ function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
     // Two nodes that repair the same area would assign its zones twice, so this node waits. Each wait is longer,
     // because repairing a large area takes time.
     registerPendingRequest(n, dhtIdOfCurrentNode(ctx), { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
-    return ctx.explain?.({ line: 'repair.wait', says: say`It waits, because another node is repairing the same area` })
+    return ctx.note?.({ kind: 'repairPostponed' })
   }
   const done = new Set(asked)
   const hearsay = getRepairState(n).hearsay.filter(({ id }) => !done.has(id))
@@ -151,7 +138,7 @@ function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
     probe(
       n,
       ring.map(({ id }) => id),
-      'repair.ring',
+      'fartherAway',
       ctx,
     )
   else assignVacantZones(n, ctx)
@@ -172,14 +159,7 @@ function assignVacantZones(n: CanNodeState, ctx: OverlayContext): void {
     vacancy,
     request: registerPendingRequest(n, newOwner.id, { for: 'takeover' }, ctx),
   })
-  ctx.explain?.({
-    line: 'repair.takeover',
-    value: `${newOwner.id}`,
-    says:
-      newOwner.id === ctx.self
-        ? say`But zone ${formatCanZone(zone)} has no owner, so ${overlayNodesInSentence([newOwner.id])}, its smallest neighbor, will take over`
-        : say`But zone ${formatCanZone(zone)} has no owner, so its smallest neighbor, ${overlayNodesInSentence([newOwner.id])}, is asked to take over`,
-  })
+  ctx.note?.({ kind: 'takeoverRequested', zone, newOwner: newOwner.id })
 }
 
 export function handleCanTakeover(
@@ -191,19 +171,12 @@ export function handleCanTakeover(
   const { zone, around, dead } = vacancy
   const live = n.neighbours.filter(({ id }) => !dead.includes(id))
   if ([n, ...live].some(({ zones }) => anyZonesOverlap(zones, [zone]))) {
-    ctx.explain?.({
-      line: 'takeover.take',
-      says: say`${currentNodeInSentence(ctx)} does not take over zone ${formatCanZone(zone)}, because that zone already has an owner`,
-    })
+    ctx.note?.({ kind: 'takeoverRefused', zone })
   } else {
     setCanZones(n, addAndMergeZone(n.zones, zone))
     removeReplacedNeighbors(n, dead, [zone])
-    ctx.announce?.({
-      line: 'takeover.take',
-      says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('takes over')} the zone ${formatCanZone(zone)}`,
-      milestone: overlayMilestones.takeOverZone(dhtIdOfCurrentNode(ctx)),
-    })
-    sendCanZoneUpdate(n, [...live.map(({ id }) => id), ...around], 'takeover.update', ctx, { dead })
+    ctx.note?.({ kind: 'zoneTakenOver', zone })
+    sendCanZoneUpdate(n, [...live.map(({ id }) => id), ...around], 'takeover', ctx, { dead })
   }
   if (from !== ctx.self) reply(n, from, request, ctx)
   else if (endDhtRequest(n, request, ctx) !== undefined) assignVacantZones(n, ctx)
@@ -218,11 +191,7 @@ function finishRepair(n: CanNodeState, ctx: OverlayContext): void {
       n,
       n.neighbours.filter(({ id }) => !deadNeighbors.includes(id)),
     )
-    ctx.explain?.({
-      line: 'repair.forget',
-      value: formatShortNodeList(deadNeighbors),
-      says: say`It ${changedValueInSentence('removes')} ${overlayNodesInSentence(deadNeighbors)} from its neighbors`,
-    })
+    ctx.note?.({ kind: 'deadNeighborsRemoved', dead: deadNeighbors })
   }
   transferKeysToZoneOwners(n, ctx)
 }

@@ -1,12 +1,10 @@
-import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
-import type { OverlayContext } from '../messages.ts'
-import { currentNodeInSentence, targetKeyOrIdInSentence } from '../narrationText.ts'
+import type { OverlayContext } from '../facts.ts'
 import type { OverlayQuery } from '../peer.ts'
 import type { CanNodeState } from './state.ts'
-import { anyZoneContains, distanceToZones, formatCanPoint, idToCanPoint } from './zones.ts'
+import { anyZoneContains, distanceToZones, idToCanPoint } from './zones.ts'
 
 /**
  * Greedy forwarding (Ratnasamy et al. 2001, section 2.1): returns the neighbor closest to the key's point. To get
@@ -40,26 +38,6 @@ export function chooseCanNextHop(
   ctx: OverlayContext,
 ): DhtNextHop | null {
   const hop = getCanNextHop(n, dhtIdOfCurrentNode(ctx), errand.key, dead, path)
-  if (ctx.explain === undefined) return hop
-  const point = idToCanPoint(errand.key, n.rules)
-  const target = targetKeyOrIdInSentence(errand)
-  ctx.explain({ line: 'route.if', value: formatCanPoint(point), outcome: hop?.owner === true })
-  if (hop?.owner)
-    ctx.explain({
-      line: 'route.deliver',
-      says: say`${currentNodeInSentence(ctx)} owns the zone that contains ${target}`,
-    })
-  else if (hop === null)
-    ctx.explain({
-      line: 'route.nearest',
-      value: 'none',
-      says: say`${currentNodeInSentence(ctx)} has no more neighbors to try on the way to ${target}`,
-    })
-  else
-    ctx.explain({
-      line: 'route.nearest',
-      value: `${hop.next}`,
-      says: say`${currentNodeInSentence(ctx)} picks its neighbor ${nodeInSentence(hop.next)}, whose zone is closest to ${target}`,
-    })
+  ctx.noteDetail?.({ kind: 'canHopChosen', task: errand, point: idToCanPoint(errand.key, n.rules), hop })
   return hop
 }

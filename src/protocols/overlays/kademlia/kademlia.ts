@@ -1,8 +1,5 @@
-import { messageInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, isInIdRange, listIdsInRange, sampleIdsInRange } from '../idRanges.ts'
-import { formatOverlayKeyOperation } from '../messages.ts'
-import { currentNodeInSentence } from '../narrationText.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
 import type { OverlaySettings } from '../settings.ts'
@@ -45,9 +42,7 @@ export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
     }
   },
   startTask(n, task, ctx) {
-    ctx.explain?.({
-      says: say`${currentNodeInSentence(ctx)} runs ${messageInSentence(formatOverlayKeyOperation(task))}`,
-    })
+    ctx.note?.({ kind: 'kademliaOperationStarted', task })
     startKademliaLookup(n, task, undefined, ctx)
   },
   join: startKademliaJoin,

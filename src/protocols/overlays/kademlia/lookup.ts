@@ -1,18 +1,8 @@
-import {
-  changedValueInSentence,
-  errorInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../../dht/lookupResults.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
-import { milestoneForOverlayAnswer } from '../answerMilestone.ts'
-import { formatOverlayKeyOperation, type OverlayContext, type OverlayMessageOf } from '../messages.ts'
-import { currentNodeInSentence, formatShortNodeList, overlayNodesInSentence } from '../narrationText.ts'
+import type { OverlayContext } from '../facts.ts'
+import type { OverlayMessageOf } from '../messages.ts'
 import {
   deleteKeyAfterTransfer,
   EMPTY_LIST,
@@ -67,7 +57,7 @@ export function startKademliaLookup(
   )
   const own = task.do === 'get' ? n.keys[task.key] : undefined
   if (own !== undefined) return finishLookup(n, lookup, self, own.value, ctx)
-  ctx.explain?.({ line: 'lookup.best', value: formatShortNodeList(idsOf(getClosestCandidates(lookup, n.rules.k))) })
+  ctx.noteDetail?.({ kind: 'candidatesChosen', closest: idsOf(getClosestCandidates(lookup, n.rules.k)) })
   return advance(n, lookup, ctx)
 }
 
@@ -118,13 +108,7 @@ function advance(n: KademliaNodeState, lookup: KademliaLookup, ctx: OverlayConte
       isUpkeep: isMaintenanceLookup(lookup),
       request: registerPendingRequest(n, id, { for: 'find', search: number }, ctx),
     })
-  if (next.length === 0) ctx.explain?.({ line: 'lookup.while', value: 'waiting' })
-  else
-    ctx.explain?.({
-      line: 'lookup.ask',
-      value: formatShortNodeList(next),
-      sends: say`sends ${messageInSentence(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${overlayNodesInSentence(next)}`,
-    })
+  ctx.note?.({ kind: 'candidatesAsked', request: kind, key: errand.key, asked: next })
   return replaceLookup(n, number, withCandidateStatus(lookup, next, 'asked'))
 }
 
@@ -143,17 +127,10 @@ export function handleKademliaLookupReply(
     return finishLookup(n, lookup, from, read, ctx)
   }
   const merged = addCandidates(withCandidateStatus(lookup, [from], 'answered'), message.nodes, from)
-  if (ctx.explain !== undefined) {
+  if (ctx.noteDetail !== undefined) {
     const best = getClosestCandidates(merged, n.rules.k)
-    const nearer = idsOf(best.filter(({ via }) => via === from))
-    ctx.explain({
-      line: 'lookup.merge',
-      value: formatShortNodeList(idsOf(best)),
-      says:
-        nearer.length === 0
-          ? say`${currentNodeInSentence(ctx)} finds no closer nodes in the reply from node ${nodeInSentence(from)}`
-          : say`${currentNodeInSentence(ctx)} learns about ${overlayNodesInSentence(nearer)} from node ${nodeInSentence(from)}`,
-    })
+    const learned = idsOf(best.filter(({ via }) => via === from))
+    ctx.noteDetail({ kind: 'candidatesMerged', from, closest: idsOf(best), learned })
   }
   return advance(n, merged, ctx)
 }
@@ -191,9 +168,7 @@ function storeAt(
   const others = nearest.filter((id) => id !== ctx.self)
   const isReplicaHolder = others.length < nearest.length
   if ((isReplicaHolder || errand.key in n.keys) && storeOverlayKey(n, errand.key, item))
-    ctx.explain?.({
-      says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('stores')} a replica of ${keyInSentence(errand.key)}`,
-    })
+    ctx.note?.({ kind: 'ownReplicaStored', key: errand.key })
   for (const id of others)
     ctx.send(id, {
       kind: 'store',
@@ -201,12 +176,7 @@ function storeAt(
       item,
       request: registerPendingRequest(n, id, { for: 'store', search: number }, ctx),
     })
-  if (others.length > 0)
-    ctx.explain?.({
-      line: 'put.send',
-      value: formatShortNodeList(nearest),
-      sends: say`sends ${messageInSentence(`STORE(${errand.key})`)} to ${overlayNodesInSentence(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
-    })
+  if (others.length > 0) ctx.note?.({ kind: 'storesSent', key: errand.key, closest: nearest, to: others })
   return handleKademliaStoreResult(n, lookup, isReplicaHolder ? [dhtIdOfCurrentNode(ctx)] : EMPTY_LIST, ctx)
 }
 
@@ -223,8 +193,7 @@ export function handleKademliaStoreResult(
     return replaceLookup(n, number, { ...lookup, stored })
   // Delete the local replica once k closer nodes have the key. In the paper, such a replica expires instead.
   const isSurplus = stored.length === n.rules.k && !stored.includes(dhtIdOfCurrentNode(ctx))
-  if (isSurplus && deleteKeyAfterTransfer(n, errand))
-    ctx.explain?.({ says: say`It ${changedValueInSentence('deletes its own replica')}` })
+  if (isSurplus && deleteKeyAfterTransfer(n, errand)) ctx.note?.({ kind: 'ownReplicaDeleted' })
   return finishLookup(n, lookup, closestByXor(stored, errand.key, 1)[0], null, ctx)
 }
 
@@ -248,21 +217,8 @@ function finishLookup(
           timeouts: getUnresponsiveIds(lookup).length,
         }
   ctx.reply(errand.operation, answer)
-  ctx.announce?.({
-    line: 'lookup.return',
-    value: value ?? `${owner ?? 'nobody'}`,
-    says: describeOutcome(errand, answer, ctx),
-    milestone: milestoneForOverlayAnswer(errand, answer),
-  })
+  ctx.note?.({ kind: 'lookupFinished', task: errand, answer })
   return lookup
-}
-
-function describeOutcome(task: OverlayKeyOperation, { owner, value }: DhtLookupResult, ctx: OverlayContext): Sentence {
-  if (owner === null)
-    return say`${currentNodeInSentence(ctx)} reports that ${messageInSentence(formatOverlayKeyOperation(task))} ${errorInSentence('failed')}`
-  if (value !== null)
-    return say`${currentNodeInSentence(ctx)} receives the value ${value} for ${keyInSentence(task.key)} from node ${nodeInSentence(owner)}`
-  return say`${task.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${nodeInSentence(owner)} is closest to ${keyInSentence(task.key)}`
 }
 
 /** Returns the chain of referrals from the searching node to a candidate. Each hop in it is one round trip. */

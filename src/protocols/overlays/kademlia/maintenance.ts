@@ -1,10 +1,8 @@
-import { keyInSentence, messageInSentence, say } from '../../../engine/kernel/role.ts'
+import { createSilentDhtContext } from '../../dht/forwardingContext.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
+import type { OverlayContext } from '../facts.ts'
 import { isInIdRange } from '../idRanges.ts'
-import type { OverlayContext } from '../messages.ts'
-import { overlayMilestones } from '../milestones.ts'
-import { contextWithoutNarration, currentNodeInSentence, overlayNodesInSentence } from '../narrationText.ts'
 import {
   EMPTY_LIST,
   getKeysStoredOnPeer,
@@ -26,12 +24,7 @@ import { startKademliaLookup } from './lookup.ts'
 
 export function startKademliaJoin(n: KademliaNodeState, via: DhtId, ctx: OverlayContext): void {
   recordKademliaContact(n, dhtIdOfCurrentNode(ctx), via)
-  ctx.announce?.({
-    line: 'join.ask',
-    value: `w = ${via}`,
-    says: say`${currentNodeInSentence(ctx)} joins by looking up its own ID`,
-    milestone: overlayMilestones.sendJoin(dhtIdOfCurrentNode(ctx), via),
-  })
+  ctx.note?.({ kind: 'kademliaJoinStarted', via })
   n.upkeep = Object.freeze([{ do: 'findSelf' }])
   runKademliaMaintenance(n, ctx)
 }
@@ -42,18 +35,13 @@ export function startKademliaRepair(n: KademliaNodeState, extraContacts: readonl
     { do: 'findSelf' },
     ...getKeysStoredOnPeer(n).map((item): KademliaMaintenanceTask => ({ do: 'republish', key: item })),
   ])
-  ctx.explain?.({
-    line: 'repair.probe',
-    says: say`${currentNodeInSentence(ctx)} runs repair() to check that its contacts are alive`,
-  })
   pingKademliaContacts(n, contacts, ctx)
   runKademliaMaintenance(n, ctx)
 }
 
 export function pingKademliaContacts(n: KademliaNodeState, ids: readonly DhtId[], ctx: OverlayContext): void {
   for (const id of ids) ctx.send(id, { kind: 'ping', request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
-  if (ids.length > 0)
-    ctx.explain?.({ sends: say`sends ${messageInSentence('PING')} to ${overlayNodesInSentence(ids)}` })
+  if (ids.length > 0) ctx.note?.({ kind: 'pingsSent', to: ids })
 }
 
 /**
@@ -82,7 +70,7 @@ export function runKademliaMaintenance(n: KademliaNodeState, ctx: OverlayContext
   const task = createLookupTask(n, chore, ctx)
   continueMaintenanceAfterLookup(
     n,
-    startKademliaLookup(n, task, chore, task.do === 'join' ? ctx : contextWithoutNarration(ctx)),
+    startKademliaLookup(n, task, chore, task.do === 'join' ? ctx : createSilentDhtContext(ctx)),
     ctx,
   )
 }
@@ -94,19 +82,15 @@ function createLookupTask(
 ): OverlayKeyOperation {
   switch (chore.do) {
     case 'findSelf':
-      if (n.isMember) ctx.explain?.({ line: 'repair.refresh', sends: say`looks up its own ID` })
+      if (n.isMember) ctx.note?.({ kind: 'ownIdRefreshed' })
       return { do: n.isMember ? 'refresh' : 'join', key: dhtIdOfCurrentNode(ctx) }
     case 'refresh': {
       const id = chore.range.low + ctx.choose(chore.range.size)
-      ctx.explain?.({
-        line: 'join.refresh',
-        value: `${id}`,
-        sends: say`looks up ID ${id} to refresh bucket ${getBucketIndex(dhtIdOfCurrentNode(ctx), id)}`,
-      })
+      ctx.note?.({ kind: 'bucketRefreshed', id })
       return { do: 'refresh', key: id }
     }
     case 'republish':
-      ctx.explain?.({ line: 'repair.keys', value: `${chore.key}`, sends: say`republishes ${keyInSentence(chore.key)}` })
+      ctx.note?.({ kind: 'keyRepublished', key: chore.key })
       return { do: 'republish', key: chore.key, item: n.keys[chore.key] }
   }
 }

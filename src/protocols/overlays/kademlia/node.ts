@@ -1,20 +1,7 @@
-import {
-  changedValueInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
-import type { OverlayContext, OverlayMessage, OverlayMessageOf } from '../messages.ts'
-import {
-  currentNodeInSentence,
-  describeNoReply,
-  formatShortNodeList,
-  overlayKeysInSentence,
-  overlayNodesInSentence,
-} from '../narrationText.ts'
+import type { OverlayContext } from '../facts.ts'
+import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
 import {
   EMPTY_LIST,
   getKeysStoredOnPeer,
@@ -52,31 +39,11 @@ export function handleKademliaMessage(
   n.isMember = true
   const isNew = recordKademliaContact(n, dhtIdOfCurrentNode(ctx), from)
   if (isNew) {
-    if (ctx.explain !== undefined) explainNewContact(n, from, buckets, ctx)
+    ctx.note?.({ kind: 'contactAdded', contact: from, before: buckets, after: n.buckets, k: n.rules.k })
     shareKeys(n, from, ctx)
-  } else if (n.spares !== spares) ctx.explain?.({ line: 'seen.spare', value: `${from}` })
+  } else if (n.spares !== spares) ctx.note?.({ kind: 'spareRecorded', contact: from })
   const isNoteworthy = handle(n, message, from, ctx)
-  if (!isNoteworthy && !isNew && n.keys === keys) ctx.announce?.({ routine: true })
-}
-
-function explainNewContact(
-  n: KademliaNodeState,
-  contact: DhtId,
-  before: KademliaNodeState['buckets'],
-  ctx: OverlayContext,
-): void {
-  const i = getBucketIndex(dhtIdOfCurrentNode(ctx), contact)
-  const bucket = `bucket ${i}`
-  const takes = say`${currentNodeInSentence(ctx)} ${changedValueInSentence('adds')} node ${nodeInSentence(contact)} to ${bucket}`
-  const exceedsK = (n.buckets[i] as readonly DhtId[]).length > n.rules.k
-  ctx.explain?.({
-    line: 'seen.append',
-    value: bucket,
-    says: exceedsK ? say`${takes}, which is close enough to hold more than ${n.rules.k} contacts` : takes,
-  })
-  if (exceedsK) ctx.explain?.({ line: 'seen.relax', value: bucket })
-  const dropped = before.flatMap((ids, j) => ids.filter((id) => !n.buckets[j]?.includes(id)))
-  if (dropped.length > 0) ctx.explain?.({ line: 'seen.trim', value: `drops ${formatShortNodeList(dropped)}` })
+  if (!isNoteworthy && !isNew && n.keys === keys) ctx.note?.({ kind: 'nothingChanged' })
 }
 
 /**
@@ -92,26 +59,15 @@ function handle(n: KademliaNodeState, message: OverlayMessage, from: DhtId, ctx:
     case 'store': {
       const isStored = storeOverlayKey(n, message.key, message.item)
       if (message.request !== undefined) ctx.send(from, { kind: 'stored', request: message.request })
-      ctx.explain?.({
-        line: 'put.store',
-        value: message.item.value,
-        says: say`${currentNodeInSentence(ctx)} ${isStored ? changedValueInSentence('stores') : 'already has'} a replica of ${keyInSentence(message.key)}`,
-      })
+      ctx.note?.({ kind: 'storeReceived', key: message.key, value: message.item.value, isStored })
       return false
     }
     case 'ping':
       ctx.send(from, { kind: 'pong', request: message.request })
-      ctx.explain?.({
-        line: 'repair.probe',
-        says: say`${currentNodeInSentence(ctx)} receives ${messageInSentence('PING')}`,
-        sends: say`sends ${messageInSentence('PONG')} to node ${nodeInSentence(from)} to show that it is alive`,
-      })
+      ctx.note?.({ kind: 'pingAnswered', from })
       return false
     case 'pong':
-      ctx.explain?.({
-        line: 'repair.probe',
-        says: say`${currentNodeInSentence(ctx)} receives ${messageInSentence('PONG')}, so node ${nodeInSentence(from)} is alive`,
-      })
+      ctx.note?.({ kind: 'pongReceived', from })
       if (endDhtRequest(n, message.request, ctx) !== undefined) runKademliaMaintenance(n, ctx)
       return false
     case 'nodes':
@@ -132,20 +88,11 @@ function handleFind(
   const value = kind === 'find_value' ? n.keys[target]?.value : undefined
   if (value !== undefined) {
     ctx.send(from, { kind: 'value', value, request })
-    return ctx.explain?.({
-      line: 'find.value',
-      value,
-      says: say`${currentNodeInSentence(ctx)} has a replica of ${keyInSentence(target)}`,
-      sends: say`returns the value to node ${nodeInSentence(from)}`,
-    })
+    return ctx.note?.({ kind: 'valueReturned', key: target, value, to: from })
   }
   const nodes = findClosestContacts(n, dhtIdOfCurrentNode(ctx), target, [from])
   ctx.send(from, { kind: 'nodes', nodes, request })
-  ctx.explain?.({
-    line: 'find.nodes',
-    value: formatShortNodeList(nodes),
-    says: say`${currentNodeInSentence(ctx)} returns its contacts closest to ID ${target}: ${nodes.length === 0 ? 'none' : overlayNodesInSentence(nodes)}`,
-  })
+  ctx.note?.({ kind: 'contactsReturned', key: target, contacts: nodes })
 }
 
 function handleLookupReply(
@@ -157,22 +104,11 @@ function handleLookupReply(
   const waiting = endDhtRequest(n, message.request, ctx)
   const lookup = findActiveLookup(n, waiting)
   if (lookup === undefined) {
-    const reason =
-      waiting?.for === 'find' && waiting.read !== undefined
-        ? `it has already read the value ${waiting.read}`
-        : 'the reply is no longer needed'
-    ctx.explain?.({
-      line: 'lookup.return',
-      says: say`${currentNodeInSentence(ctx)} ignores the reply from node ${nodeInSentence(from)}, because ${reason}`,
-    })
+    ctx.note?.({ kind: 'lookupReplyIgnored', from, read: waiting?.for === 'find' ? waiting.read : undefined })
     return false
   }
   const { upkeep } = n
-  if (message.kind === 'stored')
-    ctx.explain?.({
-      line: 'put.store',
-      says: say`${currentNodeInSentence(ctx)} learns that node ${nodeInSentence(from)} has stored ${keyInSentence(lookup.errand.key)}`,
-    })
+  if (message.kind === 'stored') ctx.note?.({ kind: 'storeConfirmed', key: lookup.errand.key, from })
   continueMaintenanceAfterLookup(
     n,
     message.kind === 'stored'
@@ -205,11 +141,7 @@ function shareKeys(n: KademliaNodeState, newcomer: DhtId, ctx: OverlayContext): 
     return nearest.includes(newcomer) && nearest.find((id) => id !== newcomer) === self
   })
   for (const one of shared) ctx.send(newcomer, { kind: 'store', key: one, item: n.keys[one] as OverlayStoredValue })
-  if (shared.length > 0)
-    ctx.explain?.({
-      line: 'seen.keys',
-      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${overlayKeysInSentence(shared)} to node ${nodeInSentence(newcomer)}`,
-    })
+  if (shared.length > 0) ctx.note?.({ kind: 'replicasShared', keys: shared, to: newcomer })
 }
 
 export function handleKademliaTimeout(n: KademliaNodeState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
@@ -222,15 +154,7 @@ export function handleKademliaTimeout(n: KademliaNodeState, waiting: PendingOver
   const evicts =
     isConsideredDead && n.buckets[i]?.includes(to) === true && isOverlayCodeLineEnabled(n.rules, 'repair.forget')
   if (evicts) evictKademliaContact(n, dhtIdOfCurrentNode(ctx), to)
-  const actionText =
-    spare === undefined
-      ? say`${changedValueInSentence(`removes that node from bucket ${i}`)}`
-      : say`${changedValueInSentence('replaces that node')} with node ${nodeInSentence(spare)}`
-  ctx.explain?.({
-    line: waiting.for === 'probe' ? 'repair.forget' : 'lookup.silent',
-    value: `${to}`,
-    says: evicts ? say`${describeNoReply(to, ctx)} and ${actionText}` : describeNoReply(to, ctx),
-  })
+  ctx.note?.({ kind: 'contactTimedOut', to, wasPinged: waiting.for === 'probe', isEvicted: evicts, spare })
   if (waiting.for === 'probe') {
     if (evicts && spare !== undefined) pingKademliaContacts(n, [spare], ctx)
     return runKademliaMaintenance(n, ctx)

@@ -1,17 +1,9 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
-import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
-import { overlayMilestones } from '../milestones.ts'
-import {
-  currentNodeInSentence,
-  describeNoReply,
-  explainLateReply,
-  formatShortNodeList,
-  overlayNodesInSentence,
-} from '../narrationText.ts'
+import type { CopiedEntriesSource, LiveContactSource, OverlayContext, OverlayProbeReason } from '../facts.ts'
+import type { OverlayMessageOf } from '../messages.ts'
 import { EMPTY_LIST, hasPendingRequestFor, type OverlayPeer, registerPendingRequest } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { sharedPrefixLength } from './digits.ts'
@@ -70,25 +62,17 @@ export function startRoutingTableRepair<S extends PrefixRoutingPeer>(
   ctx: OverlayContext,
 ): void {
   n.upkeep = Object.freeze({ asked: EMPTY_LIST, dead: EMPTY_LIST, hasGaps: false })
-  ctx.explain?.({
-    line: 'repair.probe',
-    says: say`${currentNodeInSentence(ctx)} runs repair() to check that the nodes in its tables are alive`,
-  })
-  probe(n, [...maintainer.contacts(n), ...extraContacts], 'repair.probe', ctx)
+  probe(n, [...maintainer.contacts(n), ...extraContacts], 'known', ctx)
   continueRepair(maintainer, n, ctx)
 }
 
-function probe(n: PrefixRoutingPeer, ids: readonly DhtId[], line: string, ctx: OverlayContext): void {
+function probe(n: PrefixRoutingPeer, ids: readonly DhtId[], reason: OverlayProbeReason, ctx: OverlayContext): void {
   const upkeep = n.upkeep as RepairState
   const fresh = [...new Set(ids)].filter((id) => !upkeep.asked.includes(id))
   if (fresh.length === 0) return
   n.upkeep = Object.freeze({ ...upkeep, asked: [...upkeep.asked, ...fresh] })
   for (const id of fresh) ctx.send(id, { kind: 'probe', request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
-  ctx.explain?.({
-    line,
-    value: formatShortNodeList(fresh),
-    sends: say`sends a ${messageInSentence('probe')} to ${overlayNodesInSentence(fresh)}`,
-  })
+  ctx.note?.({ kind: 'probesSent', to: fresh, reason })
 }
 
 export function handleLivenessProbe<S extends PrefixRoutingPeer>(
@@ -101,8 +85,8 @@ export function handleLivenessProbe<S extends PrefixRoutingPeer>(
   // Reply first, and add the sender afterward. Adding the sender may push another node out of the tables, and the
   // sender needs to learn about that node.
   ctx.send(from, { kind: 'alive', nodes: maintainer.contacts(n), request })
-  if (!addLiveContact(maintainer, n, from, 'probe.learn', ctx)) ctx.announce?.({ routine: true })
-  ctx.explain?.({ line: 'probe.reply', sends: say`replies with the nodes that it knows` })
+  if (!addLiveContact(maintainer, n, from, 'probe', ctx)) ctx.note?.({ kind: 'nothingChanged' })
+  ctx.note?.({ kind: 'probeAnswered' })
 }
 
 export function handleLivenessProbeReply<S extends PrefixRoutingPeer>(
@@ -112,17 +96,18 @@ export function handleLivenessProbeReply<S extends PrefixRoutingPeer>(
   from: DhtId,
   ctx: OverlayContext,
 ): void {
-  if (endDhtRequest(n, request, ctx) === undefined) return explainLateReply(from, 'repair.learn', ctx)
+  if (endDhtRequest(n, request, ctx) === undefined)
+    return ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'alive' })
   const { requests } = n
-  const isAdded = addLiveContact(maintainer, n, from, 'repair.learn', ctx)
+  const isAdded = addLiveContact(maintainer, n, from, 'probeReply', ctx)
   probe(
     n,
     nodes.filter((id) => maintainer.canAdd(n, dhtIdOfCurrentNode(ctx), id)),
-    'repair.more',
+    'candidates',
     ctx,
   )
   continueRepair(maintainer, n, ctx)
-  if (!isAdded && n.requests === requests) ctx.announce?.({ routine: true })
+  if (!isAdded && n.requests === requests) ctx.note?.({ kind: 'nothingChanged' })
 }
 
 export function handleLivenessProbeTimeout<S extends PrefixRoutingPeer>(
@@ -135,13 +120,7 @@ export function handleLivenessProbeTimeout<S extends PrefixRoutingPeer>(
   const forgets = maintainer.contacts(n).includes(deadNode) && isOverlayCodeLineEnabled(n.rules, 'repair.forget')
   if (forgets) maintainer.remove(n, deadNode)
   n.upkeep = Object.freeze({ asked, dead: [...dead, deadNode], hasGaps: hasGaps || forgets })
-  ctx.explain?.({
-    line: 'repair.forget',
-    value: `${deadNode}`,
-    says: forgets
-      ? say`${describeNoReply(deadNode, ctx)} and ${changedValueInSentence('removes it')} from its tables`
-      : describeNoReply(deadNode, ctx),
-  })
+  ctx.note?.({ kind: 'probeTimedOut', to: deadNode, isRemoved: forgets })
   continueRepair(maintainer, n, ctx)
 }
 
@@ -154,33 +133,26 @@ function continueRepair<S extends PrefixRoutingPeer>(
   const { dead, hasGaps } = n.upkeep as RepairState
   if (hasGaps) {
     n.upkeep = Object.freeze({ asked: dead, dead, hasGaps: false })
-    probe(n, maintainer.contacts(n), 'repair.probe', ctx)
+    probe(n, maintainer.contacts(n), 'known', ctx)
     return continueRepair(maintainer, n, ctx)
   }
   delete n.upkeep
-  ctx.explain?.({ line: 'repair.keys' })
+  ctx.note?.({ kind: 'probingFinished' })
   maintainer.repairKeys(n, ctx)
 }
 
-/** Adds a node that is known to be alive and narrates the result. Returns whether a table changed. */
+/** Adds a node that is known to be alive. Returns whether a table changed. */
 export function addLiveContact<S extends PrefixRoutingPeer>(
   maintainer: RoutingTableMaintainer<S>,
   n: S,
   other: DhtId,
-  line: string,
+  source: LiveContactSource,
   ctx: OverlayContext,
 ): boolean {
   const { table } = n
   const isAdded = maintainer.add(n, dhtIdOfCurrentNode(ctx), other)
-  const tableName =
-    n.table === table ? 'its leaf set' : `table row ${sharedPrefixLength(dhtIdOfCurrentNode(ctx), other, n.rules)}`
-  ctx.explain?.({
-    line,
-    value: `${other}`,
-    says: isAdded
-      ? say`${currentNodeInSentence(ctx)} ${changedValueInSentence('adds')} node ${nodeInSentence(other)} to ${tableName}`
-      : say`${currentNodeInSentence(ctx)} learns that node ${nodeInSentence(other)} is alive; its tables do not change`,
-  })
+  const row = n.table === table ? undefined : sharedPrefixLength(dhtIdOfCurrentNode(ctx), other, n.rules)
+  ctx.note?.({ kind: 'liveContactLearned', contact: other, source, isAdded, row })
   return isAdded
 }
 
@@ -190,18 +162,11 @@ export function copyTableEntries<S extends PrefixRoutingPeer>(
   n: S,
   from: DhtId,
   nodes: readonly DhtId[],
-  line: string,
+  source: CopiedEntriesSource,
   ctx: OverlayContext,
 ): void {
   const added = [from, ...nodes].filter((id) => maintainer.add(n, dhtIdOfCurrentNode(ctx), id))
-  ctx.explain?.({
-    line,
-    value: formatShortNodeList(added),
-    says:
-      added.length === 0
-        ? say`${currentNodeInSentence(ctx)} finds no new entries in the list from node ${nodeInSentence(from)}`
-        : say`${currentNodeInSentence(ctx)} receives a list from node ${nodeInSentence(from)} and ${changedValueInSentence('adds')} ${overlayNodesInSentence(added)} to its tables`,
-  })
+  ctx.note?.({ kind: 'entriesCopied', from, source, added })
 }
 
 /** Makes a joining node a member and announces its arrival to all its contacts. */
@@ -211,13 +176,9 @@ export function announcePeerArrival<S extends PrefixRoutingPeer>(
   ctx: OverlayContext,
 ): void {
   n.isMember = true
-  ctx.announce?.({ milestone: overlayMilestones.buildTable(dhtIdOfCurrentNode(ctx)) })
+  ctx.note?.({ kind: 'tableBuilt' })
   if (!isOverlayCodeLineEnabled(n.rules, 'join.announce')) return
   const known = maintainer.contacts(n)
   for (const id of known) ctx.send(id, { kind: 'arrived' })
-  ctx.explain?.({
-    line: 'join.announce',
-    value: formatShortNodeList(known),
-    sends: say`announces its arrival to ${overlayNodesInSentence(known)}`,
-  })
+  ctx.note?.({ kind: 'arrivalAnnounced', to: known })
 }

@@ -1,14 +1,7 @@
-import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
-import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
-import {
-  currentNodeInSentence,
-  describeNoReply,
-  explainLateReply,
-  formatShortNodeList,
-  overlayNodesInSentence,
-} from '../narrationText.ts'
+import type { OverlayContext } from '../facts.ts'
+import type { OverlayMessageOf } from '../messages.ts'
 import { EMPTY_LIST, registerPendingRequest } from '../peer.ts'
 import { getIdDigitCount, sharedPrefixLength } from '../prefix/digits.ts'
 import { findRoutingTablePosition, getRoutingTableEntry } from '../prefix/table.ts'
@@ -55,12 +48,7 @@ function sendToChildren(
       request: registerPendingRequest(n, child, { for: 'multicast', newcomer }, ctx, timeouts),
     })
   }
-  if (children.length > 0)
-    ctx.explain?.({
-      line: 'insert.multicast',
-      value: formatShortNodeList(children),
-      sends: say`multicasts to ${overlayNodesInSentence(children)}`,
-    })
+  if (children.length > 0) ctx.note?.({ kind: 'multicastSent', children })
 }
 
 export function handleTapestryMulticastAck(
@@ -70,13 +58,10 @@ export function handleTapestryMulticastAck(
   ctx: OverlayContext,
 ): void {
   const waiting = endDhtRequest(n, request, ctx)
-  if (waiting?.for !== 'multicast') return explainLateReply(from, 'insert.ack', ctx)
+  if (waiting?.for !== 'multicast') return ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'reached' })
   const state = findMulticast(n, waiting.newcomer) as JoinMulticastState
   replaceMulticast(n, state.newcomer, { ...state, reached: [...state.reached, ...nodes] })
-  ctx.explain?.({
-    line: 'insert.ack',
-    says: say`${currentNodeInSentence(ctx)} learns that the multicast about node ${nodeInSentence(state.newcomer)} has reached ${overlayNodesInSentence(nodes)}`,
-  })
+  ctx.note?.({ kind: 'multicastAckReceived', newcomer: state.newcomer, reached: nodes })
   finishIfAcknowledged(n, state.newcomer, ctx)
 }
 
@@ -89,7 +74,7 @@ export function handleTapestryMulticastTimeout(
 ): void {
   const { row, digit } = findRoutingTablePosition(dhtIdOfCurrentNode(ctx), deadNode, n.rules)
   const entry = getRoutingTableEntry(n.table, row, digit)
-  ctx.explain?.({ line: 'insert.multicast', says: describeNoReply(deadNode, ctx) })
+  ctx.note?.({ kind: 'multicastTimedOut', to: deadNode })
   sendToChildren(n, newcomer, [entry.slice(entry.indexOf(deadNode) + 1)], ctx)
   finishIfAcknowledged(n, newcomer, ctx)
 }
@@ -100,13 +85,10 @@ function finishIfAcknowledged(n: TapestryNodeState, newcomer: DhtId, ctx: Overla
   replaceMulticast(n, newcomer)
   if (parent !== null) {
     ctx.send(parent.id, { kind: 'reached', nodes: reached, request: parent.request })
-    ctx.explain?.({ line: 'insert.ack', sends: say`acknowledges the multicast to node ${nodeInSentence(parent.id)}` })
+    ctx.note?.({ kind: 'multicastAckSent', parent: parent.id })
   } else if (reached.length > 1) {
     ctx.send(newcomer, { kind: 'state', nodes: reached })
-    ctx.explain?.({
-      line: 'insert.ack',
-      sends: say`tells node ${nodeInSentence(newcomer)} which nodes the multicast reached`,
-    })
+    ctx.note?.({ kind: 'multicastFinished', newcomer })
   }
 }
 

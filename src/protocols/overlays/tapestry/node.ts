@@ -1,10 +1,9 @@
-import { changedValueInSentence, keyInSentence, say } from '../../../engine/kernel/role.ts'
+import { createSilentDhtContext } from '../../dht/forwardingContext.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import type { OverlayContext } from '../facts.ts'
 import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, startOverlayQuery } from '../forwarding.ts'
-import type { OverlayContext, OverlayMessage } from '../messages.ts'
-import { overlayMilestones } from '../milestones.ts'
-import { contextWithoutNarration, currentNodeInSentence, overlayKeysInSentence } from '../narrationText.ts'
+import type { OverlayMessage } from '../messages.ts'
 import { getKeysStoredOnPeer, type OverlayKeyOperation, storeOverlayKey } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
 import {
@@ -26,7 +25,7 @@ export const queryForwarderForTapestry: QueryForwarder<TapestryNodeState> = {
     if (query.errand.do !== 'join') return serveOverlayQuery(n, query, ctx)
     const { origin, request } = query
     ctx.send(origin, { kind: 'welcome', nodes: n.table.flat(2), request })
-    ctx.announce?.({ milestone: overlayMilestones.reachSurrogate(dhtIdOfCurrentNode(ctx)) })
+    ctx.note?.({ kind: 'surrogateReached' })
     insert(n, origin, ctx)
     // This node is the surrogate: the member at which the join was delivered. Notify all nodes that share at least as
     // many digits with the joining node as this node does. Each has an empty table entry that the joining node fills.
@@ -51,8 +50,8 @@ export const tapestryTableMaintainer: RoutingTableMaintainer<TapestryNodeState> 
   repairKeys(n, ctx) {
     const objects = getKeysStoredOnPeer(n)
     for (const object of objects)
-      startOverlayQuery(queryForwarderForTapestry, n, { do: 'republish', key: object }, contextWithoutNarration(ctx))
-    if (objects.length > 0) ctx.explain?.({ sends: say`republishes ${overlayKeysInSentence(objects)}` })
+      startOverlayQuery(queryForwarderForTapestry, n, { do: 'republish', key: object }, createSilentDhtContext(ctx))
+    if (objects.length > 0) ctx.note?.({ kind: 'objectsRepublished', keys: objects })
   },
 }
 
@@ -64,17 +63,13 @@ export function startTapestryKeyOperation(
 ): void {
   if (item !== undefined) {
     storeOverlayKey(n, errand.key, item)
-    ctx.explain?.({
-      line: 'publish.keep',
-      value: item.value,
-      says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('stores')} ${keyInSentence(errand.key)} and publishes it`,
-    })
+    ctx.note?.({ kind: 'objectPublished', key: errand.key, value: item.value })
   }
   startOverlayQuery(queryForwarderForTapestry, n, errand, ctx)
 }
 
 function insert(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): boolean {
-  const isAdded = addLiveContact(tapestryTableMaintainer, n, newcomer, 'insert.learn', ctx)
+  const isAdded = addLiveContact(tapestryTableMaintainer, n, newcomer, 'tapestryInsertion', ctx)
   if (isAdded) sendObjectPointers(n, newcomer, ctx)
   return isAdded
 }
@@ -88,12 +83,12 @@ export function handleTapestryMessage(
   switch (message.kind) {
     case 'welcome':
       endDhtRequest(n, message.request, ctx)
-      copyTableEntries(tapestryTableMaintainer, n, from, message.nodes, 'join.copy', ctx)
+      copyTableEntries(tapestryTableMaintainer, n, from, message.nodes, 'surrogateTable', ctx)
       return announcePeerArrival(tapestryTableMaintainer, n, ctx)
     case 'state':
-      return copyTableEntries(tapestryTableMaintainer, n, from, message.nodes, 'join.reached', ctx)
+      return copyTableEntries(tapestryTableMaintainer, n, from, message.nodes, 'multicast', ctx)
     case 'arrived':
-      if (!insert(n, from, ctx)) ctx.announce?.({ routine: true })
+      if (!insert(n, from, ctx)) ctx.note?.({ kind: 'nothingChanged' })
       return
     case 'multicast':
       insert(n, message.newcomer, ctx)

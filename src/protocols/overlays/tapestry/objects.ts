@@ -1,12 +1,9 @@
-import { changedValueInSentence, keyInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
-import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
-import { overlayMilestones } from '../milestones.ts'
-import { currentNodeInSentence, overlayKeysInSentence, targetKeyOrIdInSentence } from '../narrationText.ts'
-import { EMPTY_LIST, type OverlayKeyOperation, type OverlayQuery } from '../peer.ts'
-import { formatIdDigits, sharedPrefixLength } from '../prefix/digits.ts'
+import type { OverlayContext } from '../facts.ts'
+import type { OverlayMessageOf } from '../messages.ts'
+import { EMPTY_LIST, type OverlayQuery } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { getTapestryNextHop, type TapestryNodeState } from './routing.ts'
 
@@ -22,65 +19,23 @@ export function chooseTapestryNextHop(
   const self = dhtIdOfCurrentNode(ctx)
   if (errand.do === 'get') {
     if (n.keys[errand.key] !== undefined) {
-      ctx.explain?.({
-        line: 'locate.here',
-        says: say`${currentNodeInSentence(ctx)} is a server for ${keyInSentence(errand.key)}: it stores the object`,
-      })
+      ctx.note?.({ kind: 'objectFound', key: errand.key })
       return { next: self, owner: true }
     }
     const server = n.pointers[errand.key]?.find((id) => !dead.includes(id))
     if (server !== undefined) {
-      ctx.announce?.({
-        line: 'locate.pointer',
-        value: `${server}`,
-        says: say`${currentNodeInSentence(ctx)} has a pointer to node ${nodeInSentence(server)}, the server of ${keyInSentence(errand.key)}`,
-        milestone: overlayMilestones.findPointer(self),
-      })
+      ctx.note?.({ kind: 'pointerFound', key: errand.key, server })
       return { next: server, owner: false }
     }
   }
   const hop = getTapestryNextHop(n, self, errand.key, dead, path)
-  if (ctx.explain !== undefined) explainHop(n, errand, hop, ctx)
+  ctx.noteDetail?.({ kind: 'tapestryHopChosen', task: errand, hop, digits: n.rules })
   const publishes = errand.do === 'put' || errand.do === 'republish'
   if (publishes && origin !== self && isOverlayCodeLineEnabled(n.rules, 'publish.pointer')) {
     addPointers(n, errand.key, [origin])
-    ctx.explain?.({
-      line: 'publish.pointer',
-      value: `${errand.key} → ${origin}`,
-      says: say`It ${changedValueInSentence('stores a pointer')} to node ${nodeInSentence(origin)}`,
-    })
+    ctx.note?.({ kind: 'pointerStored', key: errand.key, server: origin })
   }
   return hop
-}
-
-function explainHop(
-  { rules }: TapestryNodeState,
-  errand: OverlayKeyOperation,
-  { next, owner }: DhtNextHop,
-  ctx: OverlayContext,
-): void {
-  if (owner)
-    return ctx.explain?.({
-      line: 'route.deliver',
-      says:
-        errand.do === 'join'
-          ? say`${currentNodeInSentence(ctx)}, the surrogate of ${targetKeyOrIdInSentence(errand)}, sends its table`
-          : say`${currentNodeInSentence(ctx)} is the root of ${targetKeyOrIdInSentence(errand)}`,
-    })
-  const row = sharedPrefixLength(dhtIdOfCurrentNode(ctx), next, rules)
-  const wanted = formatIdDigits(errand.key, rules).charAt(row)
-  const found = formatIdDigits(next, rules).charAt(row)
-  ctx.explain?.({ line: 'route.level', value: `l = ${row}` })
-  ctx.explain?.({ line: 'route.digit', value: wanted })
-  if (found !== wanted) ctx.explain?.({ line: 'route.surrogate', value: found })
-  ctx.explain?.({
-    line: 'route.table',
-    value: `${next}`,
-    says:
-      found === wanted
-        ? say`${currentNodeInSentence(ctx)} picks node ${nodeInSentence(next)}, its entry for digit ${wanted} in routing table row ${row}`
-        : say`${currentNodeInSentence(ctx)} has no usable entry for digit ${wanted} in row ${row}, so it takes the next digit, ${found}`,
-  })
 }
 
 function addPointers(n: TapestryNodeState, object: DhtId, servers: readonly DhtId[]): void {
@@ -104,7 +59,7 @@ export function sendObjectPointers(n: TapestryNodeState, newcomer: DhtId, ctx: O
     kind: 'pointers',
     pointers: Object.fromEntries(objects.map((object) => [object, serversOf(object)])),
   })
-  ctx.explain?.({ line: 'insert.pointers', sends: say`hands over pointers for ${overlayKeysInSentence(objects)}` })
+  ctx.note?.({ kind: 'pointersSent', keys: objects })
 }
 
 export function storeObjectPointers(
@@ -114,8 +69,5 @@ export function storeObjectPointers(
   ctx: OverlayContext,
 ): void {
   for (const [object, servers] of Object.entries(pointers)) addPointers(n, Number(object), servers)
-  ctx.explain?.({
-    line: 'insert.pointers',
-    says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('stores the pointers')} for ${overlayKeysInSentence(Object.keys(pointers).map(Number))}, received from node ${nodeInSentence(from)}`,
-  })
+  ctx.noteDetail?.({ kind: 'pointersReceived', keys: Object.keys(pointers).map(Number), from })
 }

@@ -1,13 +1,14 @@
-import { messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { messageInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
-import { liveDhtNodes } from '../dht/liveNodes.ts'
-import { toCheckedDhtLookup } from '../dht/lookupResults.ts'
-import { OverlayGlobalView } from './globalView.ts'
-import { overlayNodesInSentence } from './narrationText.ts'
-import type { OverlayPeer } from './peer.ts'
+import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
+import { liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
+import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
+import { OverlayGlobalView } from '../../protocols/overlays/globalView.ts'
+import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
+import { dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import { overlayNodesInSentence } from './phrases.ts'
 
 type TrialRun = (actions: readonly ScenarioAction[]) => World<OverlayPeer> | undefined
 
@@ -33,7 +34,7 @@ export function findUnfinishedOverlayWork(world: World<OverlayPeer>, trial: Tria
   const found: StuckWork[] = [
     ...(outdated.length === 0 ? [] : [suggestRepair(view, outdated, member, trial)]),
     ...nonMembers.map((id) => ({
-      says: say`Node ${nodeInSentence(id)} has not joined`,
+      says: say`${subject(id)} has not joined`,
       remedy: { label: `Retry the join of node ${id}`, actions: [{ do: 'join', node: id, via: member }] },
     })),
     ...findUnansweredRequests(view, member),
@@ -76,7 +77,7 @@ function findUnansweredRequests({ world, members }: OverlayGlobalView, member: D
   const latest = new Map(world.operations.map(toCheckedDhtLookup).map((item) => [`${item.do}(${item.key})`, item]))
   return [...latest].flatMap(([requestText, { do: verb, key: asked, from, owner }]) => {
     if (owner !== null) return []
-    const says = say`${messageInSentence(requestText)} from node ${nodeInSentence(from)} got no reply`
+    const says = say`${messageInSentence(requestText)} from ${node(from)} got no reply`
     // Offer no retry for a put, because the user must enter the value again.
     if (verb === 'put') return { says }
     const retry = { do: verb, key: asked, from: members.has(from) ? from : member }

@@ -1,0 +1,31 @@
+import {
+  errorInSentence,
+  keyInSentence,
+  messageInSentence,
+  type Sentence,
+  type SentenceSegment,
+  say,
+} from '../../engine/kernel/role.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { formatOverlayKeyOperation } from '../../protocols/overlays/messages.ts'
+import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'
+import { dhtNodeListWithNoun, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+
+/** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". For more than three nodes, returns only their count. */
+export const overlayNodesInSentence = (ids: readonly DhtId[]): Sentence =>
+  ids.length === 0 || ids.length > 3 ? [`${ids.length || 'no'} nodes`] : dhtNodeListWithNoun(ids)
+
+/** Formats a list of nodes as plain text, for the value next to a line of the listing. */
+export const formatShortNodeList = (ids: readonly DhtId[]): string =>
+  ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'none'
+
+/** Returns how a sentence names the target of an operation: "key 14", or "ID 14" for a join or a bucket refresh. */
+export const targetKeyOrIdInSentence = (task: OverlayKeyOperation): SentenceSegment =>
+  task.do === 'join' || task.do === 'refresh' ? `ID ${task.key}` : keyInSentence(task.key)
+
+/** Returns "key 14" for one key, and "3 keys" for several. */
+export const overlayKeysInSentence = (ids: readonly DhtId[]): SentenceSegment =>
+  ids.length === 1 ? keyInSentence(ids[0] as DhtId) : `${ids.length} keys`
+
+export const describeFailedOverlayOperation = (self: DhtId, task: OverlayKeyOperation): Sentence =>
+  say`${subject(self)} reports that ${messageInSentence(formatOverlayKeyOperation(task))} ${errorInSentence('failed')}`

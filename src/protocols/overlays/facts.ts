@@ -1,0 +1,138 @@
+import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { HandlerContext } from '../../engine/kernel/role.ts'
+import type { DhtFact } from '../dht/facts.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import type { DhtLookupResult } from '../dht/lookupResults.ts'
+import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
+import type { DhtNextHop } from '../dht/simulateLookup.ts'
+import type { CanPoint, CanZone } from './can/zones.ts'
+import type { OverlayName } from './config.ts'
+import type { OverlayMessage, OverlayMessageOf } from './messages.ts'
+import type { OverlayKeyOperation } from './peer.ts'
+import type { IdDigitFormat } from './prefix/digits.ts'
+
+type Ids = readonly DhtId[]
+
+/** Why a node probes other nodes: they are in its tables, a reply named them, or they lie around an unowned area. */
+export type OverlayProbeReason = 'known' | 'candidates' | 'fartherAway'
+
+/** The event that makes a CAN node send its zones to other nodes. */
+export type CanZoneUpdateCause = 'join' | 'split' | 'takeover' | 'conflict' | 'correction'
+
+/** How a Pastry or Tapestry node has learned that another node is alive. */
+export type LiveContactSource = 'probe' | 'probeReply' | 'pastryArrival' | 'tapestryInsertion'
+
+/** The list of nodes from which a joining Pastry or Tapestry node copies entries. */
+export type CopiedEntriesSource = 'tableRows' | 'leafSet' | 'surrogateTable' | 'multicast'
+
+/** The facts that several overlays report, mostly about queries that are forwarded hop by hop. */
+export type SharedOverlayFact = FactOf<{
+  nothingChanged: NoFields
+  refusedBeforeJoin: { input: OverlayMessage | OverlayKeyOperation | 'repair' }
+  joinRequested: { via: DhtId }
+  queryForwarded: { task: OverlayKeyOperation; to: DhtId }
+  hopAcknowledged: { from: DhtId }
+  hopTimedOut: { to: DhtId }
+  valueStored: { value: string }
+  valueRead: { value: string | null }
+  answerSent: { message: OverlayMessageOf<'answer'>; to: DhtId }
+  answerTimedOut: NoFields
+  queryFinished: { task: OverlayKeyOperation; answer: DhtLookupResult }
+  lateReplyIgnored: { from: DhtId; reply: 'answer' | 'zone' | 'view' | 'alive' | 'reached' }
+  keysHandedOver: { keys: Ids }
+  handedOverKeyDeleted: NoFields
+  repairStarted: { overlay: OverlayName }
+  repairAlreadyRunning: NoFields
+  probesSent: { to: Ids; reason: OverlayProbeReason }
+}>
+
+export type CanOverlayFact = FactOf<{
+  canHopChosen: { task: OverlayKeyOperation; point: CanPoint; hop: DhtNextHop | null }
+  /** `splitAxis` is undefined if the node gives away a whole zone. */
+  zoneGiven: { to: DhtId; splitAxis: number | undefined }
+  zoneReceived: { zone: CanZone }
+  zoneUpdateSent: { to: Ids; cause: CanZoneUpdateCause }
+  zonesOfNodeChecked: { other: DhtId; wasNeighbor: boolean; isNeighbor: boolean; hasChanged: boolean }
+  sharedAreaYielded: { to: DhtId }
+  canProbeAnswered: NoFields
+  canProbeTimedOut: { to: DhtId }
+  repairPostponed: NoFields
+  takeoverRequested: { zone: CanZone; newOwner: DhtId }
+  takeoverRefused: { zone: CanZone }
+  zoneTakenOver: { zone: CanZone }
+  deadNeighborsRemoved: { dead: Ids }
+}>
+
+/** The facts of Pastry and Tapestry, which both route by prefix. */
+export type PrefixOverlayFact = FactOf<{
+  probeAnswered: NoFields
+  probeTimedOut: { to: DhtId; isRemoved: boolean }
+  probingFinished: NoFields
+  /** `row` is the routing table row that changed, if one did. */
+  liveContactLearned: { contact: DhtId; source: LiveContactSource; isAdded: boolean; row: number | undefined }
+  entriesCopied: { from: DhtId; source: CopiedEntriesSource; added: Ids }
+  tableBuilt: NoFields
+  arrivalAnnounced: { to: Ids }
+
+  pastryHopChosen: {
+    task: OverlayKeyOperation
+    hop: DhtNextHop & { readonly by: 'leaves' | 'table' | 'rare' }
+    leafRange: Ids | undefined
+    digits: IdDigitFormat
+  }
+  tableRowsSent: { to: DhtId }
+  leafSetAndTableSent: { to: DhtId }
+
+  tapestryHopChosen: { task: OverlayKeyOperation; hop: DhtNextHop; digits: IdDigitFormat }
+  surrogateReached: NoFields
+  objectPublished: { key: DhtId; value: string }
+  objectsRepublished: { keys: Ids }
+  objectFound: { key: DhtId }
+  pointerFound: { key: DhtId; server: DhtId }
+  pointerStored: { key: DhtId; server: DhtId }
+  pointersSent: { keys: Ids }
+  pointersReceived: { keys: Ids; from: DhtId }
+  multicastSent: { children: Ids }
+  multicastAckReceived: { newcomer: DhtId; reached: Ids }
+  multicastTimedOut: { to: DhtId }
+  multicastAckSent: { parent: DhtId }
+  multicastFinished: { newcomer: DhtId }
+}>
+
+export type KademliaOverlayFact = FactOf<{
+  kademliaJoinStarted: { via: DhtId }
+  kademliaOperationStarted: { task: OverlayKeyOperation }
+  /** `before` and `after` are the node's buckets. */
+  contactAdded: { contact: DhtId; before: readonly Ids[]; after: readonly Ids[]; k: number }
+  spareRecorded: { contact: DhtId }
+  /** `spare` is the node that replaces an evicted contact. */
+  contactTimedOut: { to: DhtId; wasPinged: boolean; isEvicted: boolean; spare: DhtId | undefined }
+  pingsSent: { to: Ids }
+  pingAnswered: { from: DhtId }
+  pongReceived: { from: DhtId }
+
+  candidatesChosen: { closest: Ids }
+  candidatesAsked: { request: 'find_node' | 'find_value'; key: DhtId; asked: Ids }
+  /** `learned` lists the closest candidates that came from this reply. */
+  candidatesMerged: { from: DhtId; closest: Ids; learned: Ids }
+  valueReturned: { key: DhtId; value: string; to: DhtId }
+  contactsReturned: { key: DhtId; contacts: Ids }
+  /** `read` is the value, if another node has already returned it. */
+  lookupReplyIgnored: { from: DhtId; read: string | undefined }
+  lookupFinished: { task: OverlayKeyOperation; answer: DhtLookupResult }
+
+  ownReplicaStored: { key: DhtId }
+  ownReplicaDeleted: NoFields
+  storesSent: { key: DhtId; closest: Ids; to: Ids }
+  storeReceived: { key: DhtId; value: string; isStored: boolean }
+  storeConfirmed: { key: DhtId; from: DhtId }
+  replicasShared: { keys: Ids; to: DhtId }
+
+  ownIdRefreshed: NoFields
+  bucketRefreshed: { id: DhtId }
+  keyRepublished: { key: DhtId }
+}>
+
+export type OverlayFact = DhtFact | SharedOverlayFact | CanOverlayFact | PrefixOverlayFact | KademliaOverlayFact
+
+export type OverlayContext = HandlerContext<OverlayMessage, DhtRequestTimeout, OverlayFact>
