@@ -24,8 +24,15 @@ export type KernelInstruction<C> =
        */
       readonly beside?: Address | undefined
     }
-  /** `note` is the narration of the crash, for example when it is one of several simultaneous crashes. */
-  | { readonly do: 'crash'; readonly node: Address; readonly fact?: Fact; readonly note?: StepNote }
+  | {
+      readonly do: 'crash'
+      readonly node: Address
+      /** Reports the circumstances of the crash, such as the other nodes that crash at the same time. */
+      readonly fact?: Fact
+      readonly note?: StepNote
+      /** Whether another node crashes at the same moment, in the next step. Invariants are checked after the last. */
+      readonly hasMoreCrashes?: boolean
+    }
   | { readonly do: 'recover'; readonly node: Address }
   | { readonly do: 'partition'; readonly groups: NetworkPartition }
   | { readonly do: 'heal' }

@@ -29,7 +29,7 @@ import { Recording } from './recording.ts'
 import { HandlerRerunExplainer } from './rerunExplainer.ts'
 import { assertMessageSharesNoState } from './sharedState.ts'
 import { hasRoutineNote, type MessageRecord } from './step.ts'
-import { StepReporter } from './stepReport.ts'
+import { defaultCrashNote, StepReporter } from './stepReport.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** The starting point of a branch: the first `cursor` steps of another recording. */
@@ -59,6 +59,7 @@ export class Recorder<S, M, T, C> {
   /** The marks of the current step's facts: milestones and routine steps. */
   #notes: StepNote[] = []
   #crashReport: StepReporter | undefined
+  #defaultCrashNote: StepNote | undefined
   #sent: MessageId[] | undefined
   #touched = -1
   /** The operation that the current step completed. */
@@ -153,6 +154,7 @@ export class Recorder<S, M, T, C> {
       stepBegins: (event) => {
         this.#message = event.messageId === null ? undefined : recording.message(event.messageId)
         this.#step = new RecordedStep(event, current(), kernel.now_us, this.#causeOf(event), this.#explainer)
+        this.#defaultCrashNote = defaultCrashNote(this.#protocol.narration, event, kernel)
       },
       handle: (node, state, handler) => {
         const next = produceNextState(state, handler, this.#protocol.tableFields)
@@ -268,7 +270,7 @@ export class Recorder<S, M, T, C> {
     // If several nodes crash at once, check the properties only after the last crash. Otherwise, check them if a node
     // changed, a message was lost, or an operation started or returned.
     const verdictsBefore = this.#lastChecked
-    if (step.kind === 'crash' && step.isRoutine) this.#verdicts = this.#verdictsDuringCrashes
+    if (this.#run.hasMoreSimultaneousCrashes) this.#verdicts = this.#verdictsDuringCrashes
     else if (isChanged || lost !== undefined || this.#hasStartedOperation || this.#answered !== undefined)
       this.#checkProperties()
     step.verdicts = this.#verdicts
@@ -292,6 +294,7 @@ export class Recorder<S, M, T, C> {
       if (remark !== undefined) step.remark = remark
     }
     this.recording.endStep(step)
+    if (this.#defaultCrashNote !== undefined && this.#notes.length === 0) this.#notes.push(this.#defaultCrashNote)
     if (this.#notes.length > 0) {
       // No handler ran, so the notes came from the instruction and cannot be recomputed.
       if (before === undefined) step.setReport({ facts: [], notes: this.#notes })

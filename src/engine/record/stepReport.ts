@@ -1,6 +1,8 @@
 import type { Fact } from '../kernel/fact.ts'
+import type { StepEvent } from '../kernel/observer.ts'
 import type { Address, StepNote } from '../kernel/role.ts'
-import type { FactNarration } from '../run/protocol.ts'
+import type { World } from '../kernel/world.ts'
+import type { FactNarration, ProtocolNarration } from '../run/protocol.ts'
 
 /** The facts that a step reported, and the notes that the lab's narration made of them. */
 export interface StepReport {
@@ -26,4 +28,14 @@ export class StepReporter implements StepReport {
     const mark = this.#narration?.mark(fact, self)
     if (mark !== undefined) this.notes.push(mark)
   }
+}
+
+/** Returns the lab's note for a crash step that reports no fact. `world` is the system before the crash. */
+export function defaultCrashNote<S, M>(
+  narration: ProtocolNarration<S, M> | undefined,
+  { kind, node }: StepEvent,
+  world: World<S>,
+): StepNote | undefined {
+  const says = kind === 'crash' ? narration?.explainCrash?.(node as Address, world) : undefined
+  return says && { says }
 }

@@ -16,7 +16,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import { appendRemarkToNotes } from './rerunExplainer.ts'
 import type { MessageRecord, Step } from './step.ts'
-import { StepReporter } from './stepReport.ts'
+import { defaultCrashNote, StepReporter } from './stepReport.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** The fields of a message that are reported with the step that sends it. */
@@ -60,6 +60,7 @@ export class StepStream<S, M, T, C> {
   // The event of the current step.
   #event: StepEvent | undefined
   #report = new StepReporter(undefined)
+  #defaultCrashNote: StepNote | undefined
   #sent: SentMessage[] = []
   #before: S | undefined
   #after: S | undefined
@@ -152,6 +153,7 @@ export class StepStream<S, M, T, C> {
     this.#causedBy = this.#causes.get(event.messageId ?? event.timerSeq ?? 0) ?? null
     if (event.timerSeq !== null) this.#causes.delete(event.timerSeq)
     this.#report = new StepReporter(this.#protocol.narration?.facts)
+    this.#defaultCrashNote = defaultCrashNote(this.#protocol.narration, event, this.#run.kernel)
     this.#sent = []
     this.#before = undefined
     this.#after = undefined
@@ -165,10 +167,10 @@ export class StepStream<S, M, T, C> {
     const { kernel, mark, action } = this.#run
     const event = this.#event as StepEvent
     const isChange = this.#before !== this.#after || this.#statusAfter !== undefined || this.#lost !== undefined
-    // Simultaneous crashes are checked only after the last crash.
-    const isOneOfMany = event.kind === 'crash' && this.#report.notes.some(({ routine }) => routine)
+    if (this.#defaultCrashNote !== undefined && this.#report.notes.length === 0)
+      this.#report.notes.push(this.#defaultCrashNote)
     const verdictsBefore = this.#verdicts
-    if (this.#hasVerdictMilestones && isChange && !isOneOfMany) this.#checkProperties()
+    if (this.#hasVerdictMilestones && isChange && !this.#run.hasMoreSimultaneousCrashes) this.#checkProperties()
     if (changesTopology({ kind: event.kind, statusAfter: this.#statusAfter })) this.#topologyChange = event
     const notes = this.#notesWithRemark()
     const step: Step<S> = {

@@ -197,7 +197,7 @@ export interface ProtocolNarration<S, M> {
   milestonesOfProperty?(name: string): PropertyMilestones | undefined
   /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
   describeEvent?(event: StepEvent): string | undefined
-  /** Returns a more detailed narration of a crash, such as which node will detect it and when. */
+  /** Narrates a crash that reports no fact, such as which node will detect it. `world` is the system before the crash. */
   explainCrash?(node: Address, world: World<S>): Sentence | undefined
   /**
    * Returns a sentence about what a lost message means for its sender. Returns undefined if no explanation is needed,

@@ -292,7 +292,7 @@ export class ScenarioRun<S, M, T, C> {
     this.#lastActed_us = this.kernel.now_us
     this.mark = label.mark
     this.action = label.action
-    this.hasMoreSimultaneousCrashes = instruction.do === 'crash' && instruction.note?.routine === true
+    this.hasMoreSimultaneousCrashes = instruction.do === 'crash' && instruction.hasMoreCrashes === true
     const isIdleHeal = instruction.do === 'heal' && this.kernel.networkPartition === undefined
     const isStep = this.kernel.execute(instruction)
     this.hasMoreSimultaneousCrashes = false
@@ -336,9 +336,7 @@ export function instructionsForAction<S, M, T, C>(
   const common = meansMany ? undefined : commonActionToInstruction(action)
   if (common === undefined) return protocol.instructions(action, world, scenario)
   if (common.do === 'recover') return [common, ...(protocol.script?.missedWhileDown?.(common.node, world) ?? [])]
-  if (common.do !== 'crash') return [common]
-  const says = protocol.narration?.explainCrash?.(common.node, world)
-  return [says === undefined ? common : { ...common, note: { says } }]
+  return [common]
 }
 
 function groupUserActionsByStep(actions: readonly IndexedAction[], firstStep: number): Map<number, IndexedAction[]> {

@@ -19,7 +19,7 @@ function* crashInstructions(nodes: readonly DhtId[], world: World<unknown>): Gen
   const liveBefore = liveDhtNodes(world).length
   for (const node of nodes) {
     const fact: DhtFact = { kind: 'crashedWithOthers', count: nodes.length, liveBefore, isLast: node === nodes.at(-1) }
-    yield { do: 'crash', node, fact }
+    yield { do: 'crash', node, fact, hasMoreCrashes: node !== nodes.at(-1) }
   }
 }
 

@@ -138,6 +138,7 @@ function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
   return nodes.map((node) => ({
     do: 'crash',
     node,
+    hasMoreCrashes: node !== nodes.at(-1),
     note:
       node === nodes.at(-1)
         ? crashNote
