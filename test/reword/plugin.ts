@@ -41,7 +41,7 @@ function proseRanges(program, source: string, file: string): [number, number][] 
   const own = exceptions.filter((exception) => new RegExp(exception.file).test(file))
   const isExcepted = (node) =>
     own.some(({ text }) => text === undefined || new RegExp(text).test(source.slice(node.start, node.end)))
-  const hasOnlyLabels = file.endsWith('/milestones.ts') && file.startsWith('src/protocols/')
+  const hasOnlyLabels = file.endsWith('/milestones.ts') && /^src\/(protocols|narration)\//.test(file)
 
   const visit = (node, isText: boolean) => {
     if (Array.isArray(node)) {
