@@ -192,7 +192,7 @@ async function expectCommandServesPage(cwd, page) {
     await expect(page.locator('main[data-ready="true"]')).toBeVisible()
     await expect.poll(() => page.title()).toContain((await modelOf('chord-join-50')).scenario.title)
   } finally {
-    if (server.exitCode === null) process.kill(-server.pid, 'SIGINT')
+    if (server.exitCode === null) process.kill(-Number(server.pid), 'SIGINT')
     await closed
   }
 }

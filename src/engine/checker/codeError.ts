@@ -38,7 +38,7 @@ export function describeTransition<M, T>(
       return `The timer "${(transition.timer as { kind: string }).kind}" fires at ${transition.node}.`
     case 'act': {
       const { do: verb, node, name } = transition.action
-      if (verb === 'command') return `${node} runs the command "${name}".`
+      if (verb === 'command') return `${node} runs the command "${String(name)}".`
       if (node !== undefined) return `${node} ${verb === 'crash' ? 'crashes' : 'recovers'}.`
       return verb === 'heal' ? 'The network partition heals.' : 'The network is partitioned.'
     }

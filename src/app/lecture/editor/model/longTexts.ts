@@ -67,4 +67,7 @@ export function cutLongTexts(whole: LectureDocument): {
 
 /** Reverses `cutLongTexts`. */
 export const restoreLongTexts = (lecture: LectureDocument, longTexts: Record<number, unknown>): LectureDocument =>
-  mapTexts(lecture, (text, { index }) => String(longTexts[index] ?? text))
+  mapTexts(lecture, (text, { index }) => {
+    const long = longTexts[index]
+    return typeof long === 'string' ? long : text
+  })
