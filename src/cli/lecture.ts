@@ -20,6 +20,7 @@ export async function runLectureCommand(file: string): Promise<number> {
     scenarios: listBuiltInScenarioNames(),
     pages: Object.keys(PAGE_FACT_LOADERS),
     loadKeySteps: async (name) => (await loadStopScenario(name)).beats,
+    loadScenario: loadStopScenario,
   })
   if (!read.ok) throw new InputError(read.errors)
   const { lecture, warnings } = read

@@ -2,9 +2,10 @@ import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
 import { parseLectureFile } from '../engine/lecture/parseLectureFile.ts'
 import { duplicateFieldWarnings } from '../engine/scenario/duplicateFields.ts'
-import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import { type ValidationError, validationError, withSpellingSuggestions } from '../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
+import { upgradeLectureStop } from '../upgrade/upgradeFile.ts'
 import { readScenario } from './readScenario.ts'
 import { findScenarioWarnings } from './scenarioWarnings.ts'
 
@@ -15,6 +16,8 @@ export interface LectureCatalog {
   /** The pages whose headlines can be checked, as `LAB/PAGE`. */
   readonly pages: readonly string[]
   loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[] | undefined>
+  /** Returns a stop's scenario, ready to run. Without it, the key steps of earlier releases are not upgraded. */
+  loadScenario?(scenario: string | Scenario): Promise<Scenario>
 }
 
 export type LectureReadResult =
@@ -35,7 +38,12 @@ export async function readLecture(text: string, catalog: LectureCatalog): Promis
   )
   const errors = read.flat().flatMap((stop) => (Array.isArray(stop) ? stop : []))
   if (errors.length > 0) return { ok: false, errors: withSpellingSuggestions(errors) }
-  const sections = file.sections.map((section, i) => ({ ...section, stops: read[i] as LectureStop[] }))
+  const sections = await Promise.all(
+    file.sections.map(async (section, i) => ({
+      ...section,
+      stops: await upgradeStops(read[i] as LectureStop[], catalog),
+    })),
+  )
   const warnings = sections.flatMap(({ stops }, i) =>
     stops.flatMap(({ scenario }, j) =>
       typeof scenario === 'object'
@@ -45,6 +53,10 @@ export async function readLecture(text: string, catalog: LectureCatalog): Promis
   )
   return { ok: true, lecture: { ...file, sections }, warnings: [...duplicateFieldWarnings(text), ...warnings] }
 }
+
+/** A stop whose scenario cannot be loaded stays as it is. Its error is reported when the stop is shown or checked. */
+const upgradeStops = (stops: LectureStop[], { loadScenario }: LectureCatalog) =>
+  loadScenario ? Promise.all(stops.map((stop) => upgradeLectureStop(stop, loadScenario).catch(() => stop))) : stops
 
 async function readStop(
   stop: FileStop,

@@ -1,5 +1,5 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
-import { createDuplicateNameNumberer, eventNames, messageName } from '../engine/run/eventNames.ts'
+import { createDuplicateNameNumberer, eventNames, kindOfHandlerInput, messageName } from '../engine/run/eventNames.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { attachEventTraceToRun } from '../engine/run/runTrace.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
@@ -7,7 +7,7 @@ import { getLoadedProtocol } from '../narration/registry.ts'
 
 /**
  * Translates the step and message numbers in old links into names that still work. The numbers are those that a
- * built-in scenario had in the first published version of the app.
+ * built-in scenario had in the first release.
  */
 export interface NamesForLegacyNumbers {
   event(step: number): string | undefined
@@ -30,7 +30,7 @@ interface FirstReleaseRun {
 }
 
 /**
- * Loads the names of a built-in scenario's steps and messages, as numbered in the first published version of the app.
+ * Loads the names of a built-in scenario's steps and messages, as numbered in the first release.
  * Links from that version contain only these numbers. Returns undefined for a scenario that was added later.
  *
  * `firstRelease.json` stores four lists for each run. `messages` has the id and description of each message, and `sent`
@@ -60,9 +60,12 @@ export async function loadNamesForLegacyNumbers(scenario: string): Promise<Names
   }
 }
 
+/** The kind of timer that a lab has gained since the first release. Old step and message numbers do not count it. */
+const ADDED_TIMER_KINDS: Readonly<Record<string, string>> = { mapreduce: 'mapped' }
+
 /**
  * Like `loadNamesForLegacyNumbers`, but for a custom scenario that is encoded in an old link. It recovers the old
- * numbers by running the scenario and not counting the timers that were added since the first published version.
+ * numbers by running the scenario and not counting the timers that were added since the first release.
  * Returns undefined if the protocol has no added timers, because the numbers are then unchanged.
  *
  * @param step The highest old step number that the caller will look up.
@@ -71,11 +74,11 @@ export function deriveNamesForLegacyNumbers(
   scenario: Scenario,
   step: number,
 ): Pick<NamesForLegacyNumbers, 'event' | 'message'> | undefined {
-  const protocol = getLoadedProtocol(scenario.lab)
-  if (protocol.script?.isTimerAddedAfterRelease === undefined) return undefined
-  const isLater = (timer: unknown) => protocol.script?.isTimerAddedAfterRelease?.(timer) === true
+  const addedKind = ADDED_TIMER_KINDS[scenario.lab]
+  if (addedKind === undefined) return undefined
+  const isLater = (timer: unknown) => kindOfHandlerInput(timer) === addedKind
   const later: MessageId[] = []
-  const run = new ScenarioRun(protocol, scenario)
+  const run = new ScenarioRun(getLoadedProtocol(scenario.lab), scenario)
   const outline = attachEventTraceToRun(run, (seq, _, timer) => isLater(timer) && later.push(seq))
   // Each old step sets at most one of the added timers. So old step n occurs within the first 2n steps of the current
   // run.

@@ -19,13 +19,13 @@ import {
 } from './firstReleaseNames.ts'
 
 /**
- * The old values of the defaults that have changed since the first published version of the app, by lab. Files exported
+ * The old values of the defaults that have changed since the first release, by lab. Files exported
  * by that version contain the old values.
  */
 const CHANGED_DEFAULTS: Readonly<Record<string, object>> = { mesos: { report_interval_s: 10 } }
 
 /**
- * Checks whether `scenario` is a built-in scenario from the app's first published version, and returns that built-in
+ * Checks whether `scenario` is a built-in scenario from the first release, and returns that built-in
  * scenario. User actions (those with `at_step`), titles, marks and expectations are ignored in the comparison. Both
  * scenarios are parsed with the current schema, so omitted fields get the same defaults.
  */
@@ -57,7 +57,7 @@ function formatRunInputs({ seed, network, config, actions, until_ms, without, in
   return toCanonicalJson({ seed, network, config, script, until_ms, without, instead, choices })
 }
 
-// Migrates files that the first published version of the app exported. Their user actions refer to steps and messages
+// Migrates files that the first release exported. Their user actions refer to steps and messages
 // only by number, and some of these numbers have changed since.
 
 /** Migrating one action takes several runs, so files with more actions than this are not migrated. */
@@ -90,7 +90,7 @@ interface Translation {
 }
 
 /**
- * Updates the user actions in a file from the app's first published version, so that they refer to the same events and
+ * Updates the user actions in a file from the first release, so that they refer to the same events and
  * messages as they did then.
  *
  * A file does not say which version wrote it, so an action is updated only if three conditions hold. It has `at_step`
@@ -206,7 +206,7 @@ function translateByNames(action: ScenarioAction, names: Names, run: EventTraceO
 }
 
 /**
- * Converts a step number of the app's first published version to the current number, using the step's name.
+ * Converts a step number of the first release to the current number, using the step's name.
  *
  * Timers have been added and removed since then, so a name such as "timer #3" may now mean another timer. The match is
  * accepted only if it lies between the same two non-timer events as before. Otherwise, the earlier of these two events

@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../src/engine/record/keySteps.ts'
 import { eventName } from '../../src/engine/run/eventNames.ts'
+import { upgradeKeySteps } from '../../src/upgrade/upgradeFile.ts'
 import { recorded } from '../support/scenarios.ts'
 import released from './key-steps.json'
 import { openStored } from './support.ts'
 
 // Files stored with release c050a76 name milestones by their labels of that time. Each entry is [at, step, event].
-function expectReleasedKeySteps(file: string) {
+async function expectReleasedKeySteps(file: string) {
   const { protocol, scenario } = openStored(file)
   const recording = recorded(protocol, scenario)
-  const steps = findStepNumbersOfKeySteps(recording, scenario.beats, true)
+  const steps = findStepNumbersOfKeySteps(recording, (await upgradeKeySteps(scenario)).beats, true)
   const resolved = scenario.beats.map(({ at }, i) => [at, steps[i] ?? null, eventName(recording, steps[i]) ?? null])
   expect(resolved).toEqual(released[file])
 }

@@ -10,14 +10,16 @@ import { type LectureReadResult, readLecture } from '../../loading/readLecture.t
 import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import { mainView, type PageRoute } from '../../store/view.ts'
+import { loadScenarioOfStop } from './loadScenarioOfStop.ts'
 
 /** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
-export async function readLectureText(text: string): Promise<LectureReadResult> {
+export async function readLectureText(text: string, { isBuiltIn = false } = {}): Promise<LectureReadResult> {
   const labs = await Promise.all(LABS.map(({ loadContents }) => loadContents()))
   return readLecture(text, {
     scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...scenarios.map(({ name }) => name), blankScenario]),
     pages: Object.keys(PAGE_FACT_LOADERS),
     loadKeySteps,
+    ...(!isBuiltIn && { loadScenario: loadScenarioOfStop }),
   })
 }
 
@@ -49,7 +51,9 @@ const builtInLectures = new Map<string, LectureDocument>()
 export async function loadBuiltInLecture(id: string): Promise<LectureDocument> {
   const known = builtInLectures.get(id)
   if (known !== undefined) return known
-  const read = await readLectureText(await fetchTextFile(`lectures/${encodeURIComponent(id)}.json`))
+  const read = await readLectureText(await fetchTextFile(`lectures/${encodeURIComponent(id)}.json`), {
+    isBuiltIn: true,
+  })
   if (!read.ok) throw new Error(formatErrorLines(read.errors).join('\n'))
   builtInLectures.set(id, read.lecture)
   return read.lecture

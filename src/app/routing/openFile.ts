@@ -18,9 +18,10 @@ import { stopPlayback } from '../../store/player/player.ts'
 import { showRunInDefaultSteppingMode } from '../../store/player/steppingMode.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
+import { upgradeScenarioFile } from '../../upgrade/upgradeFile.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
+import { findBuiltInByTitle } from './findBuiltInByTitle.ts'
 import { openLabPage } from './links.ts'
-import { markSavedBranch } from './markSavedBranch.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
 
 /**
@@ -157,10 +158,11 @@ async function createScenarioFromText(name: string, text: string): Promise<Scena
   return created === undefined ? readScenario(text) : validateScenario(created, scenarioFormats)
 }
 
-/** Opens a scenario from a file, after migrating actions saved by an earlier release. Returns whether it was opened. */
+/** Opens a scenario from a file, after converting it to today's format. Returns whether it was opened. */
 async function openStoredScenario(written: Scenario, isCurrent: () => boolean): Promise<boolean> {
-  // If the migration cannot be loaded, the file still opens, and its skipped actions are reported.
-  const { scenario = written, lines = [] } = (await migrate(written).catch(() => undefined)) ?? {}
+  // If the upgrade's code cannot be loaded, the file still opens, and its skipped actions are reported.
+  const { scenario = written, lines = [] } =
+    (await upgradeScenarioFile(written, findBuiltInByTitle).catch(() => undefined)) ?? {}
   let editor: ReturnType<typeof findEditorForRefusedText> | undefined
   const findEditor = () => {
     editor = findEditorForRefusedText(serializeScenario(scenario)).catch(() => undefined)
@@ -176,11 +178,4 @@ async function openStoredScenario(written: Scenario, isCurrent: () => boolean): 
     showInfoNotice(title, lines, SHOW_UNTIL_NAVIGATION)
   }
   return true
-}
-
-async function migrate(written: Scenario): Promise<{ scenario: Scenario; lines: string[] } | undefined> {
-  if (written.actions.every(({ at_step }) => at_step === undefined)) return undefined
-  const { migrateLegacyUserActions, formatMigratedAction } = await import('../../upgrade/migrateBranch.ts')
-  const { scenario, migrated } = await migrateLegacyUserActions(written)
-  return { scenario: await markSavedBranch(scenario), lines: migrated.map(formatMigratedAction) }
 }

@@ -15,6 +15,7 @@ import { mainSession } from '../../store/session/session.ts'
 import { findStepByEventHash } from '../../store/url/eventHash.ts'
 import { resolveLink, upgradeLegacyLink } from '../../store/url/resolveLink.ts'
 import { mainView } from '../../store/view.ts'
+import { upgradeKeySteps } from '../../upgrade/upgradeFile.ts'
 import { isInLecture } from '../lecture/lectureStore.ts'
 import type { LinkOpeningError, LinkTarget } from './linkTarget.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
@@ -37,8 +38,9 @@ export async function showLinkTarget(
   target: LinkTarget,
   applyIfCurrent: (show: () => void) => boolean,
 ): Promise<LinkNavigationResult | LinkOpeningError> {
-  const { link, scenario, source } = target
-  const matchesTarget = (state: SessionSnapshot) => isInSnapshot(target, state)
+  const { link, source } = target
+  const scenario = await upgradeKeySteps(target.scenario).catch(() => target.scenario)
+  const matchesTarget = (state: SessionSnapshot) => isInSnapshot({ ...target, scenario }, state)
   const { opened, undoHistory } = mainSession.getState()
   const isOpen = opened !== undefined && matchesTarget(opened)
   const isInUndoHistory =

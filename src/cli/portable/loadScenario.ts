@@ -6,7 +6,7 @@ import { prepareScenario } from '../../loading/prepareScenario.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { findScenarioWarnings } from '../../loading/scenarioWarnings.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { formatMigratedAction, migrateLegacyUserActions } from '../../upgrade/migrateBranch.ts'
+import { upgradeScenarioFile } from '../../upgrade/upgradeFile.ts'
 import { InputError } from './inputError.ts'
 import { readBuiltInText } from './packageFiles.ts'
 
@@ -49,8 +49,8 @@ export async function loadScenarioFromText(
     readFile: readBuiltInText,
     now: hasTimeLimit ? cpuTime_ms : undefined,
   })
-  const { scenario, migrated } = await migrateLegacyUserActions(prepared)
-  for (const action of migrated) console.error(formatMigratedAction(action))
+  const { scenario, lines } = await upgradeScenarioFile(prepared)
+  for (const line of lines) console.error(line)
   const placed = remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)
   for (const { at_step, at_event = 'its message' } of placed.strays) {
     console.error(

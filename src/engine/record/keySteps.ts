@@ -1,7 +1,6 @@
 import { eventNames } from '../run/eventNames.ts'
 import type { ScenarioKeyStep } from '../scenario/scenario.ts'
-import { RELEASED_LABELS } from '../upgrade/releasedLabels.ts'
-import { addNumbersToRepeatedMilestones, labelNumberer } from './milestoneNames.ts'
+import { addNumbersToRepeatedMilestones } from './milestoneNames.ts'
 import type { Recording } from './recording.ts'
 
 /**
@@ -16,15 +15,7 @@ export function findStepNumbersOfKeySteps(
   keySteps: readonly ScenarioKeyStep[],
   byEvent: boolean,
 ): (number | undefined)[] {
-  const steps = new Map<string, number>()
-  for (const labels of RELEASED_LABELS) {
-    const number = labelNumberer()
-    for (const { kind, args, id, step } of recording.milestones) {
-      const label = kind === 'mark' ? id : labels[kind]?.(...(args as never[]))
-      if (label !== undefined) steps.set(number(label), step)
-    }
-  }
-  for (const { id, step } of addNumbersToRepeatedMilestones(recording.milestones)) steps.set(id, step)
+  const steps = new Map(addNumbersToRepeatedMilestones(recording.milestones).map(({ id, step }) => [id, step]))
   steps.set('start', 0)
   if (recording.complete) steps.set('end', recording.length)
   if (byEvent && keySteps.some(({ at }) => !steps.has(at))) {

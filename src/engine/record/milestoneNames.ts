@@ -16,7 +16,7 @@ export function addNumbersToRepeatedMilestones(all: readonly RecordedMilestone[]
   const known = numbered.get(all) ?? {
     milestones: [],
     numberId: createDuplicateNameNumberer(),
-    numberLabel: labelNumberer(),
+    numberLabel: createDuplicateLabelNumberer(),
   }
   numbered.set(all, known)
   for (const milestone of all.slice(known.milestones.length)) {
@@ -25,7 +25,8 @@ export function addNumbersToRepeatedMilestones(all: readonly RecordedMilestone[]
   return known.milestones
 }
 
-export function labelNumberer(): (label: string) => string {
+/** Returns a function that appends ` (2)`, ` (3)` and so on to repeated labels. */
+export function createDuplicateLabelNumberer(): (label: string) => string {
   const counts = new Map<string, number>()
   return (label) => {
     const count = (counts.get(label) ?? 0) + 1

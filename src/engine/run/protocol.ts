@@ -70,7 +70,7 @@ export interface Protocol<S, M, T, C> {
   /** Returns the lab-specific fields of the result that the command line prints. See docs/scenarios.md. */
   result(world: World<S>): Record<string, unknown>
 
-  readonly script?: ProtocolScript<S, T, C>
+  readonly script?: ProtocolScript<S, C>
   readonly progress?: ProtocolProgress<S, C>
   readonly checking?: ProtocolChecking<S, M, T>
   readonly narration?: ProtocolNarration<S, M>
@@ -98,7 +98,7 @@ export function propertySuiteOf<S>(
 }
 
 /** Optional hooks that control how the scenario's actions are executed. Without these hooks, no action is rejected. */
-interface ProtocolScript<S, T, C> {
+interface ProtocolScript<S, C> {
   /** Returns the instructions that run before the scenario's first action, one step each, in order. */
   startupInstructions?(scenario: Scenario, world: World<S>): Iterable<KernelInstruction<C>>
   /** Returns the number of startup steps that a user action cannot interrupt. An earlier action waits until they end. */
@@ -123,11 +123,6 @@ interface ProtocolScript<S, T, C> {
    * They run when the node recovers.
    */
   missedWhileDown?(node: Address, world: World<S>): readonly KernelInstruction<C>[]
-  /**
-   * Whether this timer was added after the first published version of the app. Links made with that version refer to
-   * steps and messages by number, and their numbers do not count such timers.
-   */
-  isTimerAddedAfterRelease?(timer: T): boolean
 }
 
 /**

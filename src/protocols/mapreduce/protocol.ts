@@ -161,7 +161,6 @@ export const mapReduceProtocol: MapReduceProtocol = {
       return workerConfigsOf({ workers }).map(({ name }) => createCommandInstruction(name, { do: 'beat' }))
     },
     checkPreconditions: mapReducePreconditionErrors,
-    isTimerAddedAfterRelease: ({ kind }) => kind === 'mapped',
   },
   progress: {
     hasUnfinishedWork: (world) => {

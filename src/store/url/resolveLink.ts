@@ -10,7 +10,7 @@ import {
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../narration/registry.ts'
-import { deriveNamesForLegacyNumbers, loadNamesForLegacyNumbers } from '../../upgrade/firstReleaseNames.ts'
+import { nameStepsOfOldLink } from '../../upgrade/upgradeLink.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from '../session/branchTree.ts'
 import { areBranchesWithinSizeLimits } from './branchValidation.ts'
 import { hashEventName } from './eventHash.ts'
@@ -68,46 +68,14 @@ export async function resolveLink(
   }
 }
 
-/**
- * Adds event names to a link from the first version of Clusterscope, which identified steps only by number. Names are
- * known only for the original run, so steps after a fork keep just their numbers.
- */
+/** Adds event names to a link of the first release. Returns any other link unchanged. */
 export async function upgradeLegacyLink(
   link: ParsedLink,
   builtIn: string | undefined,
   scenario: Scenario,
 ): Promise<Pick<ParsedLink, 'branches' | 'cursor' | 'event'>> {
-  const { branches, branch, cursor, usesV1Numbering } = link
-  const hasOld = usesV1Numbering && (cursor > 0 || branches.length > 0)
-  if (!hasOld) return link
-  const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
-  const names =
-    builtIn === undefined
-      ? deriveNamesForLegacyNumbers(scenario, Math.min(last, MAX_STEPS))
-      : await loadNamesForLegacyNumbers(builtIn)
-  if (names === undefined) return link
-  const withName = (action: ScenarioAction): ScenarioAction => {
-    const at_event = names.event(action.at_step as number)
-    const message_name = action.message === undefined ? undefined : names.message(action.message as number)
-    return { ...action, ...(at_event && { at_event }), ...(message_name && { message_name }) }
-  }
-  const event = cursor <= stepsSharedWithOriginal(branches, branch) ? names.event(cursor) : undefined
-  return {
-    branches: branches.map((origin) =>
-      (origin.action.at_step as number) <= stepsSharedWithOriginal(branches, origin.parent)
-        ? { ...origin, action: withName(origin.action) }
-        : origin,
-    ),
-    cursor,
-    event: event && hashEventName(event),
-  }
-}
-
-/** Returns the number of steps that a branch shares with the original run. */
-function stepsSharedWithOriginal(branches: readonly BranchOrigin[], id: BranchId): number {
-  const origin = branches[id - 1]
-  if (origin === undefined) return Number.POSITIVE_INFINITY
-  return Math.min(origin.action.at_step as number, stepsSharedWithOriginal(branches, origin.parent))
+  const named = link.usesV1Numbering ? await nameStepsOfOldLink(link, builtIn, scenario) : undefined
+  return named ? { ...link, branches: named.branches, event: named.event && hashEventName(named.event) } : link
 }
 
 /**

@@ -16,16 +16,16 @@ test('rewording a milestone does not change its id', () => {
 })
 
 describe('a key step', () => {
-  test('resolves by milestone id, released label, event name, start and end', () => {
+  test('resolves by milestone id, event name, start and end', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    const positions = keySteps('adopt(58, 50)', '58 adopts 50', 'notify 50>58', 'start', 'end')
-    expect(findStepNumbersOfKeySteps(recording, positions, true)).toEqual([11, 11, 11, 0, 16])
+    const positions = keySteps('adopt(58, 50)', 'notify 50>58', 'start', 'end')
+    expect(findStepNumbersOfKeySteps(recording, positions, true)).toEqual([11, 11, 0, 16])
   })
 
   test('resolves to a repeated milestone by its number', () => {
     const heal = { do: 'heal', mark: 'again' }
     const recording = recordedChord(chordScenario([heal, heal]))
-    expect(findStepNumbersOfKeySteps(recording, keySteps('again', 'again #2', 'again (2)'), true)).toEqual([1, 2, 2])
+    expect(findStepNumbersOfKeySteps(recording, keySteps('again', 'again #2'), true)).toEqual([1, 2])
   })
 
   test('resolves to a reworded mark by its mark_id', () => {

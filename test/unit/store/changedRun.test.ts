@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
-import { markSavedBranch } from '../../../src/app/routing/markSavedBranch.ts'
+import { findBuiltInByTitle } from '../../../src/app/routing/findBuiltInByTitle.ts'
 import { renameScenario } from '../../../src/app/routing/newScenario.ts'
 import { serializeScenario } from '../../../src/engine/scenario/parse.ts'
 import { TOPICS } from '../../../src/labs/topics.ts'
@@ -11,6 +11,7 @@ import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
+import { markSavedBranch } from '../../../src/upgrade/markSavedBranch.ts'
 import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
 import { publicScenario, publicScenarioNames, publicText, read } from '../../support/scenarios.ts'
 
@@ -92,10 +93,10 @@ describe('after a crash at step 9 of join(50)', () => {
   test('a file from a release without changed_at_step is recognized, unless it has its own key steps', async () => {
     await crash()
     const { changed_at_step: _, ...saved } = scenarioOfCurrentBranch(opened())
-    await open(await markSavedBranch(saved))
+    await open(await markSavedBranch(saved, findBuiltInByTitle))
     expectTextOnlyBeforeCrash()
     const reworded = { ...saved, beats: saved.beats.map((beat) => ({ ...beat, claim: 'My own words.' })) }
-    expect(await markSavedBranch(reworded)).toBe(reworded)
+    expect(await markSavedBranch(reworded, findBuiltInByTitle)).toBe(reworded)
   })
 
   test('Undo brings the text back', async () => {

@@ -1,4 +1,4 @@
-// Release c050a76 turned the text "3" into the number 3 on its way to reduce. A stored job can depend on that rule, and
+// The first release turned the text "3" into the number 3 on its way to reduce. A stored job can depend on that rule, and
 // its file does not say which release wrote it. So a job that has not chosen a rule is run with both.
 
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'

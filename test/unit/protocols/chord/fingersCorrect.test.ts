@@ -14,6 +14,7 @@ import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.
 import { FingerCorrectnessTracker } from '../../../../src/protocols/chord/checks/fingerTracker.ts'
 import { CircularIdSet } from '../../../../src/protocols/chord/checks/idCircle.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
+import { upgradeKeySteps } from '../../../../src/upgrade/upgradeFile.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const RING = { bits: 5, nodes: [2, 5, 10, 13, 17, 22, 24, 29], routing: 'finger' }
@@ -111,12 +112,15 @@ describe('FingersCorrect', () => {
 describe('the milestones of a repair', () => {
   const lastMilestone = (scenario) => recordedChord(scenario).milestones.at(-1)
 
-  test('an ideal ring with a stale finger is not labeled as repaired, but stored key steps still resolve to that step', () => {
+  test('an ideal ring with a stale finger is not labeled as repaired, but stored key steps still resolve to that step', async () => {
     const recording = recordedChord(afterJoin(2))
     const last = recording.milestones.at(-1)
     expect(last).toMatchObject(JOINED_WITH_STALE_FINGERS_MILESTONE)
     expect(last.label).not.toBe(chordMilestones.ringRepaired().label)
-    const stored = [{ at: last.id }, { at: 'ring repaired' }]
+    const { beats: stored } = await upgradeKeySteps({
+      ...afterJoin(2),
+      beats: [{ at: last.id }, { at: 'ring repaired' }],
+    })
     expect(findStepNumbersOfKeySteps(recording, stored, false)).toEqual([last.step, last.step])
   })
 

@@ -20,9 +20,9 @@ const delays = (mutation: string, config, actions): MutationCase => ({
   mutation,
   scenario: tiersScenario(config, actions),
   observe: (scenario) => ({
-    isTimerAddedAfterRelease: latencyOf(scenario) > latencyOf({ ...scenario, without: [] }) + 20,
+    isLater: latencyOf(scenario) > latencyOf({ ...scenario, without: [] }) + 20,
   }),
-  mutated: { isTimerAddedAfterRelease: true },
+  mutated: { isLater: true },
 })
 
 export const tierCases: readonly MutationCase[] = [

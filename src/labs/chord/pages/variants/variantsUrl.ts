@@ -5,7 +5,7 @@ import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
 import { hashEventName } from '../../../../store/url/eventHash.ts'
 import { formatLink, parseLink } from '../../../../store/url/link.ts'
-import { loadNamesForLegacyNumbers } from '../../../../upgrade/firstReleaseNames.ts'
+import { nameEventOfOldVariantsLink } from '../../../../upgrade/upgradeLink.ts'
 import type { ChordScenario } from '../../typedRun.ts'
 import { VARIANTS_PRESETS } from './presets.ts'
 
@@ -51,7 +51,7 @@ export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadRes
   const name = scenario.kind === 'builtIn' ? scenario.name : VARIANTS_PRESETS[0].name
   const opened = await loadVariantComparisonScenario(name, cursor)
   if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
-  const event = (await loadNamesForLegacyNumbers(name))?.variantComparisonEvent(cursor)
+  const event = await nameEventOfOldVariantsLink(name, cursor)
   return { ...opened, event: event && hashEventName(event) }
 }
 

@@ -1,6 +1,7 @@
 // The milestone labels of the first release. Its files name key steps by these labels, so they must never change.
-import type { Address } from '../kernel/role.ts'
-import { formatCount } from '../text/plural.ts'
+import type { Address } from '../engine/kernel/role.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
+import { formatCount } from '../engine/text/plural.ts'
 
 const CHORD = {
   createRing: (node: number) => `${node} starts a ring`,
@@ -128,7 +129,8 @@ const QUORUM = {
   ackPut: (leader: Address) => `${leader} answers the put`,
 }
 
-const LEADER = {
+const QUORUM_WITH_LEADER = {
+  ...QUORUM,
   getOk: (...values: string[]) => `get ${brief(`returns ${formatValues(values)}`)}`,
 }
 
@@ -153,7 +155,7 @@ const WHOLE_STACK = {
   storeUnavailable: () => 'store gives up',
 }
 
-const VIOLATIONS = {
+const THREAD_VIOLATIONS = {
   lostUpdate: 'an update is lost',
   tooManyInside: 'too many are inside',
   missingItem: 'there was no item to take',
@@ -168,7 +170,7 @@ const VIOLATIONS = {
 
 const THREADS = {
   block: (thread: Address) => `${thread} waits`,
-  violation: (violation: keyof typeof VIOLATIONS): string => VIOLATIONS[violation],
+  violation: (violation: keyof typeof THREAD_VIOLATIONS): string => THREAD_VIOLATIONS[violation],
 }
 
 const TIERS = {
@@ -190,16 +192,21 @@ const TIERS = {
   publishIndex: () => 'a new index',
 }
 
-export const RELEASED_LABELS = [
-  CHORD,
-  DHT,
-  MAPREDUCE,
-  MESOS,
-  OVERLAY,
-  QUORUM,
-  LEADER,
-  RAFT,
-  WHOLE_STACK,
-  THREADS,
-  TIERS,
-] as readonly Partial<Record<string, (...args: never[]) => string>>[]
+type LabelsByKind = Readonly<Record<string, (...args: never[]) => string>>
+
+const LABELS_BY_LAB: Readonly<Record<string, LabelsByKind>> = {
+  chord: { ...DHT, ...CHORD },
+  overlays: { ...DHT, ...OVERLAY },
+  quorum: QUORUM,
+  raft: RAFT,
+  mesos: MESOS,
+  mapreduce: MAPREDUCE,
+  tiers: TIERS,
+  threads: THREADS,
+  stack: { ...QUORUM, ...MAPREDUCE, ...WHOLE_STACK },
+}
+
+/** Returns the first release's label for each kind of milestone, or undefined if that release did not have the lab. */
+export function releasedLabelsOf({ lab, config }: Scenario): LabelsByKind | undefined {
+  return lab === 'quorum' && Object(config).scheme === 'leader' ? QUORUM_WITH_LEADER : LABELS_BY_LAB[lab]
+}

@@ -1,0 +1,15 @@
+import { type Scenario, withChangeAtStep } from '../engine/scenario/scenario.ts'
+
+/** Returns the built-in scenario that has the same lab and title as `scenario`, if there is one. */
+export type BuiltInScenarioFinder = (scenario: Scenario) => Promise<Scenario | undefined>
+
+/**
+ * Adds `changed_at_step` to a branch of a built-in scenario that an earlier release saved. Such a file has the title and
+ * the key steps of the built-in scenario, and the user's actions have `at_event`.
+ */
+export async function markSavedBranch(scenario: Scenario, findBuiltIn: BuiltInScenarioFinder): Promise<Scenario> {
+  const step = scenario.actions.find(({ at_event }) => at_event !== undefined)?.at_step
+  if (step === undefined || scenario.beats === undefined || scenario.changed_at_step !== undefined) return scenario
+  const isBranch = JSON.stringify((await findBuiltIn(scenario))?.beats) === JSON.stringify(scenario.beats)
+  return isBranch ? withChangeAtStep(scenario, step + 1) : scenario
+}

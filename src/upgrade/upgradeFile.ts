@@ -1,0 +1,74 @@
+// Converts the scenarios and lectures of earlier releases to today's format, so that no other code knows the old
+// formats. The "first release" in this folder is commit c050a76. Its files do not say which release wrote them, so
+// each conversion recognizes them by their content. The code and data of a conversion load only if a file needs them.
+
+import type { LectureStop } from '../engine/lecture/lecture.ts'
+import type { Scenario, ScenarioAction, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
+import { type BuiltInScenarioFinder, markSavedBranch } from './markSavedBranch.ts'
+
+/**
+ * Upgrades a scenario file, which must be ready to run.
+ *
+ * @returns the scenario, and a sentence for each user action that moved to another step.
+ */
+export async function upgradeScenarioFile(
+  written: Scenario,
+  findBuiltIn?: BuiltInScenarioFinder,
+): Promise<{ scenario: Scenario; lines: string[] }> {
+  if (written.actions.every(({ at_step }) => at_step === undefined))
+    return { scenario: await upgradeKeySteps(written), lines: [] }
+  const { migrateLegacyUserActions, formatMigratedAction } = await import('./migrateBranch.ts')
+  const { scenario, migrated } = await migrateLegacyUserActions(written)
+  return {
+    scenario: await upgradeKeySteps(findBuiltIn ? await markSavedBranch(scenario, findBuiltIn) : scenario),
+    lines: migrated.map(formatMigratedAction),
+  }
+}
+
+/** Replaces old labels in the key steps with milestone ids. The scenario must be ready to run. */
+export async function upgradeKeySteps(scenario: Scenario): Promise<Scenario> {
+  return withIds(scenario, await findIds(scenario.beats ?? [], scenario))
+}
+
+/**
+ * Replaces old labels with milestone ids in the key steps of a stop, and in those of its own scenario.
+ *
+ * @param loadScenario Returns the stop's scenario, ready to run.
+ */
+export async function upgradeLectureStop(
+  stop: LectureStop,
+  loadScenario: (scenario: string | Scenario) => Promise<Scenario>,
+): Promise<LectureStop> {
+  const { scenario, beats } = stop
+  const own = typeof scenario === 'object' ? scenario : undefined
+  const keySteps = [...beats, ...(own?.beats ?? [])]
+  if (scenario === undefined || listPossibleLabels(keySteps, own?.actions ?? []).length === 0) return stop
+  const ids = await findIds(keySteps, await loadScenario(scenario))
+  return withIds({ ...stop, scenario: own ? withIds(own, ids) : scenario }, ids)
+}
+
+async function findIds(keySteps: readonly ScenarioKeyStep[], scenario: Scenario): Promise<ReadonlyMap<string, string>> {
+  const labels = listPossibleLabels(keySteps, scenario.actions)
+  if (labels.length === 0) return new Map()
+  return (await import('./idsOfReleasedLabels.ts')).findIdsOfReleasedLabels(scenario, labels)
+}
+
+function withIds<Owner extends Pick<Scenario, 'beats'>>(owner: Owner, ids: ReadonlyMap<string, string>): Owner {
+  if (ids.size === 0 || owner.beats === undefined) return owner
+  return { ...owner, beats: owner.beats.map((keyStep) => ({ ...keyStep, at: ids.get(keyStep.at) ?? keyStep.at })) }
+}
+
+/** Matches `adopt(58, 50)`, but not the label `put(x) fails (2)`. */
+const MILESTONE_ID = /^[a-z]\w*\(.*\)(?<! \(\d+\))$/s
+
+/** Matches `notify 50>58` and `timer retry @A`, but not the labels that end with a value, such as `x is a>b`. */
+const NODE_EVENT_NAME = /^(?!get returns |\S+ is )(?:(?:timer|drop|delay|duplicate) )?\S* (?:@|.*>)/
+
+const OTHER_STEP_NAMES = ['start', 'end', 'partition', 'heal', 'advance']
+
+/** Returns each `at` that does not look like one of today's names for a step. It is an old label or a mistake. */
+function listPossibleLabels(keySteps: readonly ScenarioKeyStep[], actions: readonly ScenarioAction[]): string[] {
+  const names = new Set([...OTHER_STEP_NAMES, ...actions.map(({ mark, mark_id }) => mark_id ?? mark)])
+  const isCurrent = (name: string) => names.has(name) || MILESTONE_ID.test(name) || NODE_EVENT_NAME.test(name)
+  return keySteps.map(({ at }) => at).filter((at) => !names.has(at) && !isCurrent(at.replace(/ #\d+$/, '')))
+}

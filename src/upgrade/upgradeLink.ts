@@ -1,0 +1,56 @@
+import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
+import { deriveNamesForLegacyNumbers, loadNamesForLegacyNumbers } from './firstReleaseNames.ts'
+
+/** The run is simulated for at most this many old steps, which takes a few seconds. */
+const MAX_STEPS = 1_000_000
+
+/** The action that starts a branch. Branch 0 is the original run, and branch `n` is entry `n - 1` of the link's list. */
+interface Fork {
+  readonly parent: number
+  readonly action: ScenarioAction
+}
+
+/**
+ * Finds the event names for a link of the first release, which identified steps only by number. Names are known only
+ * for the original run, so steps after a fork keep just their numbers.
+ *
+ * @param builtIn The name of the scenario, if it is built in.
+ * @returns the branches with named actions, and the name of the event at the cursor. Undefined if no number has changed.
+ */
+export async function nameStepsOfOldLink<Branch extends Fork>(
+  { branches, branch, cursor }: { branches: readonly Branch[]; branch: number; cursor: number },
+  builtIn: string | undefined,
+  scenario: Scenario,
+): Promise<{ branches: Branch[]; event: string | undefined } | undefined> {
+  if (cursor === 0 && branches.length === 0) return undefined
+  const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
+  const names =
+    builtIn === undefined
+      ? deriveNamesForLegacyNumbers(scenario, Math.min(last, MAX_STEPS))
+      : await loadNamesForLegacyNumbers(builtIn)
+  if (names === undefined) return undefined
+  const withName = (action: ScenarioAction): ScenarioAction => {
+    const at_event = names.event(action.at_step as number)
+    const message_name = action.message === undefined ? undefined : names.message(action.message as number)
+    return { ...action, ...(at_event && { at_event }), ...(message_name && { message_name }) }
+  }
+  return {
+    branches: branches.map((origin) =>
+      (origin.action.at_step as number) <= stepsSharedWithOriginal(branches, origin.parent)
+        ? { ...origin, action: withName(origin.action) }
+        : origin,
+    ),
+    event: cursor <= stepsSharedWithOriginal(branches, branch) ? names.event(cursor) : undefined,
+  }
+}
+
+/** Returns the number of steps that a branch shares with the original run. */
+function stepsSharedWithOriginal(branches: readonly Fork[], id: number): number {
+  const origin = branches[id - 1]
+  if (origin === undefined) return Number.POSITIVE_INFINITY
+  return Math.min(origin.action.at_step as number, stepsSharedWithOriginal(branches, origin.parent))
+}
+
+/** Returns the name of the event that a first release's link to Chord's variant comparison page points at. */
+export const nameEventOfOldVariantsLink = async (builtIn: string, position: number): Promise<string | undefined> =>
+  (await loadNamesForLegacyNumbers(builtIn))?.variantComparisonEvent(position)
