@@ -304,7 +304,7 @@ function failure(kind: LinkError['kind'], ...found: readonly string[]): LinkPars
 // A cache, because compressing a large scenario is slow and the link is rewritten at every step.
 const packedScenarios = new WeakMap<Scenario, { readonly name: string | undefined }>()
 
-/** Compressing megabytes would block the page, so a long text is judged by samples, with a wide margin. */
+/** Compressing megabytes would block the page, so a long text is estimated by samples, with a wide margin. */
 function isTooLargeToPack(json: string): boolean {
   if (json.length < 2 * MAX_LINK_LENGTH) return false
   const sample = [0.1, 0.3, 0.5, 0.7, 0.9].map((at) => json.slice(at * json.length).slice(0, 16_000)).join('')

@@ -72,7 +72,7 @@ function matchPattern(pattern: string, names: readonly string[]): string[] {
     if (skipped > 0 && hasFolders && isAmbiguous) break
     spendQuickWork(WORK_PER_PATTERN * names.length)
     const rest = tests.slice(skipped)
-    // A folder stands for the files directly inside it. Hadoop hides the files whose names start with _ or a period.
+    // A folder selects the files directly inside it. Hadoop hides the files whose names start with _ or a period.
     const found = files.filter(
       ({ parts }) =>
         (parts.length === rest.length || parts.length === rest.length + 1) &&
