@@ -105,7 +105,9 @@ function describeRun(main: Element, { frame, protocol }: LoadedRun): string[] {
 }
 
 function describeText({ svg }: SvgImage): string {
-  const texts = new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text')
+  // Parsing a style element would violate the page's Content Security Policy.
+  const withoutStyles = svg.replace(/<style\b.*?<\/style>/gs, '')
+  const texts = new DOMParser().parseFromString(withoutStyles, 'image/svg+xml').querySelectorAll('text')
   const labels = new Set(Array.from(texts, ({ textContent }) => textContent?.trim() ?? ''))
   return formatList('Text in the picture', [...labels].filter(Boolean), 40)
 }
