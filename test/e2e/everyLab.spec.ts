@@ -33,8 +33,11 @@ const runs = samplesByLab<{ scenario: string; node?: string }>(
 /** Threads share one machine, so no network can drop their messages and there is no node to crash. */
 const LABS_WITHOUT_FAULTS = ['threads']
 
-/** The first key step of the exported run with its delayed message, for the labs where it is not step 0. */
-const FIRST_KEY_STEPS: Partial<Record<string, number>> = { mesos: 10, mapreduce: 35, spark: 3, stack: 124 }
+/**
+ * The first key step of the exported run with its delayed message, for the labs where it is not step 0. In MapReduce,
+ * it is the delay itself, which comes before the job starts.
+ */
+const FIRST_KEY_STEPS: Partial<Record<string, number>> = { mesos: 10, mapreduce: 2, spark: 3, stack: 124 }
 
 const step = async (page: Page) => Number(await page.locator('main').getAttribute('data-step'))
 const narration = (page: Page) => common.narration(page)

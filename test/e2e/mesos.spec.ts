@@ -126,7 +126,7 @@ test('M8 and M3 (CS162 slides 61 and 49): the figure shows input files and jobs,
   await open(page, `#/mesos/mesos-jobs-and-tasks/${step}`)
   await expect(ui.bar(page, 'S1', 'cpus')).toContainText('J1·2')
   await expect(ui.node(page, 'Hadoop')).toContainText(
-    describeFrameworkStatus(frame.state('Hadoop'), [], getActiveFrameworkStyles(frame).get('Hadoop')),
+    describeFrameworkStatus(frame.state('Hadoop'), [], getActiveFrameworkStyles(frame).get('Hadoop'), () => false),
   )
   await setTableView(page)
   await expect(ui.jobColumn(page)).toBeVisible()
