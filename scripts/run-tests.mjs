@@ -59,6 +59,9 @@ const SLOW = [
   ['Firefox and WebKit', testOtherBrowsers],
 ]
 
+// The summary names failed tests, because the end of a long log is often all that a reader sees.
+const MAX_LISTED_FAILURES = 20
+
 const [tier = 'quick', option] = process.argv.slice(2)
 const isAfterQuick = option === '--after-quick'
 const resultsFile = join(reportFolder, 'stages.json')
@@ -99,9 +102,10 @@ async function runStage([name, run]) {
 }
 
 /** @param {StageResult} result */
-function formatResult({ name, passed, failed, skipped, seconds }) {
+function formatResult({ name, passed, failed, skipped, failedTests = [], seconds }) {
   const counts = `${String(passed).padStart(5)} passed ${String(failed).padStart(4)} failed`
-  return `${failed ? '✗' : '✓'} ${name.padEnd(34)} ${counts}${skipped ? ` ${skipped} skipped` : ''}  (${seconds} s)`
+  const line = `${failed ? '✗' : '✓'} ${name.padEnd(34)} ${counts}${skipped ? ` ${skipped} skipped` : ''}  (${seconds} s)`
+  return [line, ...failedTests.slice(0, MAX_LISTED_FAILURES).map((test) => `    ${test}`)].join('\n')
 }
 
 const runTier = TIERS[tier]

@@ -9,12 +9,12 @@ import { root } from './install.mjs'
 
 const MAX_INITIAL_LOAD_KB = 180
 // Stops a stage that hangs. A busy machine may take several times as long as an idle one.
-const STAGE_TIMEOUT_MS = 30 * 60 * 1000
+const STAGE_TIMEOUT_MS = 45 * 60 * 1000
 
 export const reportFolder = join(root, 'test-results')
 const dist = join(root, 'dist')
 
-/** @typedef {{ passed: number, failed: number, skipped?: number }} Counts */
+/** @typedef {{ passed: number, failed: number, skipped?: number, failedTests?: string[] }} Counts */
 
 /** @param {string} line */
 export const print = (line) => process.stdout.write(`${line}\n`)
@@ -103,9 +103,12 @@ export function vitest(name, args, env = {}) {
     report,
     () => runTool('vitest/vitest.mjs', ['run', ...args, ...reporters], env),
     // Tests of the other tier appear as skipped in the report, so skipped tests are not counted.
-    (/** @type {{ numPassedTests: number, numFailedTests: number }} */ json) => ({
+    (/** @type {import('vitest/reporters').JsonTestResults} */ json) => ({
       passed: json.numPassedTests,
       failed: json.numFailedTests,
+      failedTests: json.testResults.flatMap(({ assertionResults }) =>
+        assertionResults.filter(({ status }) => status === 'failed').map(({ fullName }) => fullName),
+      ),
     }),
   )
 }
@@ -125,13 +128,23 @@ export async function playwright(name, args) {
   return runAndCount(
     report,
     () => runTool('@playwright/test/cli.js', ['test', ...args, `--output=${join(reportFolder, name)}`], env),
-    (/** @type {import('@playwright/test/reporter').JSONReport} */ { stats, errors }) => ({
+    (/** @type {import('@playwright/test/reporter').JSONReport} */ { stats, errors, suites }) => ({
       passed: stats.expected,
       failed: stats.unexpected + stats.flaky + errors.length,
       skipped: stats.skipped,
+      failedTests: suites.flatMap(listFailedBrowserTests),
     }),
   )
 }
+
+/**
+ * @param {import('@playwright/test/reporter').JSONReportSuite} suite
+ * @returns {string[]}
+ */
+const listFailedBrowserTests = ({ specs, suites = [] }) => [
+  ...specs.filter(({ ok }) => !ok).map(({ file, line, title }) => `${file}:${line} ${title}`),
+  ...suites.flatMap(listFailedBrowserTests),
+]
 
 /** @returns {Promise<number>} */
 function findFreePort() {
