@@ -116,6 +116,7 @@ test('a warning appears beside the result', async ({ page }) => {
   await expect(sparkPanes.warnings(page)).toHaveCount(1)
   // The second copy is in a notice, which must also appear when the run opens from its link.
   const warning = await sparkPanes.warnings(page).innerText()
+  await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   await page.reload()
   await waitUntilReady(page)
   await expect(page.getByText(warning)).toHaveCount(2)
