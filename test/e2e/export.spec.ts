@@ -134,7 +134,11 @@ test('a page that is not a run is exported as an image and as one slide', async 
   await expectNoViolations(page, 'the dialog')
   expect((await downloadExport(page, exporting.svg)).content.toString()).toContain(`>${label}<`)
   const parts = unzipSync((await downloadExport(page, exporting.slides)).content)
-  expect(Buffer.from(parts['ppt/slides/slide1.xml']).toString()).toContain(headline)
+  const slide = Buffer.from(parts['ppt/slides/slide1.xml']).toString()
+  expect(slide).toContain(headline)
+  // The slide shows the load, so its alt text must not describe the page's break-even chart.
+  expect(slide).toMatch(/descr="[^"]*Text in the picture/)
+  expect(slide).not.toContain('Cost by utilization')
   expect(Object.keys(parts).filter((name) => name.endsWith('.png'))).toHaveLength(1)
   expect((await PDFDocument.load((await downloadExport(page, exporting.pdfSlides)).content)).getPageCount()).toBe(1)
   await expect(exporting.pdfSlides(page)).toBeFocused()

@@ -83,8 +83,10 @@ const FIGURE_SELECTOR = ':is(svg, [role="group"]:has(> svg, > div > table))[aria
 
 /** Returns the alt text of the picture of `main`. It leaves out the headline, which every export has as text. */
 function describePicture(main: Element, picture: SvgImage): string {
+  // A page may hide some of its figures in presenter mode, and those are not in the picture.
+  const figure = [...main.querySelectorAll(FIGURE_SELECTOR)].find((element) => element.getClientRects().length > 0)
   // Keyboard hints do not apply to a picture.
-  const description = main.querySelector(FIGURE_SELECTOR)?.ariaLabel?.replace(/\. Use the .*|\.$/s, '')
+  const description = figure?.ariaLabel?.replace(/\. Use the .*|\.$/s, '')
   const run = mainView.getState().page === undefined ? getVisibleRun() : undefined
   const details = run === undefined ? [describeText(picture)] : describeRun(main, run)
   return [description && `${description}.`, ...details].filter(Boolean).join(' ') || 'A figure.'
