@@ -128,6 +128,7 @@ test('a page that is not a run is exported as an image and as one slide', async 
   await open(page, '#/tiers/rent')
   const headline = await page.locator('[data-testid="narration"] + p').textContent()
   const label = await page.locator('main svg text').first().textContent()
+  const chartDescription = await page.locator('main figure svg[role="img"]').getAttribute('aria-label')
   const url = page.url()
   await common.moreMenu(page).click()
   await exporting.openItem(page).click()
@@ -137,8 +138,9 @@ test('a page that is not a run is exported as an image and as one slide', async 
   const slide = Buffer.from(parts['ppt/slides/slide1.xml']).toString()
   expect(slide).toContain(headline)
   // The slide shows the load, so its alt text must not describe the page's break-even chart.
-  expect(slide).toMatch(/descr="[^"]*Text in the picture/)
-  expect(slide).not.toContain('Cost by utilization')
+  const altText = slide.match(/descr="([^"]*)"/)?.[1]
+  expect(altText).toContain(label)
+  expect(altText).not.toContain(chartDescription.split(/[.:]/)[0])
   expect(Object.keys(parts).filter((name) => name.endsWith('.png'))).toHaveLength(1)
   expect((await PDFDocument.load((await downloadExport(page, exporting.pdfSlides)).content)).getPageCount()).toBe(1)
   await expect(exporting.pdfSlides(page)).toBeFocused()
