@@ -9,9 +9,10 @@ import { mainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
 import { mainView } from '../../store/view.ts'
 import { navigateToPath, setUrlWriterBeforeNavigation } from './openPath.ts'
+import type { LectureRouting } from './PathOpener.ts'
 import { formatPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
-import { type LectureRouting, UrlSync } from './UrlSync.ts'
+import { UrlSync } from './UrlSync.ts'
 
 let sync: UrlSync | undefined
 
@@ -22,10 +23,10 @@ export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): voi
     if (isLecturePreview) return
     const started = new UrlSync(labs, lectures)
     sync = started
-    setUrlWriterBeforeNavigation(() => started.flush())
-    started.start()
+    setUrlWriterBeforeNavigation(() => started.writer.flush())
+    const stop = started.start()
     return () => {
-      started.stop()
+      stop()
       sync = undefined
       setUrlWriterBeforeNavigation(undefined)
     }
@@ -44,17 +45,17 @@ export const openLabPage = (lab: string, id: string, rest = ''): void =>
 
 /** Lets `show` open another run or page without a new history entry. `isCurrent` turns false at the next navigation. */
 export const replaceView = (show: (isCurrent: () => boolean) => Promise<void>): Promise<void> =>
-  startNavigation((isCurrent) => sync?.replaceView(() => show(isCurrent)) ?? show(isCurrent))
+  startNavigation((isCurrent) => sync?.opener.replaceView(() => show(isCurrent)) ?? show(isCurrent))
 
 /** Makes the Back button return to the current view after a `replaceView`. */
 export function addHistoryEntry(): void {
-  sync?.flush()
+  sync?.writer.flush()
   if (sync !== undefined) history.pushState(null, '', location.href)
 }
 
 /** Saves the state of a lab page in the URL without adding a history entry. */
 export function savePageStateInUrl(lab: string, id: string, rest: string): void {
-  sync?.savePageState(lab, id, rest)
+  sync?.writer.savePageState(lab, id, rest)
 }
 
 /**

@@ -1,0 +1,122 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
+import { steppingModeForLink } from '../../store/player/steppingMode.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { mainSession } from '../../store/session/session.ts'
+import { entryToUndo, type UndoEntry } from '../../store/session/undoHistory.ts'
+import { formatLink } from '../../store/url/link.ts'
+import { mainView } from '../../store/view.ts'
+import { UNLINKED_HISTORY_STATE } from './linkTarget.ts'
+
+/** Browsers limit URL updates to about 100 in 10 to 30 seconds. */
+const URL_WRITE_INTERVAL_ms = 300
+
+export const HOME_PATH = '/'
+
+export function getPathFromUrl(): string {
+  const path = location.hash.slice(1)
+  return path === '' ? HOME_PATH : path
+}
+
+/** Writes the open run or page to the URL and to the browser's history. */
+export class UrlWriter {
+  /** The last valid path that was written to the URL or opened from it. */
+  writtenPath: string | undefined
+  /**
+   * The run that the URL describes. If a URL update is scheduled, this is the run that the URL will describe afterward.
+   */
+  syncedRun: LoadedRun | undefined
+  /** The ID of the layer that is shown, or undefined for the whole run. */
+  layer: string | undefined
+  #writeTimer: ReturnType<typeof setTimeout> | undefined
+  /** The scenario that was last stored because it is too large for a link, with the user's actions. */
+  #stored: Scenario | undefined
+  /** Set if the open scenario is too large for a link. `path` is the short placeholder that the URL shows instead. */
+  #unlinked: { readonly path: string; readonly scenario: Scenario } | undefined
+  /** The latest undo entry at the time of the last URL write. */
+  #lastUndoEntry: UndoEntry | undefined
+
+  writeSoon(): void {
+    this.#writeTimer ??= setTimeout(() => this.flush(), URL_WRITE_INTERVAL_ms)
+  }
+
+  cancelScheduledWrite(): void {
+    clearTimeout(this.#writeTimer)
+    this.#writeTimer = undefined
+  }
+
+  /** Performs the pending URL write immediately. */
+  flush(): void {
+    if (this.#writeTimer === undefined) return
+    this.cancelScheduledWrite()
+    if (this.syncedRun !== undefined && !this.#hasUrlChanged()) this.write('replace', this.syncedRun)
+  }
+
+  /**
+   * Returns whether the user has changed the URL and the app has not received the event yet. The new URL must not be
+   * overwritten.
+   */
+  #hasUrlChanged(): boolean {
+    return this.writtenPath !== undefined && getPathFromUrl() !== this.writtenPath
+  }
+
+  /** Replaces the path in the URL without adding a history entry. */
+  replace(path: string): void {
+    if (path !== getPathFromUrl()) history.replaceState(null, '', `#${path}`)
+    this.writtenPath = getPathFromUrl()
+  }
+
+  /** Writes the state of a lab page to the URL. Does nothing if another page is now shown. */
+  savePageState(lab: string, id: string, rest: string): void {
+    const { page } = mainView.getState()
+    if (page?.kind !== 'lab' || page.lab !== lab || page.id !== id || page.rest === rest) return
+    if (this.#hasUrlChanged()) return
+    const path = `/${lab}/${id}${rest === '' ? '' : `/${rest}`}`
+    mainView.getState().showPage({ ...page, rest })
+    this.replace(path)
+  }
+
+  /** Whether `path` is the placeholder that the URL shows for this scenario, because it is too large for a link. */
+  isPlaceholderOf(path: string, scenario: Scenario): boolean {
+    return path === this.#unlinked?.path && scenario === this.#unlinked.scenario
+  }
+
+  /**
+   * Returns whether the latest edit continues the previous one, as during a slider drag. Such edits share one undo
+   * entry, so they also share one browser history entry.
+   */
+  isStillEditing(): boolean {
+    const last = entryToUndo(mainSession.getState().undoHistory)
+    return last !== undefined && last !== this.#lastUndoEntry && last.before === this.#lastUndoEntry?.before
+  }
+
+  write(mode: 'push' | 'replace', opened: LoadedRun): void {
+    const path = this.#pathOf(opened)
+    this.#lastUndoEntry = entryToUndo(mainSession.getState().undoHistory)
+    try {
+      if (mode === 'push' && path !== getPathFromUrl()) history.pushState(null, '', `#${path}`)
+      this.replace(path)
+      if (path === this.#unlinked?.path && history.state === null) history.replaceState(UNLINKED_HISTORY_STATE, '')
+    } catch {
+      // The browser is throttling URL updates. Try again later with the current step.
+      this.writtenPath = getPathFromUrl()
+      this.#writeTimer ??= setTimeout(() => this.flush(), 10 * URL_WRITE_INTERVAL_ms)
+    }
+  }
+
+  #pathOf(opened: LoadedRun): string {
+    const path = formatLink(opened, this.layer, steppingModeForLink(opened), mainView.getState().logicalTime)
+    if (path !== undefined) return path
+    const { scenario } = opened.tree.branch(opened.branch)
+    const isNew = this.#unlinked?.scenario !== opened.scenario
+    if (this.#stored !== scenario) {
+      this.#stored = scenario
+      import('./unlinkedScenario.ts')
+        .then(({ keepUnlinkedScenario }) => keepUnlinkedScenario(scenario, isNew))
+        .catch(() => showLoadErrorNotice('a part of the app'))
+    }
+    const placeholderPath = `/${opened.scenario.lab}`
+    this.#unlinked = { path: placeholderPath, scenario: opened.scenario }
+    return placeholderPath
+  }
+}
