@@ -129,7 +129,7 @@ export default defineConfig({
             // Code shared by several labs.
             {
               name: 'page',
-              test: /src\/(?!labs\/|(?:protocols|narration|upgrade)\/\w+\/|sandbox|experiments|cli|app\/(?!run-page\/LabRunPage))|node_modules/,
+              test: /src\/(?!labs\/|(?:protocols|narration|upgrade)\/\w+\/|sandbox|experiments|page-models|problems|cli|app\/(?!run-page\/LabRunPage))|node_modules/,
               minShareCount: 2,
               priority: 2,
             },

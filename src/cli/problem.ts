@@ -1,5 +1,5 @@
 import { type ValidationError, validationError } from '../engine/scenario/validationError.ts'
-import { QUIZ_FORMATS, type QuizFormatName } from '../experiments/problems/export/quizFormats.ts'
+import { QUIZ_FORMATS, type QuizFormatName } from '../problems/export/quizFormats.ts'
 import {
   generateProblemVariants,
   MAX_FIRST_VARIANT_SEED,
@@ -7,8 +7,8 @@ import {
   type ProblemVariants,
   TooFewVariantsError,
   type VariantRequest,
-} from '../experiments/problems/export/variants.ts'
-import { PROBLEM_TYPES } from '../experiments/problems/problemTypes.ts'
+} from '../problems/export/variants.ts'
+import { PROBLEM_TYPES } from '../problems/problemTypes.ts'
 import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
 import { writeJsonLine, writeOutputFile, writeStdout } from './output.ts'
 import { InputError } from './portable/inputError.ts'

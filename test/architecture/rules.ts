@@ -11,6 +11,8 @@ export const layers = [
   'upgrade',
   'loading',
   'experiments',
+  'page-models',
+  'problems',
   'scene',
   'store',
   'ui',
@@ -36,6 +38,9 @@ const folderOf = (path: string) => /^src\/[^/]+\/([^/]+)\//.exec(path)?.[1]
 /** The layers that turn a scenario into a narrated run. */
 const CORE = ['loading', 'upgrade', 'narration', 'protocols', 'engine'] as const
 
+/** The layers that compute results without a user interface. */
+const MODELS = ['problems', 'page-models', 'experiments', ...CORE] as const
+
 /** The layers that each layer may import from, including itself. */
 export const mayImport: Record<Layer, readonly Layer[]> = {
   engine: ['engine'],
@@ -45,13 +50,15 @@ export const mayImport: Record<Layer, readonly Layer[]> = {
   upgrade: ['upgrade', 'narration', 'protocols', 'engine'],
   loading: CORE,
   experiments: ['experiments', ...CORE],
+  'page-models': ['page-models', 'experiments', ...CORE],
+  problems: MODELS,
   scene: ['scene', 'narration', 'protocols', 'engine'],
   store: ['store', 'scene', ...CORE],
   ui: ['ui', 'store', 'scene', 'narration', 'protocols', 'engine'],
   features: ['features', 'ui', 'store', 'scene', ...CORE],
-  labs: ['labs', 'features', 'ui', 'store', 'scene', 'experiments', 'sandbox', ...CORE],
+  labs: ['labs', 'features', 'ui', 'store', 'scene', 'sandbox', ...MODELS],
   app: layers,
-  cli: ['cli', 'experiments', ...CORE],
+  cli: ['cli', ...MODELS],
 }
 
 export const importsOnlyLayersBelow =

@@ -1,4 +1,4 @@
-import type { ProblemType } from '../../src/experiments/problems/problem.ts'
+import type { ProblemType } from '../../src/problems/problem.ts'
 import { createBaselineHoldLoop } from './baseline.ts'
 import { compareWithBaseline, cpu_ns } from './measure.ts'
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { randomAccessSeconds, sequentialScanSeconds } from '../../src/experiments/mapreduce/pages/scan/accessTimes.ts'
-import { databaseWorkloadUrlCodec } from '../../src/experiments/mapreduce/pages/scan/urlState.ts'
+import { randomAccessSeconds, sequentialScanSeconds } from '../../src/page-models/mapreduce/scan/accessTimes.ts'
+import { databaseWorkloadUrlCodec } from '../../src/page-models/mapreduce/scan/urlState.ts'
 import { formatReadableDuration } from '../../src/ui/page/formatQuantities.ts'
 import { scan } from './locators/mapreduce.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'

@@ -2,11 +2,11 @@
 // (question/format/xml/format.php, question/type/multianswer/questiontype.php) and from text2qti's packages.
 import { expect, test } from '@playwright/test'
 import { strFromU8, unzipSync } from 'fflate'
-import { formatMoodleXml } from '../../src/experiments/problems/export/moodleXml.ts'
-import { createQtiPackage } from '../../src/experiments/problems/export/qtiPackage.ts'
-import { generateProblemVariants } from '../../src/experiments/problems/export/variants.ts'
-import { formatWorksheetHtml } from '../../src/experiments/problems/export/worksheet.ts'
-import { PROBLEM_TYPES } from '../../src/experiments/problems/problemTypes.ts'
+import { formatMoodleXml } from '../../src/problems/export/moodleXml.ts'
+import { createQtiPackage } from '../../src/problems/export/qtiPackage.ts'
+import { generateProblemVariants } from '../../src/problems/export/variants.ts'
+import { formatWorksheetHtml } from '../../src/problems/export/worksheet.ts'
+import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { MADE_UP_TYPES } from '../support/madeUpProblems.ts'
 import { descendantsNamed, elementAt, elementsAt, parseDocuments, parseHtml, parseXml } from './support/parseXml.ts'
 

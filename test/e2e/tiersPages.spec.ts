@@ -1,12 +1,5 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import {
-  DATA_GROWTH_SLIDER_VALUES,
-  dataGrowthUrlCodec,
-} from '../../src/experiments/tiers/pages/data-growth/urlState.ts'
-import { computeCapacityCosts } from '../../src/experiments/tiers/pages/own-or-rent/costs.ts'
-import { ownOrRentUrlCodec } from '../../src/experiments/tiers/pages/own-or-rent/urlState.ts'
-import { findBigDataComponent } from '../../src/experiments/tiers/pages/software-stacks/stackComponents.ts'
 import { dataGrowthHeadline } from '../../src/labs/tiers/pages/data-growth/headline.ts'
 import {
   describeBreakEven,
@@ -14,6 +7,10 @@ import {
   formatCapacityPercent,
   formatCentsAsDollars,
 } from '../../src/labs/tiers/pages/own-or-rent/text.ts'
+import { DATA_GROWTH_SLIDER_VALUES, dataGrowthUrlCodec } from '../../src/page-models/tiers/data-growth/urlState.ts'
+import { computeCapacityCosts } from '../../src/page-models/tiers/own-or-rent/costs.ts'
+import { ownOrRentUrlCodec } from '../../src/page-models/tiers/own-or-rent/urlState.ts'
+import { findBigDataComponent } from '../../src/page-models/tiers/software-stacks/stackComponents.ts'
 import { formatByteSize, formatReadableDuration } from '../../src/ui/page/formatQuantities.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'

@@ -8,7 +8,7 @@ import {
   LOG2_NODE_COUNT_LIMITS,
   MAX_DIRECTORY_PAGE_SEED,
   nodesAfterChanges,
-} from '../../src/experiments/chord/pages/directory/directoryState.ts'
+} from '../../src/page-models/chord/directory/directoryState.ts'
 import {
   keysMovedByConsistentHashing,
   keysMovedByModuloHashing,

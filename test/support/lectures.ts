@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { PAGE_FACT_LOADERS } from '../../src/experiments/pageFacts.ts'
 import { readLecture } from '../../src/loading/readLecture.ts'
+import { PAGE_FACT_LOADERS } from '../../src/page-models/pageFacts.ts'
 import { publicScenarioNames, publicText } from './scenarios.ts'
 
 const FOLDER = new URL('../../public/lectures/', import.meta.url)

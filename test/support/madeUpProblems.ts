@@ -1,4 +1,4 @@
-import type { ProblemPart, ProblemType } from '../../src/experiments/problems/problem.ts'
+import type { ProblemPart, ProblemType } from '../../src/problems/problem.ts'
 
 /** Text with the special characters of XML, HTML and Moodle's cloze gaps. */
 export const AWKWARD_TEXT = `=<b>a</b> ]]> & "c" ~ #d {e} \\ ≤ 节`

@@ -1,4 +1,4 @@
-import { PAGE_FACT_LOADERS } from '../../experiments/pageFacts.ts'
+import { PAGE_FACT_LOADERS } from '../../page-models/pageFacts.ts'
 import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
 import { mainView } from '../../store/view.ts'
 

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import type { ProblemType } from '../../experiments/problems/problem.ts'
+import type { ProblemType } from '../../problems/problem.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { openProblemExport } from './export/openProblemExport.ts'

@@ -4,7 +4,7 @@ import {
   type FigureShape,
   type FigureTone,
   type ProblemFigure,
-} from '../../experiments/problems/figure.ts'
+} from '../../problems/figure.ts'
 
 const LINE_COLORS: Readonly<Record<FigureTone, string>> = {
   ink: 'var(--ink)',

@@ -1,5 +1,5 @@
 import { Check, X } from 'lucide-react'
-import type { PracticeProblem } from '../../experiments/problems/problem.ts'
+import type { PracticeProblem } from '../../problems/problem.ts'
 import styles from './ProblemSetScore.module.css'
 import { countCorrectResults, findPracticeAnswer, findSetOfProblem, PROBLEMS_PER_SET } from './practiceProgress.ts'
 import { usePracticeProgress } from './practiceStore.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useId, useMemo, useRef } from 'react'
-import { parsePartValue } from '../../experiments/problems/marking.ts'
-import type { PracticeProblem, ProblemPartValue, ProblemType } from '../../experiments/problems/problem.ts'
+import { parsePartValue } from '../../problems/marking.ts'
+import type { PracticeProblem, ProblemPartValue, ProblemType } from '../../problems/problem.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import { AnswerForm } from './AnswerForm.tsx'

@@ -1,4 +1,4 @@
-import type { PracticeProblem } from '../../experiments/problems/problem.ts'
+import type { PracticeProblem } from '../../problems/problem.ts'
 
 /** The result line, or the "Show me" button of the part with this index. */
 type FocusTarget = 'result' | number

@@ -1,9 +1,9 @@
 import { findStepNumbersOfKeySteps } from '../../engine/record/keySteps.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../experiments/problems/problem.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../problems/problem.ts'
 import { formatLink } from '../../store/url/link.ts'
 
 /** Returns the URL path that opens the problem's run at the key step that shows the student's mistake or the right value. */

@@ -1,5 +1,5 @@
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
-import type { ProblemType } from '../../experiments/problems/problem.ts'
+import type { ProblemType } from '../../problems/problem.ts'
 
 /** The problem that the URL after `#/practice` names. The page chooses a missing type or seed. */
 export type PracticeRoute =

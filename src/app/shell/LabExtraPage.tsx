@@ -75,7 +75,7 @@ function useKeyStepHeadline({ lab, id, rest }: LabPageRoute): Sentence | undefin
     if (keyStep === undefined || keyStep.check.length === 0) return
     let isCurrent = true
     const verify = async () => {
-      const { PAGE_FACT_LOADERS } = await import('../../experiments/pageFacts.ts')
+      const { PAGE_FACT_LOADERS } = await import('../../page-models/pageFacts.ts')
       const computeFacts = await PAGE_FACT_LOADERS[`${lab}/${id}`]?.()
       const facts = isCurrent ? await computeFacts?.(keyStep.at) : undefined
       if (isCurrent && facts && !doAllResultChecksPass(keyStep, facts)) setRefuted(keyStep)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { ProblemFigure } from '../../../src/experiments/problems/figure.ts'
-import type { PracticeProblem } from '../../../src/experiments/problems/problem.ts'
+import type { ProblemFigure } from '../../../src/problems/figure.ts'
+import type { PracticeProblem } from '../../../src/problems/problem.ts'
 import { changesOfJoin, fingersOf, ownerOf, pathOf, type Ring } from './directChord.ts'
 import { expectReadableTexts, textsOf } from './figureChecks.ts'
 import { expectHeadlinesShown } from './keyStepChecks.ts'

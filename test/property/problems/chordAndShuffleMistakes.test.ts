@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { markProblem } from '../../../src/experiments/problems/marking.ts'
-import type { ProblemPartValue } from '../../../src/experiments/problems/problem.ts'
+import { markProblem } from '../../../src/problems/marking.ts'
+import type { ProblemPartValue } from '../../../src/problems/problem.ts'
 import { loadGenerator } from './support.ts'
 
 type Mistakes = Record<string, [part: number, value: ProblemPartValue]>

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import type { ProblemFigure } from '../../../src/experiments/problems/figure.ts'
+import type { ProblemFigure } from '../../../src/problems/figure.ts'
 import { estimateTextWidth } from '../../../src/scene/graphics/fitText.ts'
 
 export const textsOf = ({ shapes }: ProblemFigure) => shapes.flatMap((shape) => (shape.kind === 'text' ? [shape] : []))

@@ -2,8 +2,8 @@ import { expect } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { findFailedResultChecks, resultSnapshotOfFrame } from '../../../src/engine/run/runFacts.ts'
-import type { PracticeProblem } from '../../../src/experiments/problems/problem.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
+import type { PracticeProblem } from '../../../src/problems/problem.ts'
 import { read } from '../../support/scenarios.ts'
 
 /** The page hides the headline of a key step whose checks fail, or that shares its step with another key step. */

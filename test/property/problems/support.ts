@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
-import { formatPartValue, markProblem, parsePartValue } from '../../../src/experiments/problems/marking.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../../src/experiments/problems/problem.ts'
-import { PROBLEM_TYPES } from '../../../src/experiments/problems/problemTypes.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
+import { formatPartValue, markProblem, parsePartValue } from '../../../src/problems/marking.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../../src/problems/problem.ts'
+import { PROBLEM_TYPES } from '../../../src/problems/problemTypes.ts'
 import { read } from '../../support/scenarios.ts'
 
 /** The result of a direct computation: the problem's `answer`, and the `expected` value of each part. */

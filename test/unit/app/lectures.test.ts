@@ -3,8 +3,8 @@ import { findAdjacentScreen, findScreenBeyondStop, withStopIncluded } from '../.
 import { LECTURE_1, LECTURE_2 } from '../../../src/app/lecture/lectureTitles.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { listLectureScreens } from '../../../src/engine/lecture/lecture.ts'
-import { PAGE_FACT_LOADERS } from '../../../src/experiments/pageFacts.ts'
 import { LABS } from '../../../src/labs/registry.ts'
+import { PAGE_FACT_LOADERS } from '../../../src/page-models/pageFacts.ts'
 import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
 
 /** The figure codes of the two lectures, as listed in docs/lectures.md. */

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { buildScenarioPickerSections } from '../../../src/app/header/pickerSections.ts'
 import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/homeContent.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
-import { DHT_DESCRIPTIONS } from '../../../src/experiments/overlays/pages/compare/dhtDescriptions.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { findTopic, findTopicOfScenario, TOPICS } from '../../../src/labs/topics.ts'
+import { DHT_DESCRIPTIONS } from '../../../src/page-models/overlays/compare/dhtDescriptions.ts'
 
 const labs = await loadLabsWithContents(LABS)
 const labOf = (id: string) => labs.find((lab) => lab.id === id)

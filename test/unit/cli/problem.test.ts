@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { describe, expect, inject, onTestFinished, test } from 'vitest'
 import { InputError } from '../../../src/cli/portable/inputError.ts'
 import { parseProblemRequest } from '../../../src/cli/problem.ts'
-import { QUIZ_FORMATS } from '../../../src/experiments/problems/export/quizFormats.ts'
-import { generateProblemVariants } from '../../../src/experiments/problems/export/variants.ts'
-import { PROBLEM_TYPES } from '../../../src/experiments/problems/problemTypes.ts'
+import { QUIZ_FORMATS } from '../../../src/problems/export/quizFormats.ts'
+import { generateProblemVariants } from '../../../src/problems/export/variants.ts'
+import { PROBLEM_TYPES } from '../../../src/problems/problemTypes.ts'
 
 function problem(args: string[], TZ = 'UTC') {
   const { status, stdout, stderr } = spawnSync(process.execPath, [inject('cli'), 'problem', ...args], {

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { parseNamedIntegers, parsePastedInteger, parsePastedIntegers } from '../../../src/engine/text/pastedList.ts'
 import { binarySizeUnits, parsePastedNumber } from '../../../src/engine/text/pastedNumber.ts'
 import { parsePastedTable } from '../../../src/engine/text/pastedTable.ts'
-import { parseDrfFrameworkRows } from '../../../src/experiments/mesos/drf/drfInput.ts'
 import { drfTableColumns } from '../../../src/labs/mesos/pages/exercise/drfTableColumns.ts'
+import { parseDrfFrameworkRows } from '../../../src/page-models/mesos/drf-exercise/drfInput.ts'
 
 const RANGE = { min: 0, max: 63 }
 

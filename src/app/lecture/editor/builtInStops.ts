@@ -1,7 +1,7 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
-import { PAGE_FACT_LOADERS } from '../../../experiments/pageFacts.ts'
 import { LABS } from '../../../labs/registry.ts'
 import { findTopic } from '../../../labs/topics.ts'
+import { PAGE_FACT_LOADERS } from '../../../page-models/pageFacts.ts'
 import { captionBeforeFirstStep } from '../../../scene/caption.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { LECTURE_1, LECTURE_2 } from '../lectureTitles.ts'

@@ -1,11 +1,7 @@
 import { type ReactElement, useId, useState } from 'react'
 import { parsePastedInteger } from '../../../engine/text/pastedList.ts'
-import {
-  formatVariantsTitle,
-  MAX_FIRST_VARIANT_SEED,
-  maxVariantCount,
-} from '../../../experiments/problems/export/variants.ts'
-import { PROBLEM_TYPES } from '../../../experiments/problems/problemTypes.ts'
+import { formatVariantsTitle, MAX_FIRST_VARIANT_SEED, maxVariantCount } from '../../../problems/export/variants.ts'
+import { PROBLEM_TYPES } from '../../../problems/problemTypes.ts'
 import fieldStyles from '../../../ui/controls/Field.module.css'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
 import { Dialog } from '../../dialogs/Dialog.tsx'

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { QuizFormatName } from '../../../experiments/problems/export/quizFormats.ts'
+import type { QuizFormatName } from '../../../problems/export/quizFormats.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 
 /** The problem type and the format that the problem export dialog offers. */

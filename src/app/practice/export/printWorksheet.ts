@@ -1,6 +1,6 @@
-import type { ProblemVariants } from '../../../experiments/problems/export/variants.ts'
-import { formatWorksheetHtml } from '../../../experiments/problems/export/worksheet.ts'
-import { WORKSHEET_CSS } from '../../../experiments/problems/export/worksheetStyles.ts'
+import type { ProblemVariants } from '../../../problems/export/variants.ts'
+import { formatWorksheetHtml } from '../../../problems/export/worksheet.ts'
+import { WORKSHEET_CSS } from '../../../problems/export/worksheetStyles.ts'
 
 /** Some browsers return from `print()` before they have read the page, so a frame stays until the next printing. */
 let previousFrame: HTMLIFrameElement | undefined

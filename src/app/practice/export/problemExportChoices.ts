@@ -1,9 +1,9 @@
-import { QUIZ_FORMATS, type QuizFormatName } from '../../../experiments/problems/export/quizFormats.ts'
+import { QUIZ_FORMATS, type QuizFormatName } from '../../../problems/export/quizFormats.ts'
 import {
   generateProblemVariants,
   type ProblemVariants,
   type VariantRequest,
-} from '../../../experiments/problems/export/variants.ts'
+} from '../../../problems/export/variants.ts'
 import type { ExportChoice } from '../../export/ExportChoices.tsx'
 import type { ExportFormat } from '../../export/exportFormats.ts'
 import type { ProgressReporter } from '../../export/progressReporter.ts'

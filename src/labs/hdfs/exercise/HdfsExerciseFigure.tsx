@@ -1,6 +1,6 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
-import type { HdfsFilePlacement } from '../../../experiments/hdfs/exercise/fileWrite.ts'
-import type { HdfsExerciseSettings } from '../../../experiments/hdfs/exercise/settings.ts'
+import type { HdfsFilePlacement } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
+import type { HdfsExerciseSettings } from '../../../page-models/hdfs/write-exercise/settings.ts'
 import { DiagramText, divideEvenly } from '../../mapreduce/diagrams/diagramParts.tsx'
 import {
   DatanodeRacks,

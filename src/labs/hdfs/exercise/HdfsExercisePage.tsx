@@ -1,13 +1,13 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { createDatanodesInRacks, placeHdfsFile } from '../../../experiments/hdfs/exercise/fileWrite.ts'
-import { createFileWriteScenario, MAX_STEPPED_HDFS_BLOCKS } from '../../../experiments/hdfs/exercise/scenario.ts'
+import { createDatanodesInRacks, placeHdfsFile } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
+import { createFileWriteScenario, MAX_STEPPED_HDFS_BLOCKS } from '../../../page-models/hdfs/write-exercise/scenario.ts'
 import {
   formatSizeEntry,
   HDFS_EXERCISE_LIMITS,
   hdfsExerciseUrlCodec,
   parseSizeEntry,
-} from '../../../experiments/hdfs/exercise/settings.ts'
+} from '../../../page-models/hdfs/write-exercise/settings.ts'
 import { ExerciseChoiceField, ExerciseNumberField, ExerciseTextField } from '../../../ui/exercise/ExerciseFields.tsx'
 import { ExercisePage } from '../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../ui/page/usePageState.ts'

@@ -1,6 +1,6 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import type { HdfsFilePlacement, HdfsFileWrite } from '../../../experiments/hdfs/exercise/fileWrite.ts'
+import type { HdfsFilePlacement, HdfsFileWrite } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
 
 const MAX_LISTED_SIZES = 4
 

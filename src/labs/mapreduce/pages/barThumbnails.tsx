@@ -3,8 +3,8 @@ import {
   HDFS_BLOCK_MB,
   simulateStoredFile,
   storedFileUrlCodec,
-} from '../../../experiments/mapreduce/pages/blocks/storedFile.ts'
-import { scaleOutUrlCodec, simulateScaleOut } from '../../../experiments/mapreduce/pages/scale-out/jobTimes.ts'
+} from '../../../page-models/mapreduce/blocks/storedFile.ts'
+import { scaleOutUrlCodec, simulateScaleOut } from '../../../page-models/mapreduce/scale-out/jobTimes.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** Draws one horizontal bar for each value. A value of `max` fills the width. */

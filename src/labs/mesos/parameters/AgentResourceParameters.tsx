@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
-import { MESOS_AMOUNT_UNITS } from '../../../experiments/mesos/drf/drfInput.ts'
+import { MESOS_AMOUNT_UNITS } from '../../../page-models/mesos/drf-exercise/drfInput.ts'
 import { type ResourceKind, resourceAmount, resourceKindsOf, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'

@@ -9,7 +9,7 @@ import {
   withSubmittedAnswer,
 } from '../../../../src/app/practice/practiceProgress.ts'
 import { parsePracticeRoute } from '../../../../src/app/practice/practiceRoute.ts'
-import type { ProblemType } from '../../../../src/experiments/problems/problem.ts'
+import type { ProblemType } from '../../../../src/problems/problem.ts'
 
 const problem = (seed: number, type = 'a') => ({ type, seed })
 

@@ -1,30 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import {
-  canApplyMembershipChange,
-  DEFAULT_DIRECTORY_STATE,
-  directoryPageUrlCodec,
-  type InjectedLookupFault,
-  LECTURE_EXAMPLE_NODE_IDS,
-  type LookupMethod,
-  nodesAfterChanges,
-} from '../../../../src/experiments/chord/pages/directory/directoryState.ts'
-import {
-  computeKeyPlacement,
-  generateDirectoryKeys,
-  narrateKeyPlacement,
-  pickRandomMembershipChange,
-} from '../../../../src/experiments/chord/pages/directory/keyPlacement.ts'
-import {
-  buildLookupSystem,
-  LOOKUP_SYSTEM_ID_BITS,
-  runLookupQuery,
-} from '../../../../src/experiments/chord/pages/directory/lookupSystem.ts'
-import {
-  type LookupMeasurement,
-  measureLookupSystem,
-} from '../../../../src/experiments/chord/pages/directory/measureLookupSystem.ts'
-import {
   keyDistanceFromRingCenter,
   layOutHashRing,
   layOutHashRingKeys,
@@ -38,6 +14,30 @@ import {
   LOOKUP_SECTION_STEPS,
   narrateLookupMethod,
 } from '../../../../src/labs/chord/pages/directory/queries/designSteps.ts'
+import {
+  canApplyMembershipChange,
+  DEFAULT_DIRECTORY_STATE,
+  directoryPageUrlCodec,
+  type InjectedLookupFault,
+  LECTURE_EXAMPLE_NODE_IDS,
+  type LookupMethod,
+  nodesAfterChanges,
+} from '../../../../src/page-models/chord/directory/directoryState.ts'
+import {
+  computeKeyPlacement,
+  generateDirectoryKeys,
+  narrateKeyPlacement,
+  pickRandomMembershipChange,
+} from '../../../../src/page-models/chord/directory/keyPlacement.ts'
+import {
+  buildLookupSystem,
+  LOOKUP_SYSTEM_ID_BITS,
+  runLookupQuery,
+} from '../../../../src/page-models/chord/directory/lookupSystem.ts'
+import {
+  type LookupMeasurement,
+  measureLookupSystem,
+} from '../../../../src/page-models/chord/directory/measureLookupSystem.ts'
 import { nodeByModuloHashing } from '../../../../src/protocols/chord/keyAssignment.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, read } from '../../../support/scenarios.ts'

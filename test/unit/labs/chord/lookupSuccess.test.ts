@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest'
-import { computeLookupSuccessFacts } from '../../../../src/experiments/chord/pages/lookup-success/facts.ts'
-import { measureLookupSuccessCurves } from '../../../../src/experiments/chord/pages/lookup-success/successCurves.ts'
+import { computeLookupSuccessFacts } from '../../../../src/page-models/chord/lookup-success/facts.ts'
+import { measureLookupSuccessCurves } from '../../../../src/page-models/chord/lookup-success/successCurves.ts'
 
 test('C5 (CS162 slide 30): with k = log M, almost all lookups survive the crash of half of the nodes', {
   tags: ['slow'],

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { simulateStoredFile } from '../../../../src/experiments/mapreduce/pages/blocks/storedFile.ts'
-import { simulateScaleOut } from '../../../../src/experiments/mapreduce/pages/scale-out/jobTimes.ts'
 import { traceLatestBlockRead } from '../../../../src/labs/hdfs/diagrams/readPath.ts'
 import { listWorkerMachines } from '../../../../src/labs/hdfs/diagrams/workerMachines.ts'
 import { listMapReduceLayers } from '../../../../src/labs/mapreduce/controls/useMapReduceLayers.ts'
 import { EXECUTION_STEPS, findLatestExecutionStep } from '../../../../src/labs/mapreduce/diagrams/executionSteps.ts'
 import { buildShuffleDiagramModel } from '../../../../src/labs/mapreduce/diagrams/shuffleModel.ts'
+import { simulateStoredFile } from '../../../../src/page-models/mapreduce/blocks/storedFile.ts'
+import { simulateScaleOut } from '../../../../src/page-models/mapreduce/scale-out/jobTimes.ts'
 import { arrivalStep, jobViewModelAt, milestoneStep, recordJob, runOf } from './support.ts'
 
 const lastStepOf = (run) => run.recording.steps.at(-1).index

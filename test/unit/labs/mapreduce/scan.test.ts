@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
+import { buildAccessTimeChart } from '../../../../src/labs/mapreduce/pages/sequential-access/chart.ts'
+import { describeAccessTimes } from '../../../../src/labs/mapreduce/pages/sequential-access/comparisonText.ts'
 import {
   breakEvenPercent,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from '../../../../src/experiments/mapreduce/pages/scan/accessTimes.ts'
-import { databaseWorkloadUrlCodec } from '../../../../src/experiments/mapreduce/pages/scan/urlState.ts'
-import { buildAccessTimeChart } from '../../../../src/labs/mapreduce/pages/sequential-access/chart.ts'
-import { describeAccessTimes } from '../../../../src/labs/mapreduce/pages/sequential-access/comparisonText.ts'
+} from '../../../../src/page-models/mapreduce/scan/accessTimes.ts'
+import { databaseWorkloadUrlCodec } from '../../../../src/page-models/mapreduce/scan/urlState.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 
 test('R7, Doug Cutting’s terabyte (stuartsierra.com, 17 April 2008): updating 1% by random access takes 35 days, and a scan takes 5.6 hours', () => {

@@ -1,12 +1,12 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { getAllocationCosts } from '../../../../src/experiments/mesos/pages/design/allocationCost.ts'
-import { getMesosDesignFacts } from '../../../../src/experiments/mesos/pages/design/facts.ts'
-import { placeExampleJobs } from '../../../../src/experiments/mesos/pages/design/frameworkModel.ts'
-import { getPartitionRun, getPartitionStatusAt } from '../../../../src/experiments/mesos/pages/design/partitionModel.ts'
-import { MAX_DESIGN_TIME_s, mesosDesignUrlCodec } from '../../../../src/experiments/mesos/pages/design/urlState.ts'
 import { drawMesosDesignThumbnail } from '../../../../src/labs/mesos/pages/design/drawThumbnail.tsx'
 import { MESOS_DESIGN_FIGURE_ENTRIES } from '../../../../src/labs/mesos/pages/design/figures.ts'
+import { getAllocationCosts } from '../../../../src/page-models/mesos/design/allocationCost.ts'
+import { getMesosDesignFacts } from '../../../../src/page-models/mesos/design/facts.ts'
+import { placeExampleJobs } from '../../../../src/page-models/mesos/design/frameworkModel.ts'
+import { getPartitionRun, getPartitionStatusAt } from '../../../../src/page-models/mesos/design/partitionModel.ts'
+import { MAX_DESIGN_TIME_s, mesosDesignUrlCodec } from '../../../../src/page-models/mesos/design/urlState.ts'
 
 const statusesOf = (run) => Array.from({ length: MAX_DESIGN_TIME_s }, (_, i) => getPartitionStatusAt(run, i + 0.5))
 

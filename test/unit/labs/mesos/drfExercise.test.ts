@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
+import { withAgentResource } from '../../../../src/labs/mesos/parameters/resizeCluster.ts'
+import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import {
   drfExerciseUrlCodec,
   parseDrfFrameworkRows,
   parseDrfNumber,
   toDrfExercise,
-} from '../../../../src/experiments/mesos/drf/drfInput.ts'
+} from '../../../../src/page-models/mesos/drf-exercise/drfInput.ts'
 import {
   dominantResourcesOf,
   MAX_DRF_ROUNDS,
   solveDrfExercise,
-} from '../../../../src/experiments/mesos/drf/drfRounds.ts'
-import { createDrfScenario } from '../../../../src/experiments/mesos/drf/drfScenario.ts'
-import { describeDrfChoice } from '../../../../src/experiments/mesos/drf/drfText.ts'
-import { withAgentResource } from '../../../../src/labs/mesos/parameters/resizeCluster.ts'
-import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
+} from '../../../../src/page-models/mesos/drf-exercise/drfRounds.ts'
+import { createDrfScenario } from '../../../../src/page-models/mesos/drf-exercise/drfScenario.ts'
+import { describeDrfChoice } from '../../../../src/page-models/mesos/drf-exercise/drfText.ts'
 import { read, recorded } from '../../../support/scenarios.ts'
 import { mesosScenario, run } from '../../protocols/mesos/support.ts'
 

@@ -1,19 +1,16 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import {
-  findWastedCapacityPeriods,
-  getClusterStatusAt,
-  getSchedulerEventTimes,
-} from '../../../../src/experiments/mesos/pages/schedulers/snapshot.ts'
-import {
-  schedulersUrlCodec,
-  taskGranularityUrlCodec,
-} from '../../../../src/experiments/mesos/pages/schedulers/urlState.ts'
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES } from '../../../../src/experiments/mesos/runScheduler.ts'
 import { getSchedulerJobMix } from '../../../../src/experiments/mesos/schedulerWorkloads.ts'
 import {
   explainSchedulerWorkload,
   narrateSchedulerRuns,
 } from '../../../../src/labs/mesos/pages/schedulers/narration.ts'
+import {
+  findWastedCapacityPeriods,
+  getClusterStatusAt,
+  getSchedulerEventTimes,
+} from '../../../../src/page-models/mesos/schedulers/snapshot.ts'
+import { schedulersUrlCodec, taskGranularityUrlCodec } from '../../../../src/page-models/mesos/schedulers/urlState.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
 const outcomesOf = (load) =>

@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, test } from 'vitest'
+import { narrateClusterSharing } from '../../../../src/labs/mesos/pages/sharing/text.ts'
 import {
   AGENT_USAGE_CATEGORIES,
   type ClusterSharingHistory,
   meanHadoopAgentsInNextMinute,
   simulateClusterSharing,
-} from '../../../../src/experiments/mesos/pages/sharing/history.ts'
-import { clusterSharingUrlCodec } from '../../../../src/experiments/mesos/pages/sharing/urlState.ts'
-import { STARVATION_REMEDIES } from '../../../../src/experiments/mesos/pages/sharing/workload.ts'
-import { narrateClusterSharing } from '../../../../src/labs/mesos/pages/sharing/text.ts'
+} from '../../../../src/page-models/mesos/sharing/history.ts'
+import { clusterSharingUrlCodec } from '../../../../src/page-models/mesos/sharing/urlState.ts'
+import { STARVATION_REMEDIES } from '../../../../src/page-models/mesos/sharing/workload.ts'
 
 const alwaysContinue = async () => true
 

@@ -2,20 +2,6 @@ import { expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { NO_OP_YIELD } from '../../../../src/experiments/chord/ChordTestRing.ts'
-import { DHT_DESCRIPTIONS } from '../../../../src/experiments/overlays/pages/compare/dhtDescriptions.ts'
-import {
-  buildDhtNetworks,
-  measureDhtMeanMetrics,
-} from '../../../../src/experiments/overlays/pages/compare/dhtNetworks.ts'
-import {
-  compareDhtLookups,
-  getLookupHopsAtStep,
-} from '../../../../src/experiments/overlays/pages/compare/lookupComparison.ts'
-import { getPercentCorrect } from '../../../../src/experiments/overlays/pages/compare/lookupMetrics.ts'
-import {
-  dhtComparisonUrlCodec,
-  withDhtComparisonNodeCount,
-} from '../../../../src/experiments/overlays/pages/compare/urlState.ts'
 import { layOutCanDiagram } from '../../../../src/labs/overlays/pages/compare/layout/canDiagram.ts'
 import { layOutChordDiagram } from '../../../../src/labs/overlays/pages/compare/layout/chordDiagram.ts'
 import { layOutKademliaDiagram } from '../../../../src/labs/overlays/pages/compare/layout/kademliaDiagram.ts'
@@ -28,6 +14,17 @@ import {
 import { getPrefixRoutingCandidates } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { narratedOverlayProtocol } from '../../../../src/narration/overlays/protocol.ts'
+import { DHT_DESCRIPTIONS } from '../../../../src/page-models/overlays/compare/dhtDescriptions.ts'
+import { buildDhtNetworks, measureDhtMeanMetrics } from '../../../../src/page-models/overlays/compare/dhtNetworks.ts'
+import {
+  compareDhtLookups,
+  getLookupHopsAtStep,
+} from '../../../../src/page-models/overlays/compare/lookupComparison.ts'
+import { getPercentCorrect } from '../../../../src/page-models/overlays/compare/lookupMetrics.ts'
+import {
+  dhtComparisonUrlCodec,
+  withDhtComparisonNodeCount,
+} from '../../../../src/page-models/overlays/compare/urlState.ts'
 import { read } from '../../../support/scenarios.ts'
 
 async function races(nodes, fail, count) {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { divideAndConquerFacts } from '../../../../src/experiments/threads/pages/divide-and-conquer/facts.ts'
+import { divideAndConquerFacts } from '../../../../src/page-models/threads/divide-and-conquer/facts.ts'
 import {
   countLetterInParts,
   LETTER_COUNT_LINES,
-} from '../../../../src/experiments/threads/pages/divide-and-conquer/letterCount.ts'
+} from '../../../../src/page-models/threads/divide-and-conquer/letterCount.ts'
 
 test('K7: three workers each count in two lines, and each result appears only after its phase', async () => {
   expect(await divideAndConquerFacts('phase=partition')).toMatchObject({ lines: [2, 2, 2], counts: null, total: null })

@@ -1,15 +1,12 @@
 import { expect, test } from 'vitest'
-import {
-  firstYearWithTooFewMachines,
-  projectDataGrowth,
-} from '../../../../src/experiments/tiers/pages/data-growth/growth.ts'
-import { growthRatesOfChart } from '../../../../src/experiments/tiers/pages/data-growth/growthRates.ts'
+import { dataGrowthChart } from '../../../../src/labs/tiers/pages/data-growth/chart.ts'
+import { dataGrowthHeadline } from '../../../../src/labs/tiers/pages/data-growth/headline.ts'
+import { firstYearWithTooFewMachines, projectDataGrowth } from '../../../../src/page-models/tiers/data-growth/growth.ts'
+import { growthRatesOfChart } from '../../../../src/page-models/tiers/data-growth/growthRates.ts'
 import {
   DATA_GROWTH_SLIDER_VALUES,
   dataGrowthUrlCodec,
-} from '../../../../src/experiments/tiers/pages/data-growth/urlState.ts'
-import { dataGrowthChart } from '../../../../src/labs/tiers/pages/data-growth/chart.ts'
-import { dataGrowthHeadline } from '../../../../src/labs/tiers/pages/data-growth/headline.ts'
+} from '../../../../src/page-models/tiers/data-growth/urlState.ts'
 import { describeChart } from '../../../../src/ui/chart/chartModel.ts'
 
 test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5 hours on one disk, and under 2 minutes on 100 disks', () => {

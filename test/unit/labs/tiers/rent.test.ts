@@ -1,19 +1,19 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { computeCapacityCosts, totalCostInCents } from '../../../../src/experiments/tiers/pages/own-or-rent/costs.ts'
-import { LOAD_PRESETS, withLineDrawnOnLoad } from '../../../../src/experiments/tiers/pages/own-or-rent/loadProfiles.ts'
-import {
-  CLOUD_SERVICE_MODELS,
-  formatProviderManagedLayers,
-  formatUserManagedLayers,
-} from '../../../../src/experiments/tiers/pages/own-or-rent/serviceModels.ts'
-import { ownOrRentUrlCodec } from '../../../../src/experiments/tiers/pages/own-or-rent/urlState.ts'
 import { placeIdleCapacityLabel } from '../../../../src/labs/tiers/pages/own-or-rent/idleCardPosition.ts'
 import {
   describeBreakEven,
   describeLoadProfile,
   formatCapacityPercent,
 } from '../../../../src/labs/tiers/pages/own-or-rent/text.ts'
+import { computeCapacityCosts, totalCostInCents } from '../../../../src/page-models/tiers/own-or-rent/costs.ts'
+import { LOAD_PRESETS, withLineDrawnOnLoad } from '../../../../src/page-models/tiers/own-or-rent/loadProfiles.ts'
+import {
+  CLOUD_SERVICE_MODELS,
+  formatProviderManagedLayers,
+  formatUserManagedLayers,
+} from '../../../../src/page-models/tiers/own-or-rent/serviceModels.ts'
+import { ownOrRentUrlCodec } from '../../../../src/page-models/tiers/own-or-rent/urlState.ts'
 
 const price = fc.integer({ min: 1, max: 20 })
 const plans = fc.record({

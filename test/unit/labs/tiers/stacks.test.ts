@@ -1,18 +1,18 @@
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { componentGridArea } from '../../../../src/labs/tiers/pages/software-stacks/componentGrid.ts'
+import { softwareStacksHeadline } from '../../../../src/labs/tiers/pages/software-stacks/text.ts'
 import {
   componentsBrokenByRemoval,
   isComponentWorking,
-} from '../../../../src/experiments/tiers/pages/software-stacks/dependencies.ts'
+} from '../../../../src/page-models/tiers/software-stacks/dependencies.ts'
 import {
   BIG_DATA_COMPONENTS,
   BIG_DATA_LAYERS,
   type BigDataStack,
   findBigDataComponent,
-} from '../../../../src/experiments/tiers/pages/software-stacks/stackComponents.ts'
-import { softwareStacksUrlCodec } from '../../../../src/experiments/tiers/pages/software-stacks/urlState.ts'
-import { componentGridArea } from '../../../../src/labs/tiers/pages/software-stacks/componentGrid.ts'
-import { softwareStacksHeadline } from '../../../../src/labs/tiers/pages/software-stacks/text.ts'
+} from '../../../../src/page-models/tiers/software-stacks/stackComponents.ts'
+import { softwareStacksUrlCodec } from '../../../../src/page-models/tiers/software-stacks/urlState.ts'
 
 const layersOf = (stack: BigDataStack) =>
   BIG_DATA_LAYERS.map((layer) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { scenarioJsonSchema } from '../../../../src/cli/jsonSchema.ts'
-import { idFromNumberOrName, validateIdOrName } from '../../../../src/experiments/overlays/pages/compare/urlState.ts'
 import { run } from '../../../../src/index.ts'
+import { idFromNumberOrName, validateIdOrName } from '../../../../src/page-models/overlays/compare/urlState.ts'
 import { withIdentifierBits } from '../../../../src/protocols/dht/hashedNames.ts'
 import { hashNameToId } from '../../../../src/protocols/dht/nameHashing.ts'
 import { accepts } from '../../../support/jsonSchema.ts'

@@ -1,7 +1,7 @@
 import {
   type DirectoryPageState,
   directoryPageUrlCodec,
-} from '../../../../experiments/chord/pages/directory/directoryState.ts'
+} from '../../../../page-models/chord/directory/directoryState.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { KeyPlacementSection } from './keys/KeyPlacementSection.tsx'

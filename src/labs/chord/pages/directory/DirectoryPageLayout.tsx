@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../../../engine/kernel/role.ts'
-import type { DirectoryPageState } from '../../../../experiments/chord/pages/directory/directoryState.ts'
+import type { DirectoryPageState } from '../../../../page-models/chord/directory/directoryState.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import styles from './DirectoryPageLayout.module.css'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { directoryPageUrlCodec } from '../../../../experiments/chord/pages/directory/directoryState.ts'
-import { computeKeyPlacement } from '../../../../experiments/chord/pages/directory/keyPlacement.ts'
+import { directoryPageUrlCodec } from '../../../../page-models/chord/directory/directoryState.ts'
+import { computeKeyPlacement } from '../../../../page-models/chord/directory/keyPlacement.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 
 const COLUMNS = 8

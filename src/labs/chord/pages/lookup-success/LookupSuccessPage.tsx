@@ -6,8 +6,8 @@ import {
   type LookupSuccessCurve,
   measureLookupSuccessCurves,
   SUCCESS_CURVE_NODES,
-} from '../../../../experiments/chord/pages/lookup-success/successCurves.ts'
-import { lookupSuccessUrlCodec } from '../../../../experiments/chord/pages/lookup-success/urlState.ts'
+} from '../../../../page-models/chord/lookup-success/successCurves.ts'
+import { lookupSuccessUrlCodec } from '../../../../page-models/chord/lookup-success/urlState.ts'
 import { ChartTable } from '../../../../ui/chart/ChartTable.tsx'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'

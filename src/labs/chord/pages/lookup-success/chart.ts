@@ -2,7 +2,7 @@ import {
   CRASHED_PERCENTAGES,
   type LookupSuccessCurve,
   SUCCESS_CURVE_NODES,
-} from '../../../../experiments/chord/pages/lookup-success/successCurves.ts'
+} from '../../../../page-models/chord/lookup-success/successCurves.ts'
 import { type ChartCurve, type ChartModel, CURVE_COLORS } from '../../../../ui/chart/chartModel.ts'
 
 const formatPercent = (value: number): string => `${Math.floor(value)}%`

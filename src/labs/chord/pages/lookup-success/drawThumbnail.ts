@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { measureLookupSuccessCurves } from '../../../../experiments/chord/pages/lookup-success/successCurves.ts'
+import { measureLookupSuccessCurves } from '../../../../page-models/chord/lookup-success/successCurves.ts'
 import { drawChartThumbnail } from '../../../../ui/chart/drawChartThumbnail.tsx'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { buildLookupSuccessChart } from './chart.ts'

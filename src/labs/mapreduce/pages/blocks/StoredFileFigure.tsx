@@ -2,7 +2,7 @@ import {
   APPENDED_RECORD_MB,
   HDFS_BLOCK_MB,
   type StoredFile,
-} from '../../../../experiments/mapreduce/pages/blocks/storedFile.ts'
+} from '../../../../page-models/mapreduce/blocks/storedFile.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { DiagramBox, DiagramText, divideEvenly } from '../../diagrams/diagramParts.tsx'

@@ -7,7 +7,7 @@ import {
   STORED_FILE_SIZES_MB,
   simulateStoredFile,
   storedFileUrlCodec,
-} from '../../../../experiments/mapreduce/pages/blocks/storedFile.ts'
+} from '../../../../page-models/mapreduce/blocks/storedFile.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'

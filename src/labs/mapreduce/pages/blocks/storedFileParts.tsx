@@ -1,7 +1,7 @@
 // The parts that the page "HDFS: a file in 64 MB blocks" shares with the HDFS exercise.
 import { groups } from 'd3-array'
 import type { ReactNode } from 'react'
-import type { DatanodeInRack } from '../../../../experiments/hdfs/exercise/fileWrite.ts'
+import type { DatanodeInRack } from '../../../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { DiagramBox, DiagramText, divideEvenly } from '../../diagrams/diagramParts.tsx'
 

@@ -5,7 +5,7 @@ import {
   type ScaleOutJobTime,
   scaleOutUrlCodec,
   simulateScaleOut,
-} from '../../../../experiments/mapreduce/pages/scale-out/jobTimes.ts'
+} from '../../../../page-models/mapreduce/scale-out/jobTimes.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'

@@ -3,7 +3,7 @@ import {
   type DatabaseUpdateWorkload,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from '../../../../experiments/mapreduce/pages/scan/accessTimes.ts'
+} from '../../../../page-models/mapreduce/scan/accessTimes.ts'
 import { formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import styles from './SequentialAccessPage.module.css'
 

@@ -6,11 +6,8 @@ import {
   DISK_SEEKS_PER_UPDATE,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from '../../../../experiments/mapreduce/pages/scan/accessTimes.ts'
-import {
-  DATABASE_WORKLOAD_FIELDS,
-  databaseWorkloadUrlCodec,
-} from '../../../../experiments/mapreduce/pages/scan/urlState.ts'
+} from '../../../../page-models/mapreduce/scan/accessTimes.ts'
+import { DATABASE_WORKLOAD_FIELDS, databaseWorkloadUrlCodec } from '../../../../page-models/mapreduce/scan/urlState.ts'
 import { useView } from '../../../../store/view.ts'
 import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'

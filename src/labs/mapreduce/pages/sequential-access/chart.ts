@@ -3,8 +3,8 @@ import {
   type DatabaseUpdateWorkload,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from '../../../../experiments/mapreduce/pages/scan/accessTimes.ts'
-import { MIN_UPDATED_PERCENT } from '../../../../experiments/mapreduce/pages/scan/urlState.ts'
+} from '../../../../page-models/mapreduce/scan/accessTimes.ts'
+import { MIN_UPDATED_PERCENT } from '../../../../page-models/mapreduce/scan/urlState.ts'
 import type { ChartModel, ChartPoint } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 

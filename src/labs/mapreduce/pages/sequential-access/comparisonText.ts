@@ -3,7 +3,7 @@ import {
   type DatabaseUpdateWorkload,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from '../../../../experiments/mapreduce/pages/scan/accessTimes.ts'
+} from '../../../../page-models/mapreduce/scan/accessTimes.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { formatReadableDuration, formatTwoSignificantDigits } from '../../../../ui/page/formatQuantities.ts'
 

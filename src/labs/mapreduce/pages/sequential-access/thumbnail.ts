@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { databaseWorkloadUrlCodec } from '../../../../experiments/mapreduce/pages/scan/urlState.ts'
+import { databaseWorkloadUrlCodec } from '../../../../page-models/mapreduce/scan/urlState.ts'
 import { drawChartThumbnail } from '../../../../ui/chart/drawChartThumbnail.tsx'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { buildAccessTimeChart } from './chart.ts'

@@ -3,7 +3,7 @@ import {
   MAX_DESIGN_TIME_s,
   type MesosDesignFigureName,
   mesosDesignUrlCodec,
-} from '../../../../experiments/mesos/pages/design/urlState.ts'
+} from '../../../../page-models/mesos/design/urlState.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'

@@ -3,7 +3,7 @@ import {
   ALLOCATION_COST_FRAMEWORK_COUNT,
   type AllocationCost,
   getAllocationCosts,
-} from '../../../../experiments/mesos/pages/design/allocationCost.ts'
+} from '../../../../page-models/mesos/design/allocationCost.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelAxis, PanelGridLine, PanelHeading, PanelText } from './panel.tsx'
 

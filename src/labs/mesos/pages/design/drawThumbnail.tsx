@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { mesosDesignUrlCodec } from '../../../../experiments/mesos/pages/design/urlState.ts'
+import { mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { MESOS_DESIGN_FIGURE_ENTRIES } from './figures.ts'
 import { DESIGN_PANEL, PanelTextContext } from './panel.tsx'

@@ -1,4 +1,4 @@
-import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../experiments/mesos/pages/design/urlState.ts'
+import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../page-models/mesos/design/urlState.ts'
 import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
 import { buildFrameworkFigure } from './frameworkFigure.tsx'
 import { buildMultiprogrammingFigure } from './multiprogrammingFigure.tsx'

@@ -2,7 +2,7 @@ import {
   EXAMPLE_HADOOP_JOBS,
   type NodeWithExecutors,
   placeExampleJobs,
-} from '../../../../experiments/mesos/pages/design/frameworkModel.ts'
+} from '../../../../page-models/mesos/design/frameworkModel.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelText } from './panel.tsx'
 

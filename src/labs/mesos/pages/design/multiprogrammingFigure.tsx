@@ -5,7 +5,7 @@ import {
   getPartitionStatusAt,
   PARTITIONED_CPU_COUNT,
   type PartitionRun,
-} from '../../../../experiments/mesos/pages/design/partitionModel.ts'
+} from '../../../../page-models/mesos/design/partitionModel.ts'
 import styles from './MesosDesignPage.module.css'
 import {
   getDesignFrameworkFill,

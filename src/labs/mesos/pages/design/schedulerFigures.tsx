@@ -1,11 +1,11 @@
-import { MESOS_MASTER_INPUTS, SCHEDULER_INPUTS } from '../../../../experiments/mesos/pages/design/schedulerInputs.ts'
-import { getSchedulerRunResult } from '../../../../experiments/mesos/pages/schedulers/runs.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import {
   getSchedulerJobMix,
   type SchedulerJobMixName,
   WORKLOAD_FRAMEWORKS,
 } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { MESOS_MASTER_INPUTS, SCHEDULER_INPUTS } from '../../../../page-models/mesos/design/schedulerInputs.ts'
+import { getSchedulerRunResult } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { describeDecisionTimes, SCHEDULER_RUN_LABELS } from '../schedulers/labels.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'

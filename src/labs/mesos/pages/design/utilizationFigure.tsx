@@ -5,8 +5,8 @@ import {
   getPartitionStatusAt,
   PARTITIONED_CPU_COUNT,
   type PartitionRun,
-} from '../../../../experiments/mesos/pages/design/partitionModel.ts'
-import { MAX_DESIGN_TIME_s } from '../../../../experiments/mesos/pages/design/urlState.ts'
+} from '../../../../page-models/mesos/design/partitionModel.ts'
+import { MAX_DESIGN_TIME_s } from '../../../../page-models/mesos/design/urlState.ts'
 import styles from './MesosDesignPage.module.css'
 import {
   getDesignFrameworkFill,

@@ -1,5 +1,5 @@
-import { type DrfAllocation, dominantResourcesOf } from '../../../../experiments/mesos/drf/drfRounds.ts'
-import { formatDrfShare } from '../../../../experiments/mesos/drf/drfText.ts'
+import { type DrfAllocation, dominantResourcesOf } from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
+import { formatDrfShare } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
 import {
   formatResourceAmount,
   formatResourceAmounts,

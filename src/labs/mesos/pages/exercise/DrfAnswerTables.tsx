@@ -5,8 +5,8 @@ import {
   dominantResourcesOf,
   drfShareOf,
   hasDrfWeights,
-} from '../../../../experiments/mesos/drf/drfRounds.ts'
-import { describeDrfChoice, formatDrfShare } from '../../../../experiments/mesos/drf/drfText.ts'
+} from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
+import { describeDrfChoice, formatDrfShare } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
 import { formatResourceAmounts, RESOURCE_LABELS, resourceAmount } from '../../../../protocols/mesos/resources.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import styles from './DrfExercise.module.css'

@@ -4,8 +4,8 @@ import {
   formatDrfFrameworkRows,
   parseDrfFrameworkRows,
   parseDrfNumber,
-} from '../../../../experiments/mesos/drf/drfInput.ts'
-import { MAX_DRF_FRAMEWORKS } from '../../../../experiments/mesos/drf/drfRounds.ts'
+} from '../../../../page-models/mesos/drf-exercise/drfInput.ts'
+import { MAX_DRF_FRAMEWORKS } from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
 import { ExerciseTextField } from '../../../../ui/exercise/ExerciseFields.tsx'
 import { ExerciseTableField } from '../../../../ui/exercise/ExerciseTableField.tsx'
 import { drfTableColumns } from './drfTableColumns.ts'

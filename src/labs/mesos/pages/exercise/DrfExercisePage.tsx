@@ -1,8 +1,12 @@
 import { useMemo } from 'react'
-import { drfExerciseUrlCodec, toDrfExercise } from '../../../../experiments/mesos/drf/drfInput.ts'
-import { type DrfSolution, MAX_DRF_ROUNDS, solveDrfExercise } from '../../../../experiments/mesos/drf/drfRounds.ts'
-import { createDrfScenario } from '../../../../experiments/mesos/drf/drfScenario.ts'
-import { formatDrfTaskCounts } from '../../../../experiments/mesos/drf/drfText.ts'
+import { drfExerciseUrlCodec, toDrfExercise } from '../../../../page-models/mesos/drf-exercise/drfInput.ts'
+import {
+  type DrfSolution,
+  MAX_DRF_ROUNDS,
+  solveDrfExercise,
+} from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
+import { createDrfScenario } from '../../../../page-models/mesos/drf-exercise/drfScenario.ts'
+import { formatDrfTaskCounts } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
 import { parseKeyStepHeadline } from '../../../../scene/keyStepClaims.ts'
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'

@@ -1,4 +1,4 @@
-import type { DrfNumberField } from '../../../../experiments/mesos/drf/drfInput.ts'
+import type { DrfNumberField } from '../../../../page-models/mesos/drf-exercise/drfInput.ts'
 
 const COLUMNS = {
   name: { title: 'Framework name', width: 116, header: /name|framework|user|job/i },

@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react'
-import { getClusterStatusAt } from '../../../../experiments/mesos/pages/schedulers/snapshot.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { schedulerWorkloadScenario } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { getClusterStatusAt } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { linkToScenario } from '../../../../store/url/linkToScenario.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerRunLabels } from './labels.ts'

@@ -1,11 +1,11 @@
 import { memo, useMemo } from 'react'
+import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import {
   findWastedCapacityPeriods,
   getClusterStatusAt,
   getSchedulerEventTimes,
-} from '../../../../experiments/mesos/pages/schedulers/snapshot.ts'
-import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
-import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+} from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getFrameworkFill } from '../../model/frameworkStyle.ts'
 import styles from './SchedulerGantt.module.css'

@@ -1,6 +1,6 @@
-import { SCHEDULER_RUNS_BY_WORKLOAD } from '../../../../experiments/mesos/pages/schedulers/runs.ts'
-import { schedulersUrlCodec } from '../../../../experiments/mesos/pages/schedulers/urlState.ts'
 import { SCHEDULER_JOB_MIX_NAMES } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { SCHEDULER_RUNS_BY_WORKLOAD } from '../../../../page-models/mesos/schedulers/runs.ts'
+import { schedulersUrlCodec } from '../../../../page-models/mesos/schedulers/urlState.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'

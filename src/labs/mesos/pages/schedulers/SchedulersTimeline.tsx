@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
-import { getSchedulerEventTimes } from '../../../../experiments/mesos/pages/schedulers/snapshot.ts'
 import type { SchedulerRunResult, TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
 import { getSchedulerJobMix } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { getSchedulerEventTimes } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'

@@ -1,5 +1,5 @@
-import { TASK_GRANULARITY_RUNS } from '../../../../experiments/mesos/pages/schedulers/runs.ts'
-import { taskGranularityUrlCodec } from '../../../../experiments/mesos/pages/schedulers/urlState.ts'
+import { TASK_GRANULARITY_RUNS } from '../../../../page-models/mesos/schedulers/runs.ts'
+import { taskGranularityUrlCodec } from '../../../../page-models/mesos/schedulers/urlState.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SchedulerComparison } from './SchedulerComparison.tsx'

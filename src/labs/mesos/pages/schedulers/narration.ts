@@ -1,10 +1,7 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
-import {
-  type ClusterStatusAtTime,
-  getClusterStatusAt,
-} from '../../../../experiments/mesos/pages/schedulers/snapshot.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { SCHEDULER_JOB_MIXES, WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { type ClusterStatusAtTime, getClusterStatusAt } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { divideAgentsAmongFrameworks } from '../../../../protocols/mesos/schedulers/staticPartition.ts'
 import { getSchedulerRunLabels, SCHEDULER_RUN_LABELS } from './labels.ts'
 

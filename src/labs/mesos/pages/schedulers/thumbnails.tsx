@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
+import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import {
   getSchedulerRunResult,
   SCHEDULER_RUNS_BY_WORKLOAD,
   TASK_GRANULARITY_RUNS,
-} from '../../../../experiments/mesos/pages/schedulers/runs.ts'
-import { schedulersUrlCodec, taskGranularityUrlCodec } from '../../../../experiments/mesos/pages/schedulers/urlState.ts'
-import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+} from '../../../../page-models/mesos/schedulers/runs.ts'
+import { schedulersUrlCodec, taskGranularityUrlCodec } from '../../../../page-models/mesos/schedulers/urlState.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
 

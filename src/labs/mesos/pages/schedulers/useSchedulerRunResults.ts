@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
+import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import {
   getSchedulerRunResult,
   isSchedulerRunCached,
   type SchedulerRunSpecs,
-} from '../../../../experiments/mesos/pages/schedulers/runs.ts'
-import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+} from '../../../../page-models/mesos/schedulers/runs.ts'
 import { runCancelable } from '../../../runCancelable.ts'
 
 /** Returns the outcomes of the runs. The previous outcomes stay until the new ones have been computed. */

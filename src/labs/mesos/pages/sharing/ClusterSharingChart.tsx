@@ -3,11 +3,11 @@ import {
   AGENT_USAGE_CATEGORIES,
   type AgentUsageCategory,
   type ClusterSharingHistory,
-} from '../../../../experiments/mesos/pages/sharing/history.ts'
+} from '../../../../page-models/mesos/sharing/history.ts'
 import {
   CLUSTER_SHARING_DURATION_s,
   SHARED_CLUSTER_AGENT_COUNT,
-} from '../../../../experiments/mesos/pages/sharing/workload.ts'
+} from '../../../../page-models/mesos/sharing/workload.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'

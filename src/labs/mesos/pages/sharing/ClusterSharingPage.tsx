@@ -1,12 +1,12 @@
 import { useMemo, useRef, useState } from 'react'
-import type { ClusterSharingSnapshot, SharedAgentUse } from '../../../../experiments/mesos/pages/sharing/history.ts'
-import { AGENT_USAGE_CATEGORIES } from '../../../../experiments/mesos/pages/sharing/history.ts'
-import { clusterSharingUrlCodec, EARLIEST_REMEDY_TIME_s } from '../../../../experiments/mesos/pages/sharing/urlState.ts'
+import type { ClusterSharingSnapshot, SharedAgentUse } from '../../../../page-models/mesos/sharing/history.ts'
+import { AGENT_USAGE_CATEGORIES } from '../../../../page-models/mesos/sharing/history.ts'
+import { clusterSharingUrlCodec, EARLIEST_REMEDY_TIME_s } from '../../../../page-models/mesos/sharing/urlState.ts'
 import {
   CLUSTER_SHARING_DURATION_s,
   SHARED_CLUSTER_AGENT_COUNT,
   type StarvationRemedy,
-} from '../../../../experiments/mesos/pages/sharing/workload.ts'
+} from '../../../../page-models/mesos/sharing/workload.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'

@@ -1,8 +1,5 @@
 import { Pause, Play } from 'lucide-react'
-import {
-  CLUSTER_SHARING_DURATION_s,
-  CLUSTER_SHARING_EVENTS,
-} from '../../../../experiments/mesos/pages/sharing/workload.ts'
+import { CLUSTER_SHARING_DURATION_s, CLUSTER_SHARING_EVENTS } from '../../../../page-models/mesos/sharing/workload.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'

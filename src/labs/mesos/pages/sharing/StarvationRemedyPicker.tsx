@@ -2,13 +2,13 @@ import { Check } from 'lucide-react'
 import {
   type ClusterSharingHistory,
   meanHadoopAgentsInNextMinute,
-} from '../../../../experiments/mesos/pages/sharing/history.ts'
+} from '../../../../page-models/mesos/sharing/history.ts'
 import {
   type AppliedRemedy,
   SHARED_CLUSTER_AGENT_COUNT,
   STARVATION_REMEDIES,
   type StarvationRemedy,
-} from '../../../../experiments/mesos/pages/sharing/workload.ts'
+} from '../../../../page-models/mesos/sharing/workload.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import styles from './StarvationRemedyPicker.module.css'
 import { REMEDY_EXPLANATIONS, REMEDY_LABELS } from './text.ts'

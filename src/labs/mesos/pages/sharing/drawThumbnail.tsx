@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { AGENT_USAGE_CATEGORIES } from '../../../../experiments/mesos/pages/sharing/history.ts'
-import { loadClusterSharingHistory } from '../../../../experiments/mesos/pages/sharing/historyCache.ts'
-import { clusterSharingUrlCodec } from '../../../../experiments/mesos/pages/sharing/urlState.ts'
+import { AGENT_USAGE_CATEGORIES } from '../../../../page-models/mesos/sharing/history.ts'
+import { loadClusterSharingHistory } from '../../../../page-models/mesos/sharing/historyCache.ts'
+import { clusterSharingUrlCodec } from '../../../../page-models/mesos/sharing/urlState.ts'
 import {
   CLUSTER_SHARING_DURATION_s,
   SHARED_CLUSTER_AGENT_COUNT,
-} from '../../../../experiments/mesos/pages/sharing/workload.ts'
+} from '../../../../page-models/mesos/sharing/workload.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getStackedAreaPath } from './ClusterSharingChart.tsx'
 import { getAgentUsageFill } from './styles.ts'

@@ -1,5 +1,5 @@
-import type { AgentUsageCategory } from '../../../../experiments/mesos/pages/sharing/history.ts'
-import { SPARK_NOTEBOOKS } from '../../../../experiments/mesos/pages/sharing/workload.ts'
+import type { AgentUsageCategory } from '../../../../page-models/mesos/sharing/history.ts'
+import { SPARK_NOTEBOOKS } from '../../../../page-models/mesos/sharing/workload.ts'
 import { type FrameworkStyle, getFrameworkFill } from '../../model/frameworkStyle.ts'
 
 const STYLE_INDICES = { Hadoop: 0, MPI: 1, Spark: 2 } as const

@@ -1,11 +1,11 @@
-import type { AgentUsageCategory, ClusterSharingSnapshot } from '../../../../experiments/mesos/pages/sharing/history.ts'
+import type { AgentUsageCategory, ClusterSharingSnapshot } from '../../../../page-models/mesos/sharing/history.ts'
 import {
   type AppliedRemedy,
   HADOOP_QUOTA_IN_AGENTS,
   LONG_REFUSAL_DURATION_s,
   SPARK_NOTEBOOKS,
   type StarvationRemedy,
-} from '../../../../experiments/mesos/pages/sharing/workload.ts'
+} from '../../../../page-models/mesos/sharing/workload.ts'
 
 export const AGENT_USAGE_LABELS: Readonly<Record<AgentUsageCategory, string>> = {
   MPI: 'MPI',

@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'react'
-import type { ClusterSharingHistory } from '../../../../experiments/mesos/pages/sharing/history.ts'
+import type { ClusterSharingHistory } from '../../../../page-models/mesos/sharing/history.ts'
 import {
   getCachedSharingHistory,
   loadClusterSharingHistory,
-} from '../../../../experiments/mesos/pages/sharing/historyCache.ts'
-import { formatAppliedRemedies } from '../../../../experiments/mesos/pages/sharing/urlState.ts'
+} from '../../../../page-models/mesos/sharing/historyCache.ts'
+import { formatAppliedRemedies } from '../../../../page-models/mesos/sharing/urlState.ts'
 import {
   type AppliedRemedy,
   STARVATION_REMEDIES,
   type StarvationRemedy,
-} from '../../../../experiments/mesos/pages/sharing/workload.ts'
+} from '../../../../page-models/mesos/sharing/workload.ts'
 import { runCancelable } from '../../../runCancelable.ts'
 
 /** Forecasts are computed only after the playhead has been still for this long. */

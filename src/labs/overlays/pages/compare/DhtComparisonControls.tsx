@@ -1,21 +1,18 @@
 import { type ReactNode, useId, useState } from 'react'
 import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
-import { DHT_DESCRIPTIONS } from '../../../../experiments/overlays/pages/compare/dhtDescriptions.ts'
-import { SAMPLE_LOOKUP_COUNT } from '../../../../experiments/overlays/pages/compare/dhtNetworks.ts'
-import type {
-  DhtLookupComparison,
-  DhtLookupRun,
-} from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
+import { SAMPLE_LOOKUP_COUNT } from '../../../../page-models/overlays/compare/dhtNetworks.ts'
+import type { DhtLookupComparison, DhtLookupRun } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import {
   createDhtComparisonWorkload,
   DHT_COMPARISON_NODE_COUNTS,
   FAILED_NODE_PERCENT_LABELS,
-} from '../../../../experiments/overlays/pages/compare/networkSizes.ts'
+} from '../../../../page-models/overlays/compare/networkSizes.ts'
 import {
   type DhtComparisonUrlState,
   validateIdOrName,
   withDhtComparisonNodeCount,
-} from '../../../../experiments/overlays/pages/compare/urlState.ts'
+} from '../../../../page-models/overlays/compare/urlState.ts'
 import { detectNameResemblingId } from '../../../../protocols/dht/identifierLookalikes.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { isNumeral } from '../../../../protocols/dht/nameHashing.ts'

@@ -2,22 +2,22 @@ import { ArrowRight } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { createYieldToEventLoop } from '../../../../experiments/experiment.ts'
 import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
-import { DHT_DESCRIPTIONS } from '../../../../experiments/overlays/pages/compare/dhtDescriptions.ts'
+import { DHT_DESCRIPTIONS } from '../../../../page-models/overlays/compare/dhtDescriptions.ts'
 import {
   buildDhtNetworks,
   type DhtMeanMetrics,
   type DhtNetworks,
   measureDhtMeanMetrics,
   SAMPLE_LOOKUP_COUNT,
-} from '../../../../experiments/overlays/pages/compare/dhtNetworks.ts'
-import type { DhtLookupComparison } from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
-import { compareDhtLookups } from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
-import { getDhtLookupMetrics } from '../../../../experiments/overlays/pages/compare/lookupMetrics.ts'
+} from '../../../../page-models/overlays/compare/dhtNetworks.ts'
+import type { DhtLookupComparison } from '../../../../page-models/overlays/compare/lookupComparison.ts'
+import { compareDhtLookups } from '../../../../page-models/overlays/compare/lookupComparison.ts'
+import { getDhtLookupMetrics } from '../../../../page-models/overlays/compare/lookupMetrics.ts'
 import {
   type DhtComparisonUrlState,
   dhtComparisonUrlCodec,
   withDhtComparisonNodeCount,
-} from '../../../../experiments/overlays/pages/compare/urlState.ts'
+} from '../../../../page-models/overlays/compare/urlState.ts'
 import { useView } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'

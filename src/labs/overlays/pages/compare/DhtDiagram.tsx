@@ -1,6 +1,6 @@
 import type { SVGProps } from 'react'
 import type { ComparedDhtName } from '../../../../experiments/overlays/dhtAdapters.ts'
-import type { DhtLookupRun } from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+import type { DhtLookupRun } from '../../../../page-models/overlays/compare/lookupComparison.ts'
 import {
   type BezierCurve,
   curveSection,

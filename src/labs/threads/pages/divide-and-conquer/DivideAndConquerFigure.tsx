@@ -3,8 +3,8 @@ import {
   type DividedLetterCount,
   isSameLetter,
   LETTER_COUNT_LINES,
-} from '../../../../experiments/threads/pages/divide-and-conquer/letterCount.ts'
-import type { DivideAndConquerSettings } from '../../../../experiments/threads/pages/divide-and-conquer/urlState.ts'
+} from '../../../../page-models/threads/divide-and-conquer/letterCount.ts'
+import type { DivideAndConquerSettings } from '../../../../page-models/threads/divide-and-conquer/urlState.ts'
 import styles from './DivideAndConquerFigure.module.css'
 
 interface DivideAndConquerFigureProps {

@@ -2,14 +2,14 @@ import {
   countLetterInParts,
   type DividedLetterCount,
   LETTER_COUNT_LINES,
-} from '../../../../experiments/threads/pages/divide-and-conquer/letterCount.ts'
+} from '../../../../page-models/threads/divide-and-conquer/letterCount.ts'
 import {
   COUNTABLE_LETTERS,
   DIVIDE_AND_CONQUER_PHASES,
   DIVIDE_AND_CONQUER_WORKER_COUNTS,
   type DivideAndConquerSettings,
   divideAndConquerUrlCodec,
-} from '../../../../experiments/threads/pages/divide-and-conquer/urlState.ts'
+} from '../../../../page-models/threads/divide-and-conquer/urlState.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { divideAndConquerUrlCodec } from '../../../../experiments/threads/pages/divide-and-conquer/urlState.ts'
+import { divideAndConquerUrlCodec } from '../../../../page-models/threads/divide-and-conquer/urlState.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 
 /** Draws the work at the top, one box for each worker below it, and the result at the bottom. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { DATA_GROWTH_CHARTS, dataGrowthUrlCodec } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
+import { DATA_GROWTH_CHARTS, dataGrowthUrlCodec } from '../../../../page-models/tiers/data-growth/urlState.ts'
 import { ChartTable } from '../../../../ui/chart/ChartTable.tsx'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'

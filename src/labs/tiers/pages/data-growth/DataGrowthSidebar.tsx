@@ -1,10 +1,10 @@
-import { GROWTH_FIRST_YEAR, projectDataGrowth } from '../../../../experiments/tiers/pages/data-growth/growth.ts'
-import { growthRatesOfChart } from '../../../../experiments/tiers/pages/data-growth/growthRates.ts'
+import { GROWTH_FIRST_YEAR, projectDataGrowth } from '../../../../page-models/tiers/data-growth/growth.ts'
+import { growthRatesOfChart } from '../../../../page-models/tiers/data-growth/growthRates.ts'
 import {
   DATA_GROWTH_SLIDER_VALUES,
   type DataGrowthSettings,
   type DataGrowthSliderName,
-} from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
+} from '../../../../page-models/tiers/data-growth/urlState.ts'
 import { useView } from '../../../../store/view.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'

@@ -1,4 +1,4 @@
-import type { AnnualGrowthRate } from '../../../../experiments/tiers/pages/data-growth/growthRates.ts'
+import type { AnnualGrowthRate } from '../../../../page-models/tiers/data-growth/growthRates.ts'
 import styles from './GrowthRateList.module.css'
 
 /** Lists growth rates, each with its source or marked as assumed. */

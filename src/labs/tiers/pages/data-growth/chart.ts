@@ -6,12 +6,9 @@ import {
   MOORES_LAW_percent,
   projectDataGrowth,
   SECONDS_PER_DAY,
-} from '../../../../experiments/tiers/pages/data-growth/growth.ts'
-import {
-  growthRatesOfChart,
-  SLIDE_CHART_LAST_YEAR,
-} from '../../../../experiments/tiers/pages/data-growth/growthRates.ts'
-import type { DataGrowthSettings } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
+} from '../../../../page-models/tiers/data-growth/growth.ts'
+import { growthRatesOfChart, SLIDE_CHART_LAST_YEAR } from '../../../../page-models/tiers/data-growth/growthRates.ts'
+import type { DataGrowthSettings } from '../../../../page-models/tiers/data-growth/urlState.ts'
 import type { ChartCurve, ChartModel, CurveColor } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { formatByteSize } from '../../../../ui/page/formatQuantities.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { dataGrowthUrlCodec } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
+import { dataGrowthUrlCodec } from '../../../../page-models/tiers/data-growth/urlState.ts'
 import { drawChartThumbnail } from '../../../../ui/chart/drawChartThumbnail.tsx'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { dataGrowthChart } from './chart.ts'

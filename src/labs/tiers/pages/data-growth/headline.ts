@@ -5,9 +5,9 @@ import {
   growthFactorUpToYear,
   MOORES_LAW_percent,
   projectDataGrowth,
-} from '../../../../experiments/tiers/pages/data-growth/growth.ts'
-import { SLIDE_CHART_LAST_YEAR } from '../../../../experiments/tiers/pages/data-growth/growthRates.ts'
-import type { DataGrowthSettings } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
+} from '../../../../page-models/tiers/data-growth/growth.ts'
+import { SLIDE_CHART_LAST_YEAR } from '../../../../page-models/tiers/data-growth/growthRates.ts'
+import type { DataGrowthSettings } from '../../../../page-models/tiers/data-growth/urlState.ts'
 import {
   formatByteSize,
   formatReadableDuration,

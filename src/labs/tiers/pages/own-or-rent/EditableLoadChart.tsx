@@ -1,12 +1,12 @@
 import { Pencil } from 'lucide-react'
 import { type PointerEvent, useState } from 'react'
-import type { CapacityPlanCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
+import type { CapacityPlanCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import {
   type LoadChartPoint,
   type LoadProfile,
   MAX_MACHINES_NEEDED,
   periodOfLoadProfile,
-} from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
+} from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { computeCapacityCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
-import { type LoadProfile, MAX_MACHINES_NEEDED } from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
-import { ownOrRentUrlCodec } from '../../../../experiments/tiers/pages/own-or-rent/urlState.ts'
+import { computeCapacityCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
+import { type LoadProfile, MAX_MACHINES_NEEDED } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
+import { ownOrRentUrlCodec } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
 import { patternTileAttributes } from '../../../../ui/dom/patternTile.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 

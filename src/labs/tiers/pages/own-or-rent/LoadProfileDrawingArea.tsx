@@ -4,7 +4,7 @@ import {
   type LoadProfile,
   MAX_MACHINES_NEEDED,
   periodOfLoadProfile,
-} from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
+} from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { chartIndexAfterKeyPress } from '../../../../ui/chart/readings.ts'
 import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'

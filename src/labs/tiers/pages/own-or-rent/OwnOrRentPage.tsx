@@ -1,4 +1,4 @@
-import { computeCapacityCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
+import { computeCapacityCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import {
   findLoadPresetName,
   LOAD_PRESETS,
@@ -6,15 +6,15 @@ import {
   type LoadProfile,
   periodOfLoadProfile,
   withLineDrawnOnLoad,
-} from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
+} from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import {
   CLOUD_SERVICE_MODELS,
   formatProviderManagedLayers,
   formatUserManagedLayers,
   hasMultipleInstances,
   SERVICE_LAYER_LABELS,
-} from '../../../../experiments/tiers/pages/own-or-rent/serviceModels.ts'
-import { OWN_OR_RENT_CHARTS, ownOrRentUrlCodec } from '../../../../experiments/tiers/pages/own-or-rent/urlState.ts'
+} from '../../../../page-models/tiers/own-or-rent/serviceModels.ts'
+import { OWN_OR_RENT_CHARTS, ownOrRentUrlCodec } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
 import { useView } from '../../../../store/view.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { Button } from '../../../../ui/controls/Button.tsx'

@@ -1,10 +1,7 @@
-import type { CapacityPlan, CapacityPlanCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
-import { totalCostInCents } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
-import {
-  MAX_MACHINES_NEEDED,
-  periodOfLoadProfile,
-} from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
-import { MAX_HOURLY_PRICE_IN_CENTS } from '../../../../experiments/tiers/pages/own-or-rent/urlState.ts'
+import type { CapacityPlan, CapacityPlanCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
+import { totalCostInCents } from '../../../../page-models/tiers/own-or-rent/costs.ts'
+import { MAX_MACHINES_NEEDED, periodOfLoadProfile } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
+import { MAX_HOURLY_PRICE_IN_CENTS } from '../../../../page-models/tiers/own-or-rent/urlState.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'

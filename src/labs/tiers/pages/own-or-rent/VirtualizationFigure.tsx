@@ -3,7 +3,7 @@ import {
   hasMultipleInstances,
   SERVICE_LAYER_LABELS,
   type ServiceModelLayer,
-} from '../../../../experiments/tiers/pages/own-or-rent/serviceModels.ts'
+} from '../../../../page-models/tiers/own-or-rent/serviceModels.ts'
 import styles from './VirtualizationFigure.module.css'
 
 const APP_NUMBERS = [1, 2, 3]

@@ -1,5 +1,5 @@
 import { integersBetween } from '../../../../engine/text/collections.ts'
-import type { CapacityPlan, CapacityPlanCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
+import type { CapacityPlan, CapacityPlanCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { formatCentsAsDollars } from './text.ts'

@@ -1,4 +1,4 @@
-import { type LoadProfile, MAX_MACHINES_NEEDED } from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
+import { type LoadProfile, MAX_MACHINES_NEEDED } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 

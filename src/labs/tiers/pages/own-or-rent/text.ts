@@ -1,5 +1,5 @@
-import type { CapacityPlanCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
-import { type LoadProfile, periodOfLoadProfile } from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
+import type { CapacityPlanCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
+import { type LoadProfile, periodOfLoadProfile } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import { formatTwoSignificantDigits } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 

@@ -4,13 +4,13 @@ import {
   type ComponentSelection,
   getRelationToSelectedComponent,
   type RelationToSelectedComponent,
-} from '../../../../experiments/tiers/pages/software-stacks/dependencies.ts'
+} from '../../../../page-models/tiers/software-stacks/dependencies.ts'
 import {
   BIG_DATA_COMPONENTS,
   BIG_DATA_LAYERS,
   BIG_DATA_STACK_NAMES,
   type BigDataComponent,
-} from '../../../../experiments/tiers/pages/software-stacks/stackComponents.ts'
+} from '../../../../page-models/tiers/software-stacks/stackComponents.ts'
 import { componentGridArea } from './componentGrid.ts'
 import styles from './SoftwareStacks.module.css'
 import { COMPONENT_RELATION_LABELS } from './text.ts'

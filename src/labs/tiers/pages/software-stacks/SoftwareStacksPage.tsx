@@ -5,13 +5,13 @@ import {
   componentDependsOn,
   equivalentComponents,
   getRelationToSelectedComponent,
-} from '../../../../experiments/tiers/pages/software-stacks/dependencies.ts'
+} from '../../../../page-models/tiers/software-stacks/dependencies.ts'
 import {
   BIG_DATA_COMPONENTS,
   BIG_DATA_STACK_NAMES,
   type BigDataComponent,
-} from '../../../../experiments/tiers/pages/software-stacks/stackComponents.ts'
-import { softwareStacksUrlCodec } from '../../../../experiments/tiers/pages/software-stacks/urlState.ts'
+} from '../../../../page-models/tiers/software-stacks/stackComponents.ts'
+import { softwareStacksUrlCodec } from '../../../../page-models/tiers/software-stacks/urlState.ts'
 import buttons from '../../../../ui/controls/Button.module.css'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'

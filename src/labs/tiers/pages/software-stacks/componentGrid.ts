@@ -2,7 +2,7 @@ import type {
   BigDataComponent,
   BigDataLayer,
   BigDataStack,
-} from '../../../../experiments/tiers/pages/software-stacks/stackComponents.ts'
+} from '../../../../page-models/tiers/software-stacks/stackComponents.ts'
 
 /**
  * The layout of the components in each layer, written like CSS `grid-template-areas`. Each string is one row of

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { getRelationToSelectedComponent } from '../../../../experiments/tiers/pages/software-stacks/dependencies.ts'
-import { BIG_DATA_COMPONENTS } from '../../../../experiments/tiers/pages/software-stacks/stackComponents.ts'
-import { softwareStacksUrlCodec } from '../../../../experiments/tiers/pages/software-stacks/urlState.ts'
+import { getRelationToSelectedComponent } from '../../../../page-models/tiers/software-stacks/dependencies.ts'
+import { BIG_DATA_COMPONENTS } from '../../../../page-models/tiers/software-stacks/stackComponents.ts'
+import { softwareStacksUrlCodec } from '../../../../page-models/tiers/software-stacks/urlState.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { componentGridArea } from './componentGrid.ts'
 

@@ -4,8 +4,8 @@ import {
   componentsBrokenByRemoval,
   isComponentWorking,
   type RelationToSelectedComponent,
-} from '../../../../experiments/tiers/pages/software-stacks/dependencies.ts'
-import type { BigDataComponent } from '../../../../experiments/tiers/pages/software-stacks/stackComponents.ts'
+} from '../../../../page-models/tiers/software-stacks/dependencies.ts'
+import type { BigDataComponent } from '../../../../page-models/tiers/software-stacks/stackComponents.ts'
 
 export const COMPONENT_RELATION_LABELS: Readonly<Record<RelationToSelectedComponent, string>> = {
   chosen: 'selected',

@@ -3,11 +3,8 @@ import {
   canApplyMembershipChange,
   DIRECTORY_RING_SIZE,
   type RingMembershipChange,
-} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
-import {
-  formatHashRingRange,
-  type KeyPlacement,
-} from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
+} from '../../../../../page-models/chord/directory/directoryState.ts'
+import { formatHashRingRange, type KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { getPointerPosition } from '../../../../../ui/dom/pointerPosition.ts'
 import { type ElementSize, useElementSize } from '../../../../../ui/hooks/useElementSize.ts'

@@ -6,12 +6,12 @@ import {
   MAX_MEMBERSHIP_CHANGES,
   nodesAfterChanges,
   type RingMembershipChange,
-} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+} from '../../../../../page-models/chord/directory/directoryState.ts'
 import {
   computeKeyPlacement,
   generateDirectoryKeys,
   narrateKeyPlacement,
-} from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
+} from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'

@@ -1,7 +1,4 @@
-import {
-  formatHashRingRange,
-  type KeyPlacement,
-} from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
+import { formatHashRingRange, type KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { renderValueChange } from '../../../../../ui/panes/ValueDiff.tsx'

@@ -9,8 +9,8 @@ import {
   MAX_DIRECTORY_PAGE_SEED,
   nodesAfterChanges,
   type RingMembershipChange,
-} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
-import { pickRandomMembershipChange } from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
+} from '../../../../../page-models/chord/directory/directoryState.ts'
+import { pickRandomMembershipChange } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { Button } from '../../../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../../../ui/controls/NumberStepper.tsx'

@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import type { KeyPlacement } from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
+import type { KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'

@@ -1,4 +1,4 @@
-import type { MovedKeys } from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
+import type { MovedKeys } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import styles from './MovedKeysCount.module.css'
 
 const WIDTH = 120

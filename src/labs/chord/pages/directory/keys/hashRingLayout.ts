@@ -1,6 +1,6 @@
 import { groups } from 'd3-array'
-import { DIRECTORY_RING_SIZE } from '../../../../../experiments/chord/pages/directory/directoryState.ts'
-import type { KeyPlacement } from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
+import { DIRECTORY_RING_SIZE } from '../../../../../page-models/chord/directory/directoryState.ts'
+import type { KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { keyRangeBandSvgPath, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'

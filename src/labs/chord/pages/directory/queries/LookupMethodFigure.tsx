@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import type { LookupMeasurement } from '../../../../../experiments/chord/pages/directory/measureLookupSystem.ts'
+import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { DIRECTORY_BOX_SIZE, layOutLookupFigure } from './designLayout.ts'

@@ -5,7 +5,7 @@ import {
   LOOKUP_METHODS,
   type LookupMethod,
   type LookupMethodSectionState,
-} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+} from '../../../../../page-models/chord/directory/directoryState.ts'
 import { Button } from '../../../../../ui/controls/Button.tsx'
 import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
 import { DirectoryStepBar } from '../DirectoryStepBar.tsx'

@@ -1,8 +1,8 @@
-import { LOOKUP_METHODS, type LookupMethod } from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+import { LOOKUP_METHODS, type LookupMethod } from '../../../../../page-models/chord/directory/directoryState.ts'
 import {
   type LookupMeasurement,
   QUERIES_PER_MEASUREMENT,
-} from '../../../../../experiments/chord/pages/directory/measureLookupSystem.ts'
+} from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 import { ValueDiff } from '../../../../../ui/panes/ValueDiff.tsx'
 import { formatLookupMetric, formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodTable.module.css'

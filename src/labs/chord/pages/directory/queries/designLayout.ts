@@ -1,6 +1,6 @@
 import type { Address } from '../../../../../engine/kernel/role.ts'
-import { LOOKUP_SYSTEM_ID_BITS } from '../../../../../experiments/chord/pages/directory/lookupSystem.ts'
-import type { LookupMeasurement } from '../../../../../experiments/chord/pages/directory/measureLookupSystem.ts'
+import { LOOKUP_SYSTEM_ID_BITS } from '../../../../../page-models/chord/directory/lookupSystem.ts'
+import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centralDirectory.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import {

@@ -1,6 +1,6 @@
 import { changedValueInSentence, type Sentence, say } from '../../../../../engine/kernel/role.ts'
-import type { LookupMethodSectionState } from '../../../../../experiments/chord/pages/directory/directoryState.ts'
-import type { LookupMeasurement } from '../../../../../experiments/chord/pages/directory/measureLookupSystem.ts'
+import type { LookupMethodSectionState } from '../../../../../page-models/chord/directory/directoryState.ts'
+import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 
 /** A step of the "Finding keys" section. */
 interface LookupMethodStep extends Omit<LookupMethodSectionState, 'power'> {

@@ -3,14 +3,14 @@ import type {
   InjectedLookupFault,
   LookupMethod,
   LookupMethodSectionState,
-} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
-import type { LookupSystemSpec } from '../../../../../experiments/chord/pages/directory/lookupSystem.ts'
+} from '../../../../../page-models/chord/directory/directoryState.ts'
+import type { LookupSystemSpec } from '../../../../../page-models/chord/directory/lookupSystem.ts'
 import {
   getLookupSystemCacheKey,
   type LookupMeasurement,
   lookupMeasurementCache,
   measureLookupSystem,
-} from '../../../../../experiments/chord/pages/directory/measureLookupSystem.ts'
+} from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 import { runCancelable } from '../../../../runCancelable.ts'
 
 /** The measurements of a design with the fault (`now`) and without it (`base`). */

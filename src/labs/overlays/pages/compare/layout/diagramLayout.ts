@@ -1,4 +1,4 @@
-import type { DhtLookupHop, DhtLookupRun } from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+import type { DhtLookupHop, DhtLookupRun } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { BezierCurve, Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'

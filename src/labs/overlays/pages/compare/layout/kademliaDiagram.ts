@@ -1,4 +1,4 @@
-import { getLookupHopsAtStep } from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+import { getLookupHopsAtStep } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../../../layout/curves.ts'

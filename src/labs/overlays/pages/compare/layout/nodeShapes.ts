@@ -2,7 +2,7 @@ import {
   type DhtLookupRun,
   getLookupHopsAtStep,
   getNodesReachedByStep,
-} from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+} from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../../../scene/graphics/geometry.ts'

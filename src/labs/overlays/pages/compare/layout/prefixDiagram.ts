@@ -2,7 +2,7 @@ import {
   type DhtLookupHop,
   type DhtLookupRun,
   getNodesReachedByStep,
-} from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+} from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount } from '../../../../../protocols/overlays/prefix/digits.ts'
 import { crossPath, type PixelRect, type Point, rectCenter } from '../../../../../scene/graphics/geometry.ts'

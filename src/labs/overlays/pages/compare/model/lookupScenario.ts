@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../../../engine/scenario/scenario.ts'
 import { comparedDhtTitle } from '../../../../../experiments/overlays/dhtAdapters.ts'
-import type { DhtLookupRun } from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+import type { DhtLookupRun } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 
 /** Returns a scenario that runs the same lookup in the DHT's own lab, with the same routing tables and failed nodes. */
 export function createLookupScenario({ name, from, key, testbed, workload }: DhtLookupRun, percent: number): Scenario {

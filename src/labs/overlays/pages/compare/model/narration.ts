@@ -10,7 +10,7 @@ import {
   type DhtLookupComparison,
   type DhtLookupRun,
   getLookupHopsAtStep,
-} from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+} from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 const formatTitles = (runs: readonly DhtLookupRun[]): string =>

@@ -2,7 +2,7 @@ import {
   type DhtLookupHop,
   type DhtLookupRun,
   getNodesReachedByStep,
-} from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+} from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import { getPastryNextHop, type PastryNodeState } from '../../../../../protocols/overlays/pastry/routing.ts'
 import { getIdDigit } from '../../../../../protocols/overlays/prefix/digits.ts'

@@ -1,0 +1,43 @@
+import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import { nodeByModuloHashing } from '../../../protocols/chord/keyAssignment.ts'
+import {
+  directoryPageUrlCodec,
+  type KeyPlacementState,
+  LOOKUP_METHODS,
+  type LookupMethod,
+  type LookupMethodSectionState,
+} from './directoryState.ts'
+import { computeKeyPlacement } from './keyPlacement.ts'
+import { measureLookupSystem } from './measureLookupSystem.ts'
+
+/** Computes the numbers that the directory page shows for a URL state. */
+export async function computeDirectoryPageFacts(urlState: string): Promise<RunResultSnapshot> {
+  const { part, keys, queries } = directoryPageUrlCodec.read(urlState)
+  return part === 'keys' ? keyPlacementFacts(keys) : queryFacts(queries)
+}
+
+function keyPlacementFacts(state: KeyPlacementState) {
+  const { keys, after, modulo, hashing } = computeKeyPlacement(state)
+  return {
+    keys: keys.length,
+    nodes: after.length,
+    modulo: { moved: modulo.moved.size, node: nodeByModuloHashing(state.key, after.length) },
+    ring: { moved: hashing.moved.size },
+  }
+}
+
+/**
+ * Measures the selected lookup design and the designs before it in `LOOKUP_METHODS`, because the text compares them.
+ */
+async function queryFacts({ power, design, trouble }: LookupMethodSectionState) {
+  const results: Partial<Record<LookupMethod, object>> = {}
+  for (const compared of LOOKUP_METHODS.slice(0, LOOKUP_METHODS.indexOf(design) + 1)) {
+    const system = { design: compared, nodes: 2 ** power, trouble }
+    const { entries, steps, load, answered } = await measureLookupSystem(system, {
+      progress() {},
+      cancelled: () => false,
+    })
+    results[compared] = { entries: entries.mean, steps: steps.mean, busiest: load.max, answered }
+  }
+  return results
+}

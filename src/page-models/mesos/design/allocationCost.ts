@@ -1,0 +1,23 @@
+import { createIdenticalAgents, runOneAllocationRound } from '../../../experiments/mesos/allocatorScale.ts'
+
+/** CS162 slide 53 sets the goal of tens of thousands of nodes. */
+const NODE_COUNTS = [1000, 10_000, 20_000, 30_000, 50_000]
+export const ALLOCATION_COST_FRAMEWORK_COUNT = 20
+
+export interface AllocationCost {
+  readonly nodes: number
+  /** How often the master compares two frameworks while it offers every node once. */
+  readonly comparisons: number
+  readonly perNode: number
+}
+
+let costs: readonly AllocationCost[] | undefined
+
+/** Runs the master's allocator on clusters of several sizes. It counts work, so every computer gets the same result. */
+export function getAllocationCosts(): readonly AllocationCost[] {
+  costs ??= NODE_COUNTS.map((nodes) => {
+    const { comparisons } = runOneAllocationRound(createIdenticalAgents(nodes), ALLOCATION_COST_FRAMEWORK_COUNT)
+    return { nodes, comparisons, perNode: comparisons / nodes }
+  })
+  return costs
+}

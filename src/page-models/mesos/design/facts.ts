@@ -1,0 +1,47 @@
+import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
+import { getSchedulerJobMix } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import { getSchedulerRunResult } from '../schedulers/runs.ts'
+import { getAllocationCosts } from './allocationCost.ts'
+import { EXAMPLE_HADOOP_JOBS, placeExampleJobs } from './frameworkModel.ts'
+import { getPartitionRun, getPartitionStatusAt } from './partitionModel.ts'
+import { MESOS_MASTER_INPUTS, SCHEDULER_INPUTS } from './schedulerInputs.ts'
+import { mesosDesignUrlCodec } from './urlState.ts'
+
+/** Returns the results that the chosen figure of the page “The design of Mesos” shows. */
+export async function getMesosDesignFacts(urlState: string): Promise<RunResultSnapshot> {
+  const { figure, now_s, load } = mesosDesignUrlCodec.read(urlState)
+  const partition = (...args: Parameters<typeof getPartitionRun>) => {
+    const run = getPartitionRun(...args)
+    return { ...getPartitionStatusAt(run, now_s), makespan_s: run.makespan_s, utilization: run.utilization }
+  }
+  const schedule = (scheduler: SchedulerRunResult['scheduler']) => {
+    const { figures, tasks } = getSchedulerRunResult({ scheduler, load })
+    return { ...figures, tasks: tasks.length }
+  }
+  const inputs = { global: SCHEDULER_INPUTS.length, master: MESOS_MASTER_INPUTS.length }
+  const decision_s = getSchedulerJobMix(load).thinks_s
+  switch (figure) {
+    case 'jobs':
+      return { jobs: EXAMPLE_HADOOP_JOBS }
+    case 'executors':
+      return { jobs: EXAMPLE_HADOOP_JOBS, nodes: placeExampleJobs() }
+    case 'partition':
+      return { static: partition('Pregel', 'static') }
+    case 'shared':
+      return { static: partition('Pregel', 'static'), mesos: partition('Pregel', 'mesos') }
+    case 'multiprogramming':
+      return { static: partition('MPI', 'static'), mesos: partition('MPI', 'mesos') }
+    case 'scale':
+      return { costs: getAllocationCosts() }
+    case 'global':
+    case 'global-cost':
+      return { inputs: { ...inputs, fromFrameworks: inputs.global - inputs.master }, global: schedule('global') }
+    case 'two-level':
+      return { inputs, mesos: schedule('mesos') }
+    case 'offers-vs-global':
+      return { decision_s, global: schedule('global'), mesos: schedule('mesos') }
+    case 'offers-vs-static':
+      return { decision_s, static: schedule('static'), mesos: schedule('mesos') }
+  }
+}

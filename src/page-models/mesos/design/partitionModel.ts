@@ -1,0 +1,106 @@
+import { max, sum } from 'd3-array'
+import { ScenarioRun } from '../../../engine/run/run.ts'
+import { mesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
+import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
+import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
+import type { FrameworkState } from '../../../protocols/mesos/state.ts'
+
+const PARTITIONED_NODES = ['S1', 'S2', 'S3', 'S4']
+/** Every task needs one CPU. */
+export const CPUS_PER_PARTITIONED_NODE = 4
+export const PARTITIONED_CPU_COUNT = PARTITIONED_NODES.length * CPUS_PER_PARTITIONED_NODE
+
+/** The framework that runs beside Hadoop: Pregel on CS162 slide 50, and MPI on slide 51. */
+type SecondFramework = 'Pregel' | 'MPI'
+
+const LARGE_JOB = { count: 36, duration_s: 10 }
+/** Pregel's small job fills exactly 25% of the cluster. MPI's small job leaves a CPU of its node for Hadoop. */
+const SMALL_JOBS = { Pregel: { count: 4, duration_s: 30 }, MPI: { count: 3, duration_s: 30 } }
+const SECOND_ARRIVAL_s = 35
+
+interface PartitionTask {
+  readonly framework: string
+  readonly node: string
+  readonly arrived_s: number
+  readonly from_s: number
+  readonly to_s: number
+}
+
+export interface PartitionRun {
+  readonly frameworks: readonly [string, string]
+  readonly tasks: readonly PartitionTask[]
+  readonly makespan_s: number
+  /** The fraction of CPU time that tasks use until the last task ends. */
+  readonly utilization: number
+}
+
+const runCache = new Map<string, PartitionRun>()
+
+/** Returns the run in which Hadoop first has a large job and the second framework a small job. Later the two swap. */
+export function getPartitionRun(second: SecondFramework, scheduler: 'static' | 'mesos'): PartitionRun {
+  const key = `${second} ${scheduler}`
+  const run = runCache.get(key) ?? simulate(second, scheduler)
+  runCache.set(key, run)
+  return run
+}
+
+function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): PartitionRun {
+  const jobs = [
+    { framework: second, at_s: 0, size: SMALL_JOBS[second] },
+    { framework: 'Hadoop', at_s: 0, size: LARGE_JOB },
+    { framework: 'Hadoop', at_s: SECOND_ARRIVAL_s, size: SMALL_JOBS[second] },
+    { framework: second, at_s: SECOND_ARRIVAL_s, size: LARGE_JOB },
+  ].map(({ size, ...job }, i) => ({ ...job, task: { job: `job ${i + 1}`, cpus: 1, mem_gb: 1, ...size } }))
+  const frameworks = ['Hadoop', second] as const
+  const size = { cpus: CPUS_PER_PARTITIONED_NODE, mem_gb: CPUS_PER_PARTITIONED_NODE }
+  const scenario = mesosExperimentScenario(
+    {
+      agents: PARTITIONED_NODES.map((name) => ({ name, ...size })),
+      frameworks: frameworks.map((name) => ({
+        name,
+        tasks: jobs.filter(({ framework, at_s }) => framework === name && at_s === 0).map(({ task }) => task),
+      })),
+      scheduler,
+      allocation_interval_s: 0.1,
+    },
+    jobs
+      .filter(({ at_s }) => at_s > 0)
+      .map(({ framework, at_s, task }) => ({ do: 'submit', at_ms: at_s * 1000, framework, task })),
+    1,
+  )
+  // Messages take no time, so that the results show only the effects of scheduling.
+  const run = new ScenarioRun(narratedMesosProtocol, { ...scenario, network: { ...scenario.network, latency_ms: 0 } })
+  run.toEnd()
+  const tasks = run.kernel.operations.flatMap(({ description, invoked_us, returned_us }): PartitionTask[] => {
+    const operation = description as MesosOperationDescription
+    if (operation.of !== 'task') return []
+    const { framework, agent: node } = operation
+    const job = (run.kernel.state(framework) as FrameworkState).tasks[operation.task]?.job
+    const arrived_s = jobs.find(({ task }) => task.job === job)?.at_s ?? 0
+    return [{ framework, node, arrived_s, from_s: invoked_us / 1e6, to_s: (returned_us ?? run.kernel.now_us) / 1e6 }]
+  })
+  const makespan_s = max(tasks, ({ to_s }) => to_s) ?? 0
+  const work_s = sum(tasks, ({ from_s, to_s }) => to_s - from_s)
+  return { frameworks, tasks, makespan_s, utilization: work_s / (PARTITIONED_CPU_COUNT * makespan_s) }
+}
+
+/** Returns the state of the cluster at one time. `running` and `waiting` count the tasks of each framework. */
+export function getPartitionStatusAt({ frameworks, tasks }: PartitionRun, now_s: number) {
+  const running = tasks.filter(({ from_s, to_s }) => from_s <= now_s && now_s < to_s)
+  const waiting = tasks.filter(({ arrived_s, from_s }) => arrived_s <= now_s && now_s < from_s)
+  const count = (list: readonly PartitionTask[]): Record<string, number> =>
+    Object.fromEntries(frameworks.map((name) => [name, list.filter(({ framework }) => framework === name).length]))
+  return {
+    running: count(running),
+    waiting: count(waiting),
+    idle: PARTITIONED_CPU_COUNT - running.length,
+    /** For each node, the framework of each task that runs on the node. */
+    nodes: PARTITIONED_NODES.map((name) => ({
+      name,
+      tasks: running
+        .filter(({ node }) => node === name)
+        .map(({ framework }) => framework)
+        .sort(),
+    })),
+  }
+}

@@ -1,0 +1,35 @@
+import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
+import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import { getSchedulerRunResult, SCHEDULER_RUNS_BY_WORKLOAD, TASK_GRANULARITY_RUNS } from './runs.ts'
+import { getClusterStatusAt } from './snapshot.ts'
+import { schedulersUrlCodec, taskGranularityUrlCodec } from './urlState.ts'
+
+/** Returns the results of the page “Four scheduler architectures”, by architecture. */
+export async function getSchedulersPageFacts(urlState: string): Promise<RunResultSnapshot> {
+  const { load, now_us } = schedulersUrlCodec.read(urlState)
+  return factsOf(SCHEDULER_RUNS_BY_WORKLOAD[load].map(getSchedulerRunResult), now_us, ({ scheduler }) => scheduler)
+}
+
+/** Returns the results of the page “Task granularity”, by granularity. */
+export async function getGranularityPageFacts(urlState: string): Promise<RunResultSnapshot> {
+  const { now_us } = taskGranularityUrlCodec.read(urlState)
+  return factsOf(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), now_us, ({ load }) => load)
+}
+
+/** Returns each run's status at `now_us` and its final metrics. */
+function factsOf(
+  outcomes: readonly SchedulerRunResult[],
+  now_us: number,
+  nameOf: (outcome: SchedulerRunResult) => string,
+) {
+  return Object.fromEntries(
+    outcomes.map((outcome) => {
+      const { utilization, meanWait_s, makespan_s } = outcome.figures
+      const tasks = Object.fromEntries(
+        WORKLOAD_FRAMEWORKS.map((name) => [name, outcome.tasks.filter(({ framework }) => framework === name).length]),
+      )
+      return [nameOf(outcome), { ...getClusterStatusAt(outcome, now_us), utilization, meanWait_s, makespan_s, tasks }]
+    }),
+  )
+}

@@ -1,0 +1,38 @@
+import {
+  runSchedulerWorkload,
+  SCHEDULER_ARCHITECTURES,
+  type SchedulerRunResult,
+} from '../../../experiments/mesos/runScheduler.ts'
+import type { SchedulerJobMixName, SchedulerWorkload } from '../../../experiments/mesos/schedulerWorkloads.ts'
+
+/** The runs to compare. Each has a scheduler architecture and a workload. */
+export type SchedulerRunSpecs = readonly {
+  readonly scheduler: SchedulerRunResult['scheduler']
+  readonly load: SchedulerWorkload['load']
+}[]
+
+const runsOf = (load: SchedulerJobMixName): SchedulerRunSpecs =>
+  SCHEDULER_ARCHITECTURES.map((scheduler) => ({ scheduler, load }))
+/** The four architectures for each workload. */
+export const SCHEDULER_RUNS_BY_WORKLOAD = { bursts: runsOf('bursts'), even: runsOf('even'), slow: runsOf('slow') }
+/** The same work as a few long tasks and as many short tasks. */
+export const TASK_GRANULARITY_RUNS: SchedulerRunSpecs = [
+  { scheduler: 'mesos', load: 'coarse' },
+  { scheduler: 'mesos', load: 'fine' },
+]
+
+type OneRun = SchedulerRunSpecs[number]
+const outcomeCache = new Map<string, SchedulerRunResult>()
+const nameOf = ({ scheduler, load }: OneRun) => `${scheduler} ${load}`
+export const isSchedulerRunCached = (spec: OneRun) => outcomeCache.has(nameOf(spec))
+
+/**
+ * Returns a run's result from the cache, and computes it first if necessary. The command `experiment mesos/utilization`
+ * gives the same result with its default parameters.
+ */
+export function getSchedulerRunResult(spec: OneRun): SchedulerRunResult {
+  const { scheduler, load } = spec
+  const outcome = outcomeCache.get(nameOf(spec)) ?? runSchedulerWorkload(scheduler, { load, nodes: 8, seed: 1 })
+  outcomeCache.set(nameOf(spec), outcome)
+  return outcome
+}

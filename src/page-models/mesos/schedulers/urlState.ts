@@ -1,0 +1,43 @@
+import {
+  createUrlCodec,
+  createUrlCodecFromFields,
+  type UrlField,
+  urlChoiceField,
+} from '../../../engine/text/urlCodec.ts'
+import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../experiments/mesos/schedulerWorkloads.ts'
+
+/** The workload and the playhead time that the page shows. */
+export interface SchedulersUrlState {
+  readonly load: SchedulerJobMixName
+  readonly now_us: number
+}
+
+/** No run of these pages lasts longer than this, in seconds. */
+const MAX_TIME_s = 1000
+
+const formatTime = (now_us: number) => String(now_us / 1e6)
+
+/** The playhead time. The URL has it in seconds, and the state in microseconds. */
+const TIME_FIELD: UrlField<number> = {
+  default: 0,
+  parse: (text) => (Number(text) >= 0 && Number(text) <= MAX_TIME_s ? Math.round(Number(text) * 1e6) : undefined),
+  format: formatTime,
+  error: (text) => `“${text}” is not a valid time.`,
+}
+
+/** Parses and formats the page's URL path, such as `bursts/10`: the workload, then the time in seconds. */
+export const schedulersUrlCodec = createUrlCodecFromFields<SchedulersUrlState>(
+  {
+    load: urlChoiceField(SCHEDULER_JOB_MIX_NAMES, 'bursts', {
+      error: (text) => `“${text}” is not a workload on this page.`,
+    }),
+    now_us: TIME_FIELD,
+  },
+  'path',
+)
+
+/** The whole path is the time, so a path such as `3/x` is invalid and opens the page at time 0. */
+export const taskGranularityUrlCodec = createUrlCodec(
+  (text) => ({ state: { now_us: TIME_FIELD.parse(text) ?? TIME_FIELD.default }, errors: [] }),
+  ({ now_us }) => formatTime(now_us),
+)

@@ -1,0 +1,100 @@
+import { RandomStream } from '../../../engine/kernel/random.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { type MesosActionInput, mesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
+
+/** The length of the run that the page shows. */
+export const CLUSTER_SHARING_DURATION_s = 300
+export const SHARED_CLUSTER_AGENT_COUNT = 100
+export const HADOOP_NAME_IN_SHARED_CLUSTER = 'Hadoop'
+/** The master treats each Spark notebook as a separate framework. */
+export const SPARK_NOTEBOOKS = ['N1', 'N2', 'N3', 'N4', 'N5', 'N6', 'N7', 'N8']
+const FIRST_NOTEBOOKS = 2
+
+/** The scripted events of the run and their times. */
+export const CLUSTER_SHARING_EVENTS = [
+  { at_s: 30, words: 'MPI starts' },
+  { at_s: 60, words: '2 notebooks open' },
+  { at_s: 120, words: '6 more notebooks open' },
+] as const
+const [MPI, FIRST, MORE] = CLUSTER_SHARING_EVENTS
+
+/** Enough work to keep all agents busy until the end: batches of 40 tasks that each take 12 to 28 s. */
+const HADOOP_TASKS = Array.from({ length: 38 }, (_, i) => ({ ...wholeAgentTask(12 + ((i * 7) % 17)), count: 40 }))
+export const HADOOP_TASK_COUNT = HADOOP_TASKS.reduce((sum, { count }) => sum + count, 0)
+
+/** Returns a task that needs a whole agent. */
+function wholeAgentTask(duration_s: number) {
+  return { cpus: 1, mem_gb: 1, duration_s }
+}
+
+/**
+ * The options for helping Hadoop: notebooks decline offers for longer, idle notebooks suppress offers, or Hadoop gets a
+ * quota.
+ */
+export const STARVATION_REMEDIES = ['refuse', 'suppress', 'quota'] as const
+export type StarvationRemedy = (typeof STARVATION_REMEDIES)[number]
+
+/** A remedy that is in effect from `at_s` on. */
+export interface AppliedRemedy {
+  readonly remedy: StarvationRemedy
+  readonly at_s: number
+}
+
+/** The values that the `refuse` and `quota` remedies set. */
+export const LONG_REFUSAL_DURATION_s = 60
+export const HADOOP_QUOTA_IN_AGENTS = 50
+
+/**
+ * Returns the scenario in which Hadoop starves. Hadoop always has short tasks waiting. MPI takes its agents once and
+ * keeps them. The Spark notebooks need a few agents from time to time.
+ *
+ * An idle notebook still receives offers. It declines them, and is offered the same agents again 5 s later. With eight
+ * notebooks, there is always one that has a smaller share than Hadoop and is ready for the next offer.
+ */
+export function createClusterSharingScenario(applied: readonly AppliedRemedy[]): Scenario {
+  const actions: MesosActionInput[] = [
+    {
+      do: 'addFramework',
+      at_ms: MPI.at_s * 1000,
+      framework: { name: 'MPI', role: 'mpi', tasks: [{ cpus: 1, mem_gb: 1, count: 24 }] },
+    },
+    ...SPARK_NOTEBOOKS.map((name, i) => ({
+      do: 'addFramework' as const,
+      at_ms: (i < FIRST_NOTEBOOKS ? FIRST : MORE).at_s * 1000,
+      framework: { name, role: name.toLowerCase(), suppresses: false, refuse_s: 5 },
+    })),
+    ...createNotebookTasks(),
+    ...applied.flatMap(({ remedy, at_s }) => REMEDY_ACTIONS[remedy].map((item) => ({ ...item, at_ms: at_s * 1000 }))),
+  ]
+  const scenario = mesosExperimentScenario(
+    {
+      agents: { count: SHARED_CLUSTER_AGENT_COUNT, cpus: 1, mem_gb: 1 },
+      frameworks: [{ name: HADOOP_NAME_IN_SHARED_CLUSTER, role: 'hadoop', tasks: HADOOP_TASKS }],
+    },
+    actions.sort((a, b) => (a.at_ms ?? 0) - (b.at_ms ?? 0)),
+    1,
+  )
+  return { ...scenario, until_ms: CLUSTER_SHARING_DURATION_s * 1000 }
+}
+
+/** Returns actions that submit a few short tasks to a random Spark notebook every 5 s. */
+function createNotebookTasks(): MesosActionInput[] {
+  const random = new RandomStream(1, 'workload')
+  const every_s = 5
+  return Array.from({ length: (CLUSTER_SHARING_DURATION_s - FIRST.at_s) / every_s - 1 }, (_, i) => {
+    const at_s = FIRST.at_s + (i + 1) * every_s
+    const open = at_s <= MORE.at_s ? FIRST_NOTEBOOKS : SPARK_NOTEBOOKS.length
+    return {
+      do: 'submit' as const,
+      at_ms: at_s * 1000,
+      framework: SPARK_NOTEBOOKS[random.below(open)] as string,
+      task: { ...wholeAgentTask(6 + random.below(8)), count: 2 + random.below(10) },
+    }
+  })
+}
+
+const REMEDY_ACTIONS: Readonly<Record<StarvationRemedy, readonly MesosActionInput[]>> = {
+  refuse: SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONG_REFUSAL_DURATION_s })),
+  suppress: SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, suppresses: true })),
+  quota: [{ do: 'setQuota', role: 'hadoop', cpus: HADOOP_QUOTA_IN_AGENTS, mem_gb: HADOOP_QUOTA_IN_AGENTS }],
+}

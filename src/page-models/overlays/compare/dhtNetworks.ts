@@ -1,0 +1,59 @@
+import type { YieldToEventLoop } from '../../../experiments/experiment.ts'
+import { buildDhtNodeStates, type DhtNodeStates } from '../../../experiments/overlays/buildTables.ts'
+import { DhtTestbed } from '../../../experiments/overlays/DhtTestbed.ts'
+import { COMPARED_DHTS, createDhtAdapter } from '../../../experiments/overlays/dhtAdapters.ts'
+import { collectLookupStats, type DhtLookupStats } from '../../../experiments/overlays/lookupStats.ts'
+import { generateLookupRequests, workloadNodeIds } from '../../../experiments/overlays/workload.ts'
+import { arithmeticMean } from '../../../experiments/statistics.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { createDhtComparisonWorkload } from './networkSizes.ts'
+
+/** The five DHTs, built from the same nodes and with the same failed nodes. */
+export type DhtNetworks = Awaited<ReturnType<typeof buildDhtNetworks>>
+
+/** The routing tables for the most recently requested network size. They do not depend on which nodes fail. */
+let cachedTables:
+  | { readonly nodes: number; readonly ids: readonly DhtId[]; readonly tables: DhtNodeStates[] }
+  | undefined
+
+export async function buildDhtNetworks(nodes: number, fail: number, pause: YieldToEventLoop) {
+  const workload = createDhtComparisonWorkload(nodes)
+  if (cachedTables?.nodes !== nodes) cachedTables = { nodes, ids: workloadNodeIds(workload), tables: [] }
+  const { ids, tables } = cachedTables
+  const testbeds: DhtTestbed[] = []
+  for (const [i, name] of COMPARED_DHTS.entries()) {
+    const contender = createDhtAdapter(name, workload)
+    tables[i] ??= await buildDhtNodeStates(contender, ids, workload, (share) =>
+      pause((i + share) / COMPARED_DHTS.length),
+    )
+    testbeds.push(new DhtTestbed(contender, tables[i], fail))
+  }
+  return { workload, fail, live: testbeds[0]?.live ?? [], testbeds }
+}
+
+/** The number of lookups over which the means are computed. */
+export const SAMPLE_LOOKUP_COUNT = 200
+
+export interface DhtMeanMetrics extends DhtLookupStats {
+  readonly entries: number
+}
+
+/** The means measured so far, by node count and failure percentage. The page and its key steps share this cache. */
+const meansCache = new Map<string, DhtMeanMetrics[]>()
+
+/** Returns the mean metrics of each DHT, in the same order as `testbeds`. */
+export async function measureDhtMeanMetrics(
+  { workload, fail, live, testbeds }: DhtNetworks,
+  pause: YieldToEventLoop,
+): Promise<DhtMeanMetrics[]> {
+  const name = `${workload.nodes} ${fail}`
+  const means = meansCache.get(name) ?? []
+  meansCache.set(name, means)
+  const lookups = generateLookupRequests(workload, live, SAMPLE_LOOKUP_COUNT)
+  for (const [i, testbed] of testbeds.entries())
+    means[i] ??= {
+      ...(await collectLookupStats(testbed, lookups, pause)),
+      entries: arithmeticMean(live.map((id) => testbed.entriesOf(id))),
+    }
+  return means
+}

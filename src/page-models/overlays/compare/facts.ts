@@ -1,0 +1,38 @@
+import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
+import { DHT_DESCRIPTIONS } from './dhtDescriptions.ts'
+import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeanMetrics } from './dhtNetworks.ts'
+import { compareDhtLookups, type DhtLookupComparison } from './lookupComparison.ts'
+import { getPercentCorrect } from './lookupMetrics.ts'
+import { dhtComparisonUrlCodec } from './urlState.ts'
+
+/**
+ * Options for a computation that shows no progress and cannot be canceled. It still pauses regularly, because it runs
+ * on the main thread and would otherwise block the page.
+ */
+const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
+
+/** Runs the five lookups that a URL state describes. */
+export async function loadDhtComparison(urlState: string): Promise<{ comparison: DhtLookupComparison; step: number }> {
+  const state = dhtComparisonUrlCodec.read(urlState)
+  const comparison = compareDhtLookups(
+    await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_PROGRESS_REPORTS)),
+    state,
+  )
+  return { comparison, step: Math.min(state.step, comparison.end) }
+}
+
+/** Computes the numbers that the comparison page shows for a URL state. */
+export async function computeDhtComparisonFacts(urlState: string): Promise<RunResultSnapshot> {
+  const { comparison, step } = await loadDhtComparison(urlState)
+  const means = await measureDhtMeanMetrics(comparison.networks, createYieldToEventLoop(NO_PROGRESS_REPORTS))
+  return Object.fromEntries(
+    comparison.runs.map((lookup, i) => {
+      const { name, key, workload, owner, isCorrect } = lookup
+      const { keyText, distance } = DHT_DESCRIPTIONS[name]
+      const many = means[i] as DhtMeanMetrics
+      const mean = { hops: Math.round(many.hops), entries: Math.round(many.entries), right: getPercentCorrect(many) }
+      return [name, { key: keyText(key, workload), distance: distance(lookup, step), owner, isRight: isCorrect, mean }]
+    }),
+  )
+}

@@ -1,0 +1,22 @@
+import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import { firstYearWithTooFewMachines, growthFactorUpToYear, MOORES_LAW_percent, projectDataGrowth } from './growth.ts'
+import { growthRatesOfChart } from './growthRates.ts'
+import { dataGrowthUrlCodec } from './urlState.ts'
+
+/** Returns the results that a lecture's headlines about this page are checked against. */
+export async function dataGrowthFacts(urlState: string): Promise<RunResultSnapshot> {
+  const settings = dataGrowthUrlCodec.read(urlState)
+  const factors = growthRatesOfChart(settings).map(({ id, percent }) => [
+    id,
+    growthFactorUpToYear(percent, settings.year),
+  ])
+  return {
+    times: Object.fromEntries(factors),
+    alone_hours: projectDataGrowth(settings, settings.year).alone_s / 3600,
+    data_times: growthFactorUpToYear(settings.data_percent, settings.year),
+    moore_times: growthFactorUpToYear(MOORES_LAW_percent, settings.year),
+    full_year: firstYearWithTooFewMachines(settings, 'toHold', 1),
+    day_year: firstYearWithTooFewMachines(settings, 'toRead', 1),
+    together_minutes: projectDataGrowth(settings, settings.year).together_s / 60,
+  }
+}

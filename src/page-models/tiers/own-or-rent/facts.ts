@@ -1,0 +1,15 @@
+import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import { computeCapacityCosts } from './costs.ts'
+import { CLOUD_SERVICE_MODELS } from './serviceModels.ts'
+import { ownOrRentUrlCodec } from './urlState.ts'
+
+/** Returns the results that a lecture's headlines about this page are checked against. */
+export async function ownOrRentFacts(urlState: string): Promise<RunResultSnapshot> {
+  const costs = computeCapacityCosts(ownOrRentUrlCodec.read(urlState))
+  return {
+    ...costs,
+    owningIsCheaper: costs.use > costs.breakEven,
+    stacks: Object.fromEntries(CLOUD_SERVICE_MODELS.map(({ name, layers }) => [name, layers])),
+    yours: CLOUD_SERVICE_MODELS.map(({ yours }) => yours),
+  }
+}

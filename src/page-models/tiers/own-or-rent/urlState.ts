@@ -1,0 +1,45 @@
+import { integersBetween, typedKeys } from '../../../engine/text/collections.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
+import type { CapacityPlan } from './costs.ts'
+import {
+  findLoadPresetName,
+  LOAD_PRESETS,
+  type LoadProfile,
+  MAX_MACHINES_NEEDED,
+  periodOfLoadProfile,
+} from './loadProfiles.ts'
+
+export const OWN_OR_RENT_CHARTS = {
+  load: 'Load',
+  even: 'Break-even',
+  virtual: 'Virtualization',
+  layers: 'Layers',
+} as const
+
+export interface OwnOrRentSettings extends CapacityPlan {
+  /** The main figure. Outside presenter mode, the break-even chart and the layers also appear beside the load. */
+  readonly show: keyof typeof OWN_OR_RENT_CHARTS
+}
+
+export const MAX_HOURLY_PRICE_IN_CENTS = 20
+
+/** Parses a preset's name, or 24 or 12 numbers separated by dots. */
+function parseLoad(text: string): LoadProfile | undefined {
+  const name = typedKeys(LOAD_PRESETS).find((item) => item === text)
+  if (name !== undefined) return LOAD_PRESETS[name]
+  if (!/^\d{1,3}(\.\d{1,3}){11,23}$/.test(text)) return undefined
+  const load = text.split('.').map(Number)
+  return load.length === periodOfLoadProfile(load).slots.length && Math.max(...load) <= MAX_MACHINES_NEEDED
+    ? load
+    : undefined
+}
+
+const PRICES_ct = integersBetween(1, MAX_HOURLY_PRICE_IN_CENTS)
+
+export const ownOrRentUrlCodec = createUrlCodecFromFields<OwnOrRentSettings>({
+  load: { default: LOAD_PRESETS.sale, parse: parseLoad, format: (load) => findLoadPresetName(load) ?? load.join('.') },
+  owned: urlChoiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_MACHINES_NEEDED)], 'peak'),
+  own_ct: urlChoiceField(PRICES_ct, 4),
+  rent_ct: urlChoiceField(PRICES_ct, 10),
+  show: urlChoiceField(typedKeys(OWN_OR_RENT_CHARTS), 'load'),
+})

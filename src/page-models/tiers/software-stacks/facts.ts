@@ -1,0 +1,16 @@
+import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import { componentDependsOn, componentsBrokenByRemoval, equivalentComponents } from './dependencies.ts'
+import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
+import { softwareStacksUrlCodec } from './urlState.ts'
+
+const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
+
+/** Returns the results that a lecture's headlines about this page are checked against. */
+export async function softwareStacksFacts(urlState: string): Promise<RunResultSnapshot> {
+  const { part, without } = softwareStacksUrlCodec.read(urlState)
+  return {
+    base: ids(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(part, component))),
+    counterparts: ids(equivalentComponents(part)),
+    stopped: ids(componentsBrokenByRemoval(without)),
+  }
+}

@@ -1,0 +1,167 @@
+import { integersBetween } from '../../engine/text/collections.ts'
+import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
+import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import type { ProblemFigure } from '../figure.ts'
+import { runAndObserve } from '../observedRun.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../problem.ts'
+import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
+import {
+  createPracticeRing,
+  firstNodeAtOrAfter,
+  isCloserToPreviousNode,
+  lastNodeBefore,
+  type PracticeRing,
+} from './ring.ts'
+import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
+import { createRingScenario, joinAndStabilizeActions } from './ringScenario.ts'
+import { describeFingerRule, describePracticeRing, formatFingerStartSum, formatIdsWithNoun } from './ringText.ts'
+import { diagnoseSuccessorMistake } from './successorMistakes.ts'
+
+interface FingerTask extends PracticeRing {
+  readonly node: DhtId
+}
+
+const TYPE = 'chord-fingers'
+
+export function generateFingerProblem(seed: number): PracticeProblem {
+  const task = chooseTask(createProblemRandom(TYPE, seed))
+  const { bits, nodes, node } = task
+  const others = nodes.filter((other) => other !== node)
+  // The node joins in the run, so that its table starts empty and the student can watch it fill.
+  // The other nodes refresh their tables first, so that the run ends with this table and with all fingers correct.
+  const scenario = createRingScenario({
+    title: `The finger table of node ${node}`,
+    ring: { bits, nodes: others },
+    actions: [
+      ...joinAndStabilizeActions(node, lastNodeBefore(task, node)),
+      ...[...others, node].map((id) => ({ do: 'fixFingers', node: id })),
+    ],
+  })
+  const run = runAndObserve(narratedChordProtocol, scenario, (world) => [...(world.state(node)?.fingers ?? [])])
+  const fingers = run.last
+  const parts = fingers.map(
+    (finger, i): ProblemPart => ({
+      label: `Finger ${i}`,
+      input: { kind: 'number' },
+      expected: finger,
+      working: formatFingerStartSum(task, node, i),
+      explanation: `Finger ${i} is node ${finger}, the first node at or after ID ${startOf(task, i)}.`,
+      diagnose: (value) => (value === finger ? undefined : diagnoseFinger(task, i, value)),
+      at: run.firstStepWhere((table) => table.length > i),
+    }),
+  )
+  const rules = describeFingerRule(task)
+  return {
+    type: TYPE,
+    seed,
+    headline: `Fill in the finger table of [${node}]. IDs have m = ${bits} bits.`,
+    rules,
+    prompt: `${describePracticeRing(task)} Fill in the finger table of node ${node}. ${rules}`,
+    given: { bits, nodes, node },
+    answer: fingers,
+    scenario: { ...scenario, beats: keyStepsOf(task, parts) },
+    partsTitle: `Finger table of node ${node}`,
+    parts,
+    draw: (submitted) => drawFingers(task, fingers, submitted),
+  }
+}
+
+const startOf = ({ bits, node }: FingerTask, finger: number): DhtId => fingerStart(node, finger, 2 ** bits)
+
+/** Chooses a table with at least three different nodes, in which a missing wrap-around gives a wrong entry. */
+function chooseTask(random: ProblemRandom): FingerTask {
+  const bits = random.integer(5, 6)
+  for (;;) {
+    const ring = createPracticeRing(random, bits, random.integer(6, 8))
+    const task = { ...ring, node: random.pick(ring.nodes) }
+    const starts = integersBetween(0, bits - 1).map((i) => startOf(task, i))
+    const fingers = starts.map((start) => firstNodeAtOrAfter(ring, start))
+    const needsModulo = starts.some((start, i) => start < task.node && fingers[i] !== ring.nodes[0])
+    const hasCloserNode = starts.some(
+      (start) => isCloserToPreviousNode(ring, start) && lastNodeBefore(ring, start) !== task.node,
+    )
+    if (needsModulo && hasCloserNode && new Set(fingers).size >= 3 && !fingers.includes(task.node)) return task
+  }
+}
+
+function diagnoseFinger(task: FingerTask, i: number, value: ProblemPartValue): string | undefined {
+  const { bits, nodes, node } = task
+  const start = startOf(task, i)
+  const sum = node + 2 ** i
+  if (value === start)
+    return `ID ${start} is the start of the finger, but no node has this ID. Go clockwise to the next node.`
+  const successorMistake = diagnoseSuccessorMistake(task, start, `ID ${start}`, value)
+  const mistakes = successorMistake === undefined ? [] : [successorMistake]
+  if (sum !== start && (value === nodes[0] || value === nodes.at(-1)) && mistakes.length === 0)
+    mistakes.push(
+      `The sum ${sum} is greater than the last ID, ${2 ** bits - 1}, so it wraps around: ${sum} mod ${2 ** bits} = ${start}.`,
+    )
+  // One value can result from two different mistakes, so the student gets both reasons.
+  if (i > 0 && value === firstNodeAtOrAfter(task, startOf(task, i - 1)))
+    mistakes.push(
+      `If you numbered the fingers from 1, note that they start at 0 here: finger ${i} adds ${2 ** i}, not ${2 ** (i - 1)}.`,
+    )
+  if (mistakes.length === 0 && i < bits - 1 && value === firstNodeAtOrAfter(task, startOf(task, i + 1)))
+    mistakes.push(
+      `Node ${value} is finger ${i + 1}. Fingers are numbered from 0, so finger ${i} adds ${2 ** i}, not ${2 ** (i + 1)}.`,
+    )
+  return mistakes.length === 0 ? undefined : mistakes.join(' ')
+}
+
+/** Returns one key step for each step that sets fingers. One step sets all the fingers that point to the same node. */
+function keyStepsOf(task: FingerTask, parts: readonly ProblemPart[]): Record<string, unknown>[] {
+  const steps = [...new Set(parts.map(({ at }) => at))].map((at) => {
+    const indexes = parts.flatMap((part, i) => (part.at === at ? [i] : []))
+    const first = indexes[0] as number
+    const { expected, working } = parts[first] as ProblemPart
+    const others =
+      indexes.length > 1 ? ` The same node serves as ${formatIdsWithNoun('finger', indexes.slice(1))}.` : ''
+    return {
+      at,
+      check: [{ path: `nodes.${task.node}.fingers.${first}`, equals: expected }],
+      label: indexes.length > 1 ? `Fingers ${first} to ${indexes.at(-1)}` : `Finger ${first}`,
+      claim: `Finger ${first} starts at ${working}. The first node at or after this ID is *node ${String(expected)}*.${others}`,
+    }
+  })
+  return [
+    {
+      at: 'start',
+      check: [{ path: `nodes.${task.node}`, equals: null }],
+      label: 'Start',
+      claim: `Node ${task.node} will join the ring and then *fill its finger table*.`,
+    },
+    ...steps,
+  ]
+}
+
+function drawFingers(
+  task: FingerTask,
+  fingers: readonly DhtId[],
+  submitted?: readonly (ProblemPartValue | undefined)[],
+): ProblemFigure {
+  const { node } = task
+  const given = { ring: task, mainNode: node, description: describePracticeRing(task) }
+  if (submitted === undefined) return drawPracticeRing(given)
+  const targets = [...new Set(fingers)]
+  const arrows = targets.map((to): RingProblemArrow => ({ from: node, to, tone: 'ink' }))
+  const labels = targets.map((id) => {
+    const [first, last] = [fingers.indexOf(id), fingers.lastIndexOf(id)]
+    return { id, text: `i = ${first}${first === last ? '' : `–${last}`}` }
+  })
+  const description = `${given.description} Arrows lead from node ${node} to its fingers, the ${formatIdsWithNoun('node', targets)}.`
+  // Only the first mistake is drawn, because several would make the figure unreadable.
+  const wrong = fingers.findIndex((finger, i) => submitted[i] !== finger)
+  if (wrong < 0) return drawPracticeRing({ ...given, description, arrows, labels })
+  const chosen = task.nodes.find((other) => other !== node && other === submitted[wrong])
+  if (chosen !== undefined) arrows.push({ from: node, to: chosen, tone: 'wrong' })
+  const start = startOf(task, wrong)
+  return drawPracticeRing({
+    ...given,
+    description,
+    arrows,
+    searches: [{ from: start, to: fingers[wrong] as DhtId }],
+    labels: [...labels, { id: start, text: `start ${start}` }],
+    legend: chosen === undefined ? [] : [{ text: `Dashed: your finger ${wrong}`, tone: 'wrong' }],
+  })
+}

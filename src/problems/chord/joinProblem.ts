@@ -1,0 +1,149 @@
+import type { World } from '../../engine/kernel/world.ts'
+import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
+import type { ChordState } from '../../protocols/chord/messages.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import type { FigureTone, ProblemFigure } from '../figure.ts'
+import { runAndObserve } from '../observedRun.ts'
+import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { createProblemRandom } from '../problemRandom.ts'
+import {
+  describeChangedFinger,
+  diagnoseChangedTables,
+  diagnoseJoinPredecessor,
+  diagnoseJoinSuccessor,
+  diagnoseMovedKeys,
+} from './joinMistakes.ts'
+import { chooseJoinTask, firstChangedFinger, type JoinAnswer, type JoinTask, ringAfterJoin } from './joinTask.ts'
+import { lastNodeBefore } from './ring.ts'
+import { drawPracticeRing } from './ringFigure.ts'
+import { createRingScenario, joinAndStabilizeActions } from './ringScenario.ts'
+import { describeFingerRule, describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE } from './ringText.ts'
+
+const TYPE = 'chord-join'
+
+export function generateJoinProblem(seed: number): PracticeProblem {
+  const task = chooseJoinTask(createProblemRandom(TYPE, seed))
+  const { bits, nodes, keys, joining } = task
+  const scenario = createRingScenario({
+    title: `Node ${joining} joins the ring`,
+    ring: task,
+    keys,
+    actions: [...joinAndStabilizeActions(joining, lastNodeBefore(task, joining)), { do: 'fixFingers', node: 'all' }],
+  })
+  const run = runAndObserve(narratedChordProtocol, scenario, (world) => observeJoin(task, world))
+  const answer = run.last as JoinAnswer
+  const { successor, predecessor, movedKeys, changedTables } = answer
+  const range = `(${predecessor}, ${joining}]`
+  const successorPart: ProblemPart = {
+    label: `Successor of node ${joining}`,
+    input: { kind: 'number' },
+    expected: successor,
+    explanation: `The successor of node ${joining} is node ${successor}, the next node clockwise.`,
+    diagnose: (value) => diagnoseJoinSuccessor(task, value),
+    at: run.firstStepWhere((seen) => seen.successor === successor),
+  }
+  const predecessorPart: ProblemPart = {
+    label: `Predecessor of node ${joining}`,
+    input: { kind: 'number' },
+    expected: predecessor,
+    explanation: `The predecessor of node ${joining} is node ${predecessor}, the next node counterclockwise.`,
+    diagnose: (value) => diagnoseJoinPredecessor(task, answer, value),
+    at: run.firstStepWhere((seen) => seen.predecessor === predecessor),
+  }
+  const keysPart: ProblemPart = {
+    label: `Keys that move to node ${joining}`,
+    input: { kind: 'set' },
+    expected: movedKeys,
+    explanation: `Node ${joining} now owns the range ${range}, so it takes over ${formatIdsWithNoun('key', movedKeys)} from node ${successor}.`,
+    diagnose: (value) => diagnoseMovedKeys(task, answer, value),
+    at: run.firstStepWhere((seen) => seen.movedKeys.length > 0),
+  }
+  const tablesPart: ProblemPart = {
+    label: 'Existing nodes whose finger tables change',
+    input: { kind: 'set' },
+    expected: changedTables,
+    explanation: `The tables of ${formatIdsWithNoun('node', changedTables)} change, because each has a finger that starts in ${range}.`,
+    diagnose: (value) => diagnoseChangedTables(task, answer, value),
+    at: 'end',
+  }
+  const keyStepOf = ({ at, explanation }: ProblemPart, label: string, path: string, equals: number | string) => ({
+    at,
+    label,
+    claim: explanation,
+    check: [{ path, equals }],
+  })
+  // If the last step of the run changes a table, the summary at the end replaces that table's key step.
+  const beats = [
+    {
+      at: 'start',
+      check: [{ path: `nodes.${joining}`, equals: null }],
+      label: 'Start',
+      claim: `Node ${joining} will *join the ring*. Then every node will refresh its finger table.`,
+    },
+    keyStepOf(successorPart, `${joining}.succ = ${successor}`, `nodes.${joining}.successor`, successor),
+    keyStepOf(keysPart, 'Keys move', `nodes.${joining}.keys.${movedKeys[0]}`, `V${movedKeys[0]}`),
+    keyStepOf(predecessorPart, `${joining}.pred = ${predecessor}`, `nodes.${joining}.predecessor`, predecessor),
+    ...changedTables.map((node) => ({
+      at: run.firstStepWhere((seen) => seen.changedTables.includes(node)),
+      label: `Table of node ${node}`,
+      check: [{ path: `nodes.${node}.fingers.${firstChangedFinger(task, node)}`, equals: joining }],
+      claim: `${describeChangedFinger(task, node)}, which lies in ${range}. The finger *now points to node ${joining}*.`,
+    })),
+    keyStepOf(tablesPart, 'All tables correct', 'properties.FingersCorrect', 'holds'),
+  ].filter(({ at }) => at !== run.lastStep)
+  const rules = `Answer for the time when all pointers and fingers are correct again. ${KEY_OWNERSHIP_RULE} ${describeFingerRule(task)}`
+  return {
+    type: TYPE,
+    seed,
+    headline: `Find the changes when [${joining}] joins the ring. IDs have m = ${bits} bits.`,
+    rules,
+    prompt: `${describeRingWithKeys(task)} Node ${joining} joins. Find its successor, its predecessor, the keys that move to it, and the existing nodes whose finger tables change. ${rules}`,
+    given: { bits, nodes, keys, joining },
+    answer,
+    scenario: { ...scenario, beats },
+    partsTitle: `After node ${joining} has joined`,
+    parts: [successorPart, predecessorPart, keysPart, tablesPart],
+    draw: (submitted) => (submitted === undefined ? drawBeforeJoin(task) : drawAfterJoin(task, answer)),
+  }
+}
+
+function observeJoin({ nodes, joining }: JoinTask, world: World<ChordState>) {
+  const state = world.state(joining)
+  return {
+    successor: state?.successor,
+    predecessor: state?.predecessor,
+    movedKeys: Object.keys(state?.keys ?? {}).map(Number),
+    // A join changes a finger only by making it point to the new node.
+    changedTables: nodes.filter((node) => world.state(node)?.fingers.includes(joining)) as readonly DhtId[],
+  }
+}
+
+function describeRingWithKeys(task: JoinTask): string {
+  return `${describePracticeRing(task)} It stores the ${formatIdsWithNoun('key', task.keys)}.`
+}
+
+function drawBeforeJoin(task: JoinTask): ProblemFigure {
+  return drawPracticeRing({
+    ring: task,
+    description: describeRingWithKeys(task),
+    keys: task.keys.map((id) => ({ id, tone: 'key' })),
+    legend: [{ text: 'Boxes are keys', tone: 'key' }],
+  })
+}
+
+function drawAfterJoin(task: JoinTask, { movedKeys, changedTables }: JoinAnswer): ProblemFigure {
+  const { joining } = task
+  const ring = ringAfterJoin(task)
+  return drawPracticeRing({
+    ring,
+    description: `${describePracticeRing(ring)} Node ${joining} now stores the ${formatIdsWithNoun('key', movedKeys)}. Arrows show the new fingers from the ${formatIdsWithNoun('node', changedTables)} to node ${joining}.`,
+    mainNode: joining,
+    nodeTones: new Map<DhtId, FigureTone>([[joining, 'new']]),
+    keys: task.keys.map((id) => ({ id, tone: movedKeys.includes(id) ? 'new' : 'muted' })),
+    arrows: changedTables.map((from) => ({ from, to: joining, tone: 'changed' })),
+    legend: [
+      { text: 'Arrows: new fingers', tone: 'changed' },
+      { text: 'Moved keys', tone: 'new' },
+    ],
+  })
+}

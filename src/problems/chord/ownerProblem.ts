@@ -1,0 +1,122 @@
+import { integersBetween } from '../../engine/text/collections.ts'
+import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
+import type { ProblemFigure } from '../figure.ts'
+import { runAndObserve } from '../observedRun.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../problem.ts'
+import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
+import {
+  createPracticeRing,
+  firstNodeAtOrAfter,
+  isCloserToPreviousNode,
+  lastNodeBefore,
+  type PracticeRing,
+} from './ring.ts'
+import { drawPracticeRing } from './ringFigure.ts'
+import { createRingScenario } from './ringScenario.ts'
+import { describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE } from './ringText.ts'
+import { diagnoseSuccessorMistake } from './successorMistakes.ts'
+
+interface OwnerTask extends PracticeRing {
+  readonly keys: readonly DhtId[]
+}
+
+const TYPE = 'chord-owner'
+
+export function generateOwnerProblem(seed: number): PracticeProblem {
+  const task = chooseTask(createProblemRandom(TYPE, seed))
+  const { bits, nodes, keys } = task
+  // The lookups start at a node that owns none of the keys, so that each lookup travels through the ring.
+  const from = nodes.find((node) => keys.every((key) => firstNodeAtOrAfter(task, key) !== node))
+  const scenario = createRingScenario({
+    title: `The owners of ${formatIdsWithNoun('key', keys)}`,
+    ring: task,
+    keys,
+    actions: keys.map((key) => ({ do: 'lookup', from, key })),
+  })
+  const run = runAndObserve(narratedChordProtocol, scenario, (world) =>
+    world.operations.flatMap((operation) => toCheckedDhtLookup(operation).owner ?? []),
+  )
+  const owners = run.last
+  const parts = owners.map((owner, i): ProblemPart => {
+    const key = keys[i] as DhtId
+    return {
+      label: `Owner of key ${key}`,
+      input: { kind: 'number' },
+      expected: owner,
+      working: `${key} ∈ (${lastNodeBefore(task, owner)}, ${owner}]`,
+      explanation: `Key ${key} belongs to node ${owner}, ${reasonForOwner(key, owner)}.`,
+      diagnose: (value) => diagnoseSuccessorMistake(task, key, `key ${key}`, value),
+      at: run.firstStepWhere((found) => found.length > i),
+    }
+  })
+  const beats = [
+    {
+      at: 'start',
+      check: [{ path: 'operations.length', equals: 0 }],
+      label: 'Start',
+      claim: `Node [${from}] will *look up the owners* of ${formatIdsWithNoun('key', keys)}.`,
+    },
+    ...parts.map(({ at, label, explanation, expected }, i) => ({
+      at,
+      label,
+      check: [{ path: `operations.${i}.owner`, equals: expected }],
+      claim: explanation.replace(/node \d+/, '*$&*'),
+    })),
+  ]
+  return {
+    type: TYPE,
+    seed,
+    headline: `Find the owner of each key. IDs have m = ${bits} bits.`,
+    rules: KEY_OWNERSHIP_RULE,
+    prompt: `${describePracticeRing(task)} Find the owners of ${formatIdsWithNoun('key', keys)}. ${KEY_OWNERSHIP_RULE}`,
+    given: { bits, nodes, keys },
+    answer: owners,
+    // The question is about owners, so the finger tables that route the lookups would only distract.
+    scenario: { ...scenario, beats: beats.map((keyStep) => ({ ...keyStep, show: { fingers: false } })) },
+    partsTitle: 'Owners of the keys',
+    parts,
+    draw: (submitted) => drawOwners(task, owners, submitted),
+  }
+}
+
+function reasonForOwner(key: DhtId, owner: DhtId): string {
+  if (owner === key) return 'because the node has the same ID as the key'
+  return owner < key ? 'the first node after the ring wraps around to ID 0' : 'the next node clockwise'
+}
+
+/** Chooses keys with different owners. One key wraps around, one has a node's ID, and one is closer to a wrong node. */
+function chooseTask(random: ProblemRandom): OwnerTask {
+  const bits = random.integer(5, 6)
+  const size = 2 ** bits
+  for (;;) {
+    const ring = createPracticeRing(random, bits, random.integer(6, 8))
+    const freeIds = integersBetween(0, size - 1).filter((id) => !ring.nodes.includes(id))
+    const wrapping = freeIds.filter((id) => firstNodeAtOrAfter(ring, id) < id)
+    const misleading = freeIds.filter((id) => isCloserToPreviousNode(ring, id))
+    if (wrapping.length === 0 || misleading.length === 0) continue
+    const keys = random.shuffle([wrapping, ring.nodes, misleading, freeIds, freeIds].map((ids) => random.pick(ids)))
+    const haveDifferentOwners = new Set(keys.map((key) => firstNodeAtOrAfter(ring, key))).size === keys.length
+    // The boxes of two neighboring keys would overlap in the figure.
+    const haveRoom = keys.every((key) => !keys.includes((key + 1) % size))
+    if (haveDifferentOwners && haveRoom) return { ...ring, keys }
+  }
+}
+
+function drawOwners(
+  task: OwnerTask,
+  owners: readonly DhtId[],
+  submitted?: readonly (ProblemPartValue | undefined)[],
+): ProblemFigure {
+  const description = describePracticeRing(task)
+  // The position of a key would give its owner away.
+  if (submitted === undefined) return drawPracticeRing({ ring: task, description })
+  return drawPracticeRing({
+    ring: task,
+    description: `${description} An arrow leads clockwise from each key to its owner.`,
+    keys: task.keys.map((id, i) => ({ id, tone: submitted[i] === owners[i] ? 'key' : 'wrong' })),
+    searches: task.keys.map((from, i) => ({ from, to: owners[i] as DhtId })),
+    legend: [{ text: 'Boxes are keys', tone: 'key' }],
+  })
+}

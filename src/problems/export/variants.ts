@@ -1,0 +1,64 @@
+import { formatCount } from '../../engine/text/plural.ts'
+import type { PracticeProblem, ProblemType } from '../problem.ts'
+
+/** The maximum number of problems in one export, summed over all its types. */
+const MAX_EXPORTED_PROBLEMS = 1000
+
+/** The Practice page accepts the same seeds in its URL. */
+export const MAX_FIRST_VARIANT_SEED = Number.MAX_SAFE_INTEGER
+
+/** After this many seeds in a row that repeat earlier problems, a type is assumed to have no further variants. */
+const MAX_REPEATS = 300
+
+/** Different problems of one type, in the order of their seeds. */
+export interface ProblemVariants {
+  readonly type: ProblemType
+  readonly problems: readonly PracticeProblem[]
+}
+
+export interface VariantRequest {
+  readonly types: readonly ProblemType[]
+  /** The number of variants of each type. */
+  readonly count: number
+  readonly firstSeed: number
+}
+
+/** Thrown when a type has fewer different problems than requested. */
+export class TooFewVariantsError extends Error {
+  constructor(type: ProblemType, found: number) {
+    super(`Found only ${formatCount(found, 'different problem')} of the type "${type.title}". Ask for fewer variants.`)
+  }
+}
+
+export const maxVariantCount = (typeCount: number): number => Math.floor(MAX_EXPORTED_PROBLEMS / typeCount)
+
+/**
+ * Generates problems from consecutive seeds, and skips each seed that repeats an earlier problem.
+ * @param onProgress receives the completed fraction after each seed. It can throw to cancel the work.
+ */
+export async function generateProblemVariants(
+  { types, count, firstSeed }: VariantRequest,
+  onProgress?: (fraction: number) => void | Promise<void>,
+): Promise<ProblemVariants[]> {
+  const groups: ProblemVariants[] = []
+  for (const type of types) {
+    const generate = await type.load()
+    const problemsByPrompt = new Map<string, PracticeProblem>()
+    let repeats = 0
+    for (let seed = firstSeed; problemsByPrompt.size < count; seed = seed < MAX_FIRST_VARIANT_SEED ? seed + 1 : 0) {
+      const problem = generate(seed)
+      repeats = problemsByPrompt.has(problem.prompt) ? repeats + 1 : 0
+      if (repeats === 0) problemsByPrompt.set(problem.prompt, problem)
+      if (repeats === MAX_REPEATS) throw new TooFewVariantsError(type, problemsByPrompt.size)
+      await onProgress?.((groups.length + problemsByPrompt.size / count) / types.length)
+    }
+    groups.push({ type, problems: [...problemsByPrompt.values()] })
+  }
+  return groups
+}
+
+/** Returns the title of an export: the name of its only type, or a general title for several types. */
+export function formatVariantsTitle(types: readonly ProblemType[]): string {
+  const [first] = types
+  return first && types.length === 1 ? `${first.topic}: ${first.title}` : 'Distributed systems problems'
+}

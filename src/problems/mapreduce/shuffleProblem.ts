@@ -1,0 +1,193 @@
+import type { World } from '../../engine/kernel/world.ts'
+import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
+import { parseKeysWithValues, parsePairs } from '../../protocols/mapreduce/data/pairs.ts'
+import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
+import { runAndObserve } from '../observedRun.ts'
+import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { createProblemRandom } from '../problemRandom.ts'
+import { describeMapOutputs, drawShuffleFigure } from './shuffleFigure.ts'
+import {
+  diagnoseShuffleOutput,
+  diagnoseShufflePairCount,
+  diagnoseShuffleReducer,
+  diagnoseShuffleValues,
+} from './shuffleMistakes.ts'
+import {
+  chooseShuffleTask,
+  keysOfSameReducer,
+  type ShuffleAnswer,
+  type ShufflePair,
+  type ShuffleTask,
+  shuffleKeysOf,
+} from './shuffleTask.ts'
+
+const TYPE = 'mapreduce-shuffle'
+const LIST = new Intl.ListFormat('en-GB')
+
+export function generateShuffleProblem(seed: number): PracticeProblem {
+  const task = chooseShuffleTask(createProblemRandom(TYPE, seed))
+  const { key, reducers, combiner, mapOutputs } = task
+  const scenario = scenarioOf(task)
+  const run = runAndObserve(narratedMapReduceProtocol, scenario, observeReducers)
+  const {
+    reducer,
+    worker,
+    grouped,
+    output: outputPairs,
+    pieces,
+  } = run.last.find((seen) => parsePairs(seen.output ?? '').some(([other]) => other === key)) as ObservedReducer
+  const answer: ShuffleAnswer = {
+    reducer,
+    values: new Map(parseKeysWithValues(grouped ?? '')).get(key) as number[],
+    output: new Map(parsePairs(outputPairs ?? '')).get(key) as number,
+    pairCount: pieces.reduce((count, { records }) => count + records, 0),
+  }
+  const { values, output, pairCount } = answer
+  const firstStepWhere = (condition: (seen: ObservedReducer) => boolean) =>
+    run.firstStepWhere((all) => all.some((seen) => seen.reducer === reducer && condition(seen)))
+  const shuffledAt = firstStepWhere((seen) => seen.pieces.length === pieces.length)
+  const reducedAt = firstStepWhere((seen) => seen.output !== null)
+  const partition = `${key.charCodeAt(0)} mod ${reducers} = ${reducer}`
+  const valueList = LIST.format(values.map(String))
+  const parts: ProblemPart[] = [
+    {
+      label: `Reducer that receives key ${key}`,
+      input: { kind: 'number' },
+      expected: reducer,
+      working: partition,
+      explanation: `Key ${key} goes to reducer ${reducer}, because its hash is ${key.charCodeAt(0)} and ${partition}.`,
+      diagnose: (value) => diagnoseShuffleReducer(task, answer, value),
+      at: shuffledAt,
+    },
+    {
+      label: `Values of key ${key} that reach its reducer`,
+      input: { kind: 'set' },
+      expected: values,
+      explanation: combiner
+        ? `The reducer receives the values ${valueList}: one sum from each map task that emits key ${key}.`
+        : `The reducer receives the values ${valueList}: every value that a map task emits for key ${key}.`,
+      diagnose: (value) => diagnoseShuffleValues(task, answer, value),
+      at: shuffledAt,
+    },
+    {
+      label: `Output value for key ${key}`,
+      input: { kind: 'number' },
+      expected: output,
+      working: `${values.join(' + ')} = ${output}`,
+      explanation: `Reduce adds up the values ${valueList}, and outputs (${key}, ${output}).`,
+      diagnose: (value) => diagnoseShuffleOutput(task, answer, value),
+      at: reducedAt,
+    },
+    {
+      label: `Total number of pairs that reach the reducer of key ${key}`,
+      input: { kind: 'number' },
+      expected: pairCount,
+      working: `${pieces.map(({ records }) => records).join(' + ')} = ${pairCount}`,
+      explanation: `Reducer ${reducer} is responsible for keys ${LIST.format(keysOfSameReducer(task))}. The map tasks send it ${pairCount} pairs with these keys.`,
+      diagnose: (value) => diagnoseShufflePairCount(task, answer, value),
+      at: shuffledAt,
+    },
+  ]
+  const allPairsEmitted = { path: 'counters.MAP_OUTPUT_RECORDS', equals: mapOutputs.flat().length }
+  const atReducer = [allPairsEmitted, { path: 'event.node', equals: worker }]
+  const beats = [
+    {
+      at: 'submit client>master',
+      label: 'Start',
+      check: [{ path: 'status', equals: 'running' }],
+      claim: `The job starts ${mapOutputs.length} map tasks. The next key steps *follow key ${key}* from the map tasks to its reducer.`,
+    },
+    {
+      at: 'mapsDone()',
+      label: 'Map tasks done',
+      check: [allPairsEmitted],
+      claim: combiner
+        ? 'The map tasks are done. Their combiners have *added up the values of each key* within each map task.'
+        : 'The map tasks are done. Without a combiner, they *keep every pair* for the shuffle.',
+    },
+    {
+      at: shuffledAt,
+      label: 'Shuffle',
+      check: atReducer,
+      claim: `Key ${key} goes to reducer ${reducer}, because ${partition}. The reducer has fetched ${pairCount} pairs, and *key ${key} has the values ${valueList}*.`,
+    },
+    {
+      at: reducedAt,
+      label: 'Reduce',
+      check: atReducer,
+      claim: `Reducer ${reducer} adds up the values ${valueList}, and outputs *(${key}, ${output})*.`,
+    },
+  ]
+  const rules = rulesOf(task)
+  return {
+    type: TYPE,
+    seed,
+    headline: `Follow key ${key} through the shuffle of a job ${combiner ? 'with' : 'without'} a combiner.`,
+    rules,
+    prompt: `A MapReduce job has ${reducers} reducers. ${describeMapOutputs(task)} Find the reducer that receives key ${key}, the values of key ${key} that reach it, its output value for key ${key}, and the total number of pairs that reach it. ${rules}`,
+    given: task,
+    answer,
+    scenario: { ...scenario, beats },
+    partsTitle: `Shuffle of key ${key}`,
+    parts,
+    draw: (submitted) =>
+      drawShuffleFigure(task, submitted && run.last.map((seen) => mapOutputs.map((_, map) => fetchedPairs(seen, map)))),
+  }
+}
+
+function rulesOf(task: ShuffleTask): string {
+  const hashes = shuffleKeysOf(task).map((key) => `${key} = ${key.charCodeAt(0)}`)
+  return [
+    `A key goes to reducer hash(key) mod ${task.reducers}, and reducers are numbered from 0.`,
+    `The hashes are ${LIST.format(hashes)}.`,
+    task.combiner
+      ? 'The combiner runs once on the whole output of each map task. Both the combiner and reduce add up the values of a key.'
+      : 'The job has no combiner. Reduce adds up the values of a key.',
+    'List the values in any order.',
+  ].join(' ')
+}
+
+function scenarioOf({ key, mapOutputs, reducers, combiner }: ShuffleTask): Record<string, unknown> {
+  return {
+    schema: 'clusterscope/1',
+    lab: 'mapreduce',
+    title: `The shuffle of key ${key}`,
+    network: { latency_ms: 10 },
+    config: {
+      input: { pairs: mapOutputs },
+      reducers,
+      combiner,
+      partitioner: 'hash',
+      replication: 1,
+      workers: mapOutputs.length,
+      // With the default rates, so few pairs would take no visible time on the timeline.
+      costs: { read_mb_s: 1, map_mb_s: 0.00001, reduce_mb_s: 0.00001, net_mb_s: 0.001 },
+    },
+    actions: [{ do: 'submit' }],
+  }
+}
+
+type ObservedReducer = ReturnType<typeof observeReducers>[number]
+
+/** Returns the reducers that have started, in the order of their numbers. */
+function observeReducers(world: World<MapReduceState>) {
+  return world.addresses
+    .flatMap((address) => {
+      const state = world.state(address)
+      return state?.role === 'worker'
+        ? Object.values(state.reduces).map((attempt) => ({ ...attempt, worker: address }))
+        : []
+    })
+    .map(({ task, worker, pieces, grouped, output }) => ({
+      reducer: task,
+      worker,
+      pieces: pieces.toSorted((a, b) => a.map - b.map),
+      grouped,
+      output,
+    }))
+    .sort((a, b) => a.reducer - b.reducer)
+}
+
+function fetchedPairs({ pieces }: ObservedReducer, map: number): ShufflePair[] {
+  return parsePairs(pieces.find((piece) => piece.map === map)?.data ?? '') as ShufflePair[]
+}

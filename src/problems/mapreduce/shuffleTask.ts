@@ -1,0 +1,71 @@
+import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
+import type { ProblemRandom } from '../problemRandom.ts'
+
+export type ShufflePair = readonly [key: string, value: number]
+
+export interface ShuffleTask {
+  /** The pairs that each map task emits, before a combiner runs. */
+  readonly mapOutputs: readonly (readonly ShufflePair[])[]
+  readonly reducers: number
+  readonly combiner: boolean
+  /** The key that the problem asks about. */
+  readonly key: string
+}
+
+export interface ShuffleAnswer {
+  readonly reducer: number
+  /** The values of the key that reach the reducer, in ascending order. */
+  readonly values: readonly number[]
+  readonly output: number
+  /** The number of pairs that the reducer receives, for all of its keys. */
+  readonly pairCount: number
+}
+
+const MAP_TASK_COUNT = 3
+const PAIRS_PER_MAP_TASK = 4
+const MAX_VALUES_PER_KEY = 4
+
+export const sumShuffleValues = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0)
+
+export const formatShufflePair = ([key, value]: ShufflePair): string => `(${key}, ${value})`
+
+/** Returns the key's values in each map task that emits the key. */
+export function valuesByMapTask({ mapOutputs, key }: ShuffleTask): number[][] {
+  return mapOutputs
+    .map((pairs) => pairs.filter(([other]) => other === key).map(([, value]) => value))
+    .filter((values) => values.length > 0)
+}
+
+export function shuffleKeysOf({ mapOutputs }: ShuffleTask): string[] {
+  return [...new Set(mapOutputs.flat().map(([key]) => key))].sort()
+}
+
+/** Returns all keys that go to the same reducer as the problem's key, including that key. */
+export function keysOfSameReducer(task: ShuffleTask): string[] {
+  const reducerOf = (key: string) => reducerForKey(key, 'hash', task.reducers)
+  return shuffleKeysOf(task).filter((key) => reducerOf(key) === reducerOf(task.key))
+}
+
+/**
+ * Chooses a key that several map tasks emit, one of them more than once, so that a combiner makes a difference. The
+ * key shares its reducer with another key. Its values are all different, so the student can enter them as a set.
+ */
+export function chooseShuffleTask(random: ProblemRandom): ShuffleTask {
+  const reducers = random.integer(2, 3)
+  const combiner = random.pick([false, true])
+  for (;;) {
+    const keys = random.shuffle('abcdef'.split('')).slice(0, 4)
+    const mapOutputs = Array.from({ length: MAP_TASK_COUNT }, () =>
+      Array.from({ length: PAIRS_PER_MAP_TASK }, (): ShufflePair => [random.pick(keys), random.integer(1, 9)]),
+    )
+    const task = { mapOutputs, reducers, combiner, key: random.pick(keys) }
+    const groups = valuesByMapTask(task)
+    const values = groups.flat()
+    const isCombinable = groups.length >= 2 && values.length > groups.length
+    const areDifferent = [values, groups.map(sumShuffleValues)].every((list) => new Set(list).size === list.length)
+    const usedReducers = new Set(shuffleKeysOf(task).map((key) => reducerForKey(key, 'hash', reducers)))
+    const isPartitioned = usedReducers.size === reducers && keysOfSameReducer(task).length >= 2
+    const fitsFigure = keys.every((key) => valuesByMapTask({ ...task, key }).flat().length <= MAX_VALUES_PER_KEY)
+    if (isCombinable && areDifferent && isPartitioned && fitsFigure) return task
+  }
+}

@@ -1,0 +1,89 @@
+import { invalidInput, type ParsedInput } from '../engine/text/parsedInput.ts'
+import { parsePastedIntegers } from '../engine/text/pastedList.ts'
+import { normalizePastedText, parsePastedNumber } from '../engine/text/pastedNumber.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue } from './problem.ts'
+
+export type ParsedPartValue = ParsedInput<ProblemPartValue>
+
+export interface PartMark {
+  readonly isCorrect: boolean
+  /** Set if the value is one of the usual mistakes. */
+  readonly diagnosis?: string
+}
+
+export interface ProblemMarks {
+  readonly parts: readonly PartMark[]
+  readonly correctCount: number
+  /** True if every part is correct. */
+  readonly isCorrect: boolean
+}
+
+/** A name before a number, as in "N49", "key 5" or "w3". */
+const NAME_BEFORE_NUMBER = /\b(?:(?:nodes?|keys?|replicas?|reducers?|racks?|blocks?|datanodes?|rdds?)\s*|[a-z])(?=\d)/g
+const UNIT = /^(?:%|mb|hops?|tasks?|blocks?|nodes?|replicas?|racks?|failures?|votes?|pairs?|stages?)$/
+const PATH_SEPARATOR = /[→⟶⇒➔➜]|[-–—=]+\s*>|\bthen\b|(?<=\d)\s*[-–](?=\s*\d)/g
+const ITEM_RANGE = { min: 0, max: Number.MAX_SAFE_INTEGER }
+const EMPTY_LIST = /^(?:none|no \w+|nothing|empty|∅|[-–—]|\{\s*\}|\[\s*\])$/
+
+const accept = (value: ProblemPartValue): ParsedPartValue => ({ ok: true, value })
+
+/** Reads a student's entry. Only the value counts, so "N49", " 49 " and "node 49" are the same answer. */
+export function parsePartValue({ input }: Pick<ProblemPart, 'input'>, text: string): ParsedPartValue {
+  const entry = normalizePastedText(text).trim().toLowerCase()
+  if (input.kind === 'choice') {
+    const option = input.options.find((candidate) => normalizePastedText(candidate).trim().toLowerCase() === entry)
+    return option === undefined ? invalidInput('Choose an answer.') : accept(option)
+  }
+  const numbers = entry.replace(/\.$/, '').replace(NAME_BEFORE_NUMBER, ' ').trim()
+  return input.kind === 'number' ? parseNumberEntry(numbers) : parseListEntry(numbers, input.kind)
+}
+
+function parseNumberEntry(entry: string): ParsedPartValue {
+  if (entry === '') return invalidInput('Enter a number.')
+  const parsed = parsePastedNumber(entry, [[UNIT, 1]])
+  // "4,9" could also be two numbers.
+  const isClear = parsed.ok && (Number.isInteger(parsed.value) || !/,\d+(?![\d.])/.test(entry))
+  return isClear ? parsed : invalidInput('Enter one number, written in digits.')
+}
+
+function parseListEntry(entry: string, kind: 'list' | 'set'): ParsedPartValue {
+  if (EMPTY_LIST.test(entry)) return accept([])
+  // In a set, "3-5" could mean a range, so only a list accepts a hyphen between its items.
+  if (kind === 'set' && /\d\s*[-–]\s*\d/.test(entry))
+    return invalidInput('Write out every number, separated by commas.')
+  if (!/[\p{L}\d]/u.test(entry)) return invalidInput('Enter numbers separated by commas, or “none”.')
+  // The items are small numbers, so a comma never separates thousands.
+  const parsed = parsePastedIntegers(entry.replace(PATH_SEPARATOR, ',').replaceAll(',', ', '), ITEM_RANGE)
+  if (!parsed.ok) return parsed
+  const values = parsed.value
+  return accept(kind === 'set' ? toSortedSet(values) : values)
+}
+
+const toSortedSet = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b)
+
+/** Writes a value in a form that `parsePartValue` reads. */
+export function formatPartValue(value: ProblemPartValue): string {
+  return typeof value === 'object' ? value.join(', ') || 'none' : String(value)
+}
+
+function isExpectedValue({ input, expected }: ProblemPart, value: ProblemPartValue): boolean {
+  if (typeof expected !== 'object' || typeof value !== 'object') return value === expected
+  const normalize = (values: readonly number[]) => (input.kind === 'set' ? toSortedSet(values) : values).join()
+  return normalize(value) === normalize(expected)
+}
+
+/** Marks each part separately. `values` has the student's value for each part, and a missing value is incorrect. */
+export function markProblem(
+  problem: Pick<PracticeProblem, 'parts'>,
+  values: readonly (ProblemPartValue | undefined)[],
+): ProblemMarks {
+  const parts = problem.parts.map((part, index): PartMark => {
+    const value = values[index]
+    if (value === undefined) return { isCorrect: false }
+    if (isExpectedValue(part, value)) return { isCorrect: true }
+    const diagnosis = part.diagnose?.(value)
+    return diagnosis === undefined ? { isCorrect: false } : { isCorrect: false, diagnosis }
+  })
+  const correctCount = parts.filter(({ isCorrect }) => isCorrect).length
+  return { parts, correctCount, isCorrect: correctCount === parts.length }
+}

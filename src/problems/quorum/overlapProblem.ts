@@ -1,0 +1,153 @@
+import { formatCount } from '../../engine/text/plural.ts'
+import {
+  numberedReplicaNames,
+  putReachingOnly,
+  type QuorumRequestOutcome,
+  runQuorumRequests,
+  withQuorumKeyStepClaims,
+} from '../../experiments/quorum/requestRun.ts'
+import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { createProblemRandom } from '../problemRandom.ts'
+import { drawReplicaRows } from './replicaRows.ts'
+
+const TYPE = 'quorum-overlap'
+
+interface Sizes {
+  readonly n: number
+  readonly w: number
+  readonly r: number
+}
+
+/** The requests whose results answer the questions, in the order of the run. */
+type Evidence = readonly [
+  initialWrite: QuorumRequestOutcome,
+  write: QuorumRequestOutcome,
+  givenRead: QuorumRequestOutcome,
+  tooSmallRead: QuorumRequestOutcome,
+  smallestRead: QuorumRequestOutcome,
+  otherWrite: QuorumRequestOutcome,
+  blockedWrite: QuorumRequestOutcome,
+]
+
+/** Asks what follows from N, W and R. The run tries the worst case of each question. */
+export function generateQuorumOverlapProblem(seed: number): PracticeProblem {
+  const random = createProblemRandom(TYPE, seed)
+  const n = random.integer(6, 10)
+  const w = random.integer(3, n - 2)
+  // R is above its minimum, so that it does not reveal the smallest R.
+  const r = random.integer(n - w + 2, n - 1)
+  const nodes = numberedReplicaNames(n)
+  const [writeQuorum, others] = [nodes.slice(0, w), nodes.slice(w)]
+  const run = runQuorumRequests('Quorum overlap', { nodes, w, r }, [
+    { do: 'put', value: 'v1', level: 'ALL' },
+    ...putReachingOnly(writeQuorum, nodes, 'v2'),
+    { do: 'get', from: nodes.slice(-r) },
+    { do: 'get', level: others.length, from: others },
+    { do: 'get', level: others.length + 1, from: nodes.slice(w - 1) },
+    ...putReachingOnly(others, nodes, 'v3'),
+    { do: 'crash', nodes: nodes.slice(w - 1) },
+    { do: 'put', value: 'v4' },
+  ])
+  const evidence = run.outcomes as Evidence
+  const parts = createParts({ n, w, r }, evidence)
+  const [sharedReplicas, smallestR, toleratedFailures, writesOverlap] = parts.map(({ expected }) => expected)
+  const rules = 'A write quorum is any set of W replicas, and a read quorum is any set of R replicas.'
+  const [, write, read] = evidence
+  const mark = (members: readonly string[], letter: string) =>
+    nodes.map((name) =>
+      members.includes(name) ? ({ text: letter, tone: isShared(name) ? 'changed' : 'ink' } as const) : undefined,
+    )
+  const isShared = (name: string) => write.repliedBy.includes(name) && read.repliedBy.includes(name)
+  return {
+    type: TYPE,
+    seed,
+    headline: `A key has N = ${n} replicas, with W = ${w} and R = ${r}. What do these quorum sizes guarantee?`,
+    rules,
+    prompt: `A key has N = ${n} replicas. A write needs W = ${w} replicas, and a read needs R = ${r} replicas. ${rules} What is the smallest number of replicas that a read quorum and a write quorum share? What is the smallest R that guarantees an overlap with this W? How many replicas can be down while writes still succeed? Do two write quorums always overlap?`,
+    given: { n, w, r },
+    answer: { sharedReplicas, smallestR, toleratedFailures, writesOverlap: writesOverlap === 'Yes' },
+    scenario: withQuorumKeyStepClaims(run, new Map(parts.map(({ at, explanation }) => [at, explanation]))).scenario,
+    partsTitle: 'Guarantees',
+    parts,
+    draw: (submitted) =>
+      submitted === undefined
+        ? drawReplicaRows(nodes, `${n} replicas, named N1 to N${n}.`, [
+            {
+              title: `N = ${n} replicas. A write needs ${w}, and a read needs ${r}.`,
+              cells: nodes.map(() => ({ text: '', tone: 'ink' })),
+            },
+          ])
+        : drawReplicaRows(
+            nodes,
+            `In the worst case, the quorums share ${read.repliedBy.filter(isShared).join(', ')}.`,
+            [
+              { title: `A write quorum (W = ${w})`, cells: mark(write.repliedBy, 'W') },
+              { title: `The read quorum with the least overlap (R = ${r})`, cells: mark(read.repliedBy, 'R') },
+            ],
+          ),
+  }
+}
+
+function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
+  const [, write, givenRead, tooSmallRead, smallestRead, otherWrite, blockedWrite] = evidence
+  const shared = givenRead.repliedBy.filter((name) => write.repliedBy.includes(name)).length
+  const smallest = (tooSmallRead.isStale ? smallestRead : tooSmallRead).repliedBy.length
+  const tolerated = (blockedWrite.isOk ? blockedWrite : write).replicas.filter(({ isUp }) => !isUp).length
+  const diagnoseFrom =
+    (mistakes: readonly (readonly [number, string])[]): NonNullable<ProblemPart['diagnose']> =>
+    (value) =>
+      mistakes.find(([wrong]) => wrong === value)?.[1]
+  return [
+    {
+      label: 'Fewest replicas shared by a read and a write',
+      input: { kind: 'number' },
+      expected: shared,
+      working: `${w} + ${r} − ${n} = ${shared}`,
+      explanation: `Only ${n - w} replicas lie outside a write quorum, so a read of ${r} replicas shares at least ${shared} with it.`,
+      diagnose: diagnoseFrom([
+        [Math.min(w, r), 'That is the largest possible overlap. The question asks for the smallest.'],
+        [1, 'The quorums share only one replica if W + R = N + 1. Here W + R is larger.'],
+      ]),
+      at: givenRead.at,
+    },
+    {
+      label: `Smallest R that always overlaps W = ${w}`,
+      input: { kind: 'number' },
+      expected: smallest,
+      working: `${n} − ${w} + 1 = ${smallest}`,
+      explanation: `A write can miss ${n - w} replicas, so a read needs one more than that: R = ${smallest}.`,
+      diagnose: diagnoseFrom([
+        [n - w, 'With that R, W + R equals N, so a read can use exactly the replicas that the write missed.'],
+        [Math.floor(n / 2) + 1, 'That is a majority of the replicas, but the smallest R depends on W.'],
+      ]),
+      at: smallestRead.at,
+    },
+    {
+      label: 'Failures that writes tolerate',
+      input: { kind: 'number' },
+      expected: tolerated,
+      working: `${n} − ${w} = ${tolerated}`,
+      explanation: `A write needs ${w} of the ${n} replicas, so ${formatCount(tolerated, 'replica')} can be down. One more failure blocks it.`,
+      diagnose: diagnoseFrom([
+        [n - w + 1, `With that many failures, only ${w - 1} replicas are up, which is one too few.`],
+        [n - r, 'That is N − R, the number of failures that reads tolerate.'],
+        [w - 1, 'That is W − 1, the number of lost disks that a completed write survives.'],
+      ]),
+      at: write.at,
+    },
+    {
+      label: 'Do two write quorums always overlap?',
+      input: { kind: 'choice', options: ['Yes', 'No'] },
+      expected: otherWrite.isOk ? 'No' : 'Yes',
+      working: `${w} + ${w} ${otherWrite.isOk ? '≤' : '>'} ${n}`,
+      explanation: otherWrite.isOk
+        ? `Two write quorums need not overlap, because the ${n - w} replicas outside one are enough for another.`
+        : `Two write quorums always overlap, because the ${n - w} replicas outside one are too few for another.`,
+      diagnose: () =>
+        2 * w === n
+          ? 'Exactly half of the replicas is not a majority. The rule is W > N/2.'
+          : 'Two writes overlap if W > N/2. The value of R does not matter.',
+      at: otherWrite.at,
+    },
+  ]
+}

@@ -1,0 +1,91 @@
+import type { Rdd } from '../../protocols/spark/program/types.ts'
+import { createLeftAlignedLabeler, type FigureShape, type ProblemFigure } from '../figure.ts'
+import { formatRddList } from './stageReasons.ts'
+
+const WIDTH = 480
+const BOX = { width: 220, height: 28 } as const
+const ROW_HEIGHT = 56
+/** The margin of a stage's background around each of its RDDs. */
+const MARGIN = 4
+const FONT_SIZE = 15
+
+const label = createLeftAlignedLabeler(FONT_SIZE)
+
+/**
+ * Draws the lineage graph from top to bottom. The graph must be a tree with at most one join.
+ *
+ * @param stages if given, the figure also shows the shuffles and these stages. Each stage is a list of RDD ids.
+ */
+export function drawStageFigure(rdds: readonly Rdd[], stages?: readonly (readonly number[])[]): ProblemFigure {
+  const corners = placeRdds(rdds)
+  const cornerOf = (id: number) => corners.get(id) as Corner
+  const backgrounds: FigureShape[] = []
+  const shapes: FigureShape[] = []
+  for (const { id, name, operation, dependencies } of rdds) {
+    const { x, y } = cornerOf(id)
+    shapes.push(
+      { kind: 'box', x, y, ...BOX, fill: 'paper', stroke: 'muted', strokeWidth: 1.25 },
+      label(x + 8, y + BOX.height / 2, name ?? '', 'ink', true),
+      label(x + 52, y + BOX.height / 2, operation),
+    )
+    if (stages !== undefined) {
+      backgrounds.push(drawBackground(x, y, BOX.width, BOX.height))
+      shapes.push(label(x + 162, y + BOX.height / 2, `stage ${stages.findIndex((ids) => ids.includes(id))}`, 'muted'))
+    }
+    for (const { kind, parent } of dependencies) {
+      const from = cornerOf(parent)
+      const top = from.y + BOX.height
+      const overlap = BOX.width - Math.abs(x - from.x)
+      const left = Math.max(x, from.x)
+      const center = left + overlap / 2
+      const isShuffle = stages !== undefined && kind === 'shuffle'
+      shapes.push(...drawArrow(center, top, y, isShuffle))
+      if (isShuffle) shapes.push(label(center + 10, (top + y) / 2, 'shuffle', 'key', true))
+      else if (stages !== undefined) backgrounds.push(drawBackground(left, top, overlap, y - top))
+    }
+  }
+  const sentences = stages?.map((ids, stage) => `Stage ${stage} computes ${formatRddList(rdds, ids)}.`) ?? []
+  return {
+    width: WIDTH,
+    height: cornerOf(rdds.length - 1).y + BOX.height + MARGIN,
+    description: ['The lineage graph of the program.', ...sentences].join(' '),
+    shapes: [...backgrounds, ...shapes],
+  }
+}
+
+interface Corner {
+  readonly x: number
+  readonly y: number
+}
+
+/** Returns the top left corner of each RDD. The two inputs of a join are side by side above it. */
+function placeRdds(rdds: readonly Rdd[]): Map<number, Corner> {
+  const parentsOf = (id: number) => rdds[id]?.dependencies.map(({ parent }) => parent) ?? []
+  const depthOf = (id: number): number => Math.max(-1, ...parentsOf(id).map(depthOf)) + 1
+  const corners = new Map<number, Corner>()
+  const place = (id: number, x: number, row: number): void => {
+    corners.set(id, { x, y: MARGIN + row * ROW_HEIGHT })
+    const [first, second] = parentsOf(id)
+    if (first !== undefined) place(first, second === undefined ? x : MARGIN, row - 1)
+    if (second !== undefined) place(second, WIDTH - BOX.width - MARGIN, row - 1)
+  }
+  place(rdds.length - 1, (WIDTH - BOX.width) / 2, depthOf(rdds.length - 1))
+  return corners
+}
+
+const drawBackground = (x: number, y: number, width: number, height: number): FigureShape => ({
+  kind: 'box',
+  x: x - MARGIN,
+  y: y - MARGIN,
+  width: width + 2 * MARGIN,
+  height: height + 2 * MARGIN,
+  fill: 'track',
+})
+
+function drawArrow(x: number, top: number, bottom: number, isShuffle: boolean): FigureShape[] {
+  const tone = isShuffle ? 'key' : 'ink'
+  return [
+    { kind: 'path', d: `M${x} ${top}V${bottom - 8}`, stroke: tone, isDashed: isShuffle },
+    { kind: 'path', d: `M${x} ${bottom - 1}l-4.5 -9h9Z`, fill: tone },
+  ]
+}
