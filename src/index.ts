@@ -127,7 +127,7 @@ export async function check(input: string | object, options: CheckOptions = {}):
 export async function warnings(scenario: string | object): Promise<readonly ScenarioWarning[]> {
   return withScenarioText(scenario, {}, async (text) => {
     const parsed = await readScenario(text)
-    if (!parsed.ok) throw new InputError(parsed.faults)
+    if (!parsed.ok) throw new InputError(parsed.errors)
     return findScenarioWarnings(parsed.scenario, text)
   })
 }

@@ -29,7 +29,7 @@ export async function runExperimentCommand(name: string, options: CliOptionValue
   const found = await requireExperiment(name)
   const { sweep, ...rest } = options as Readonly<Record<string, string>>
   const checked = validateCliParameters(found, rest)
-  if ('faults' in checked) throw new InputError(checked.faults)
+  if ('errors' in checked) throw new InputError(checked.errors)
   const points = sweep === undefined ? [checked.values] : resolveSweepPoints(found, sweep, checked.values)
   const totalProgress = new CliProgressReporter()
   for (const [i, values] of points.entries()) {

@@ -16,7 +16,7 @@ export function validateParameters(
   experiment: Experiment,
   given: Readonly<Record<string, ParameterValue>>,
   parseNumber: (text: string) => number | undefined = parseTypedNumber,
-): { readonly values: ParameterValues } | { readonly faults: readonly ParameterValidationError[] } {
+): { readonly values: ParameterValues } | { readonly errors: readonly ParameterValidationError[] } {
   const known = experiment.parameters.map(({ name }) => name)
   const errors = Object.keys(given)
     .filter((name) => !known.includes(name))
@@ -39,17 +39,17 @@ export function validateParameters(
     else values[parameter.name] = value
   }
   if (errors.length === 0) errors.push(...(experiment.validate?.(values) ?? []))
-  return errors.length > 0 ? { faults: errors } : { values }
+  return errors.length > 0 ? { errors } : { values }
 }
 
 /** Like `validateParameters`, but each error has only a path and a text, as the command line reports it. */
 export function validateCliParameters(
   experiment: Experiment,
   given: Readonly<Record<string, ParameterValue>>,
-): { readonly values: ParameterValues } | { readonly faults: readonly ValidationError[] } {
+): { readonly values: ParameterValues } | { readonly errors: readonly ValidationError[] } {
   // On a command line, `10,100` is more likely a list than one number, so only plain numbers are valid.
   const checked = validateParameters(experiment, given, Number)
-  return 'faults' in checked ? { faults: checked.faults.map(({ path, text }) => ({ path, text })) } : checked
+  return 'errors' in checked ? { errors: checked.errors.map(({ path, text }) => ({ path, text })) } : checked
 }
 
 export function defaultParameterValues({ parameters }: Experiment): ParameterValues {

@@ -27,7 +27,7 @@ export function validateSweepParameterValues(
 ): readonly ParameterValidationError[] {
   for (const point of parameterValuesOfSweep(sweep, values)) {
     const checked = validateParameters(experiment, point)
-    if ('faults' in checked) return checked.faults
+    if ('errors' in checked) return checked.errors
   }
   return []
 }

@@ -68,7 +68,7 @@ export function findTopicOfScenario(
 ): Topic | undefined {
   const { lab, config, beats } = scenario as Scenario<{ readonly input?: unknown }>
   // The run of a practice problem is not built in, but all its key steps show the logical time diagram.
-  if (lab === 'custom' && builtInName === undefined && beats?.length && beats.every((beat) => beat.logical_time))
+  if (lab === 'custom' && builtInName === undefined && beats?.length && beats.every((keyStep) => keyStep.logical_time))
     return TOPICS.find(({ id }) => id === 'logical-clocks')
   const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !config.input
   return isOwnHdfsRun ? TOPICS.find(({ id }) => id === 'hdfs') : findTopic(lab, builtInName)

@@ -84,7 +84,7 @@ async function readStop(
   }
   const read = await readScenario(JSON.stringify(scenario))
   if (read.ok) return withKeySteps({ scenario: read.scenario }, beats ?? read.scenario.beats)
-  return inScenarioOfStop(path, read.faults)
+  return inScenarioOfStop(path, read.errors)
 }
 
 const inScenarioOfStop = <Item extends { readonly path: string }>(stopPath: string, items: readonly Item[]): Item[] =>

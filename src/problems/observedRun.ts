@@ -23,7 +23,7 @@ export function runAndObserve<S, M, T, C, Observation>(
   observe: (world: RunningWorld<S>) => Observation,
 ): ObservedRun<Observation> {
   const parsed = validateScenario(document, { [protocol.lab]: protocol.format })
-  if (!parsed.ok) throw new Error(`The problem's scenario is invalid: ${formatErrorLines(parsed.faults).join('; ')}`)
+  if (!parsed.ok) throw new Error(`The problem's scenario is invalid: ${formatErrorLines(parsed.errors).join('; ')}`)
   const run = new ScenarioRun(protocol, parsed.scenario)
   const trace = attachEventTraceToRun(run)
   const observations = [observe(run.kernel)]

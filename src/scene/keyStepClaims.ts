@@ -7,9 +7,9 @@ import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 /** A key step together with its step number in a recorded run. */
 export interface LocatedKeyStep {
   readonly step: number
-  readonly beat: ScenarioKeyStep
+  readonly definition: ScenarioKeyStep
   /**
-   * True if the key step was chosen automatically and is not in the scenario file. Its headline (`beat.claim`) is then
+   * True if the key step was chosen automatically and is not in the scenario file. Its headline (`definition.claim`) is then
    * the ordinary narration of the step.
    */
   readonly isDerived?: boolean
@@ -22,14 +22,14 @@ export interface LocatedKeyStep {
  */
 export function locateKeySteps(
   recording: Recording<unknown>,
-  beats: readonly ScenarioKeyStep[],
+  keySteps: readonly ScenarioKeyStep[],
   byEvent: boolean,
 ): LocatedKeyStep[] {
-  const steps = findStepNumbersOfKeySteps(recording, beats, byEvent)
-  return beats
-    .flatMap((beat, i) => {
+  const steps = findStepNumbersOfKeySteps(recording, keySteps, byEvent)
+  return keySteps
+    .flatMap((definition, i) => {
       const step = steps[i]
-      return step === undefined ? [] : [{ step, beat }]
+      return step === undefined ? [] : [{ step, definition }]
     })
     .sort((a, b) => a.step - b.step)
 }

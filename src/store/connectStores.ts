@@ -24,7 +24,7 @@ function onSessionChange({ opened }: SessionState, { opened: before }: SessionSt
   if (mainView.getState().switchesChangedAtStep.length > 0) mainView.setState({ switchesChangedAtStep: [] })
   // The next key step sets up the logical time diagram for its own headline.
   const followsKeySteps =
-    usePlayer.getState().steppingMode === 'beats' && opened?.scenario.beats?.some((beat) => beat.logical_time)
+    usePlayer.getState().steppingMode === 'keySteps' && opened?.scenario.beats?.some((keyStep) => keyStep.logical_time)
   if (followsKeySteps && opened?.cursor !== before?.cursor && mainView.getState().logicalTime !== LOGICAL_TIME_CLOSED)
     mainView.setState({ logicalTime: undefined })
 }

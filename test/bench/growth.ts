@@ -23,7 +23,7 @@ function ringOf(nodes: number, actions: readonly object[], config: object = {}):
     actions,
   }
   const read = validateScenario(document, { chord: narratedChordProtocol.format })
-  if (!read.ok) throw new Error(read.faults[0]?.text)
+  if (!read.ok) throw new Error(read.errors[0]?.text)
   return read.scenario
 }
 

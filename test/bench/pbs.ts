@@ -21,7 +21,7 @@ async function experiment(trials: number): Promise<number> {
     fit: 'exponential',
     trials,
   })
-  if ('faults' in checked) throw new Error(JSON.stringify(checked.faults))
+  if ('errors' in checked) throw new Error(JSON.stringify(checked.errors))
   const values: ParameterValues = checked.values
   const { summary } = await boundedStalenessExperiment.run(values, { progress: () => {}, cancelled: () => false })
   return summary.freshAt0 as number

@@ -213,7 +213,7 @@ for (const [lab, { scenario, node }] of runs) {
     await page.locator('main[data-recording=false]').waitFor()
     // A long run opens at its first key step, and the headlines replace the sentences of the steps.
     await expectStep(page, FIRST_KEY_STEPS[lab] ?? 0)
-    if (await page.locator('main [data-pace="beats"]').count()) await page.keyboard.press('b')
+    if (await page.locator('main [data-pace="keySteps"]').count()) await page.keyboard.press('b')
     await page.keyboard.press('Home')
     await expectStep(page, 0)
     while ((await step(page)) < here) await press(page, '>')

@@ -80,7 +80,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     const parts = unzipSync(slides.content)
     expect(Object.keys(parts).filter((name) => /^ppt\/slides\/[^/]+\.xml$/.test(name))).toHaveLength(6)
     const textOf = (name: string) => Buffer.from(parts[name] ?? []).toString()
-    const { question, notes } = model.keySteps[1].beat
+    const { question, notes } = model.keySteps[1].definition
     expect(textOf('ppt/slides/slide2.xml')).toContain(question)
     const altText = /descr="([^"]+)"/.exec(textOf('ppt/slides/slide3.xml'))?.[1]
     expect(altText).toMatch(/4, 8, 15, 20, 32, 35, 44, 50, 58.*58\D+50/)

@@ -81,7 +81,7 @@ for (const { id, title } of PROBLEM_TYPES) {
     for (const [index, { at }] of problem.parts.entries()) {
       const showMe = practice.showMe(practice.parts(page).nth(index))
       await showMe.click()
-      const { claim } = (problem.scenario.beats as { at: string; claim: string }[]).find((beat) => beat.at === at)
+      const { claim } = (problem.scenario.beats as { at: string; claim: string }[]).find((keyStep) => keyStep.at === at)
       const readHeadline = async () => stripHeadlineMarkup(await plainNarration(page).textContent())
       await expect.poll(readHeadline).toContain(stripHeadlineMarkup(claim))
       await expect(common.errorNotices(page).or(common.infoNotices(page))).toHaveCount(0)

@@ -17,7 +17,7 @@ const presenterMode = (page: Page) => page.locator('html[data-mode="presenter"]'
 /** Presents join(50) by key steps. `changes` has extra fields for some key steps, by index. */
 async function presentJoin(page: Page, changes: Record<number, object> = {}) {
   const file = JSON.parse(publicText('chord-join-50'))
-  file.beats = file.beats.map(({ show: _show, in_flight: _inFlight, ...beat }, i) => ({ ...beat, ...changes[i] }))
+  file.beats = file.beats.map(({ show: _show, in_flight: _inFlight, ...keyStep }, i) => ({ ...keyStep, ...changes[i] }))
   await page.route('**/scenarios/chord-join-50.json*', (route) => route.fulfill({ json: file }))
   await open(page, JOIN)
   await page.keyboard.press('b')
@@ -28,14 +28,14 @@ async function presentJoin(page: Page, changes: Record<number, object> = {}) {
 test('each screen has the topic and its own question, and nothing about a later key step', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const { keySteps } = await presentJoin(page)
-  for (const [i, { step, beat }] of keySteps.entries()) {
+  for (const [i, { step, definition }] of keySteps.entries()) {
     await expectStep(page, step)
     await expect(common.topicLine(page)).toBeVisible()
-    if (beat.question) await expect(common.timeline(page)).toContainText(beat.question)
+    if (definition.question) await expect(common.timeline(page)).toContainText(definition.question)
     const footer = await common.timeline(page).evaluate((element) => element.outerHTML)
     for (const later of keySteps.slice(i + 1)) {
       expect(footer).not.toContain(later.claim)
-      if (later.beat.label) expect(footer).not.toContain(`>${later.beat.label}<`)
+      if (later.definition.label) expect(footer).not.toContain(`>${later.definition.label}<`)
     }
     await common.stepForward(page).click()
   }

@@ -30,7 +30,7 @@ test('the speaker window follows the presentation window and can control it', as
   const next = speakerView.next(speaker)
   const mirror = speakerView.mirror(speaker)
   const [first, second, third] = (await modelOf('chord-join-50')).keySteps
-  await expect(notes).toContainText(first.beat.question)
+  await expect(notes).toContainText(first.definition.question)
   await expect(next).toContainText(second.claim)
 
   await test.step('steps in the presentation appear in the speaker window', async () => {

@@ -493,7 +493,7 @@ const jsonSchema = (await scenarioJsonSchema()) as unknown as JsonSchema
 
 function parseOrThrow(document: Document): Scenario {
   const result = parseScenario(JSON.stringify(document), scenarioFormats)
-  if (!result.ok) throw new LawViolation(`refused: ${JSON.stringify(result.faults)}`)
+  if (!result.ok) throw new LawViolation(`refused: ${JSON.stringify(result.errors)}`)
   return result.scenario
 }
 
@@ -556,11 +556,11 @@ const formatLaws: readonly Law[] = [
         new ScenarioRun(narratedChordProtocol, result.scenario).toEnd(300)
         return
       }
-      demand(result.faults.length > 0, () => 'rejected without a validation error')
-      for (const { text } of result.faults) demand(text.length > 3, () => 'a validation error has no text')
+      demand(result.errors.length > 0, () => 'rejected without a validation error')
+      for (const { text } of result.errors) demand(text.length > 3, () => 'a validation error has no text')
       demand(
-        result.faults.every(({ path }) => !/undefined|\[object/.test(path)),
-        () => `an invalid error path: ${JSON.stringify(result.faults)}`,
+        result.errors.every(({ path }) => !/undefined|\[object/.test(path)),
+        () => `an invalid error path: ${JSON.stringify(result.errors)}`,
       )
     },
   ),

@@ -161,7 +161,7 @@ export const mesosLaws: readonly Law[] = [
         demand(new ScenarioRun(narratedMesosProtocol, result.scenario).toEnd(MAX_STEPS), () => 'its run does not end')
       else
         demand(
-          result.faults.every(({ text }) => text !== ''),
+          result.errors.every(({ text }) => text !== ''),
           () => 'a validation error has no text',
         )
     },

@@ -10,7 +10,7 @@ export const folder = new URL('./scenarios/', import.meta.url)
 /** Opens a stored file as the command line does. */
 export function openStored(file: string) {
   const parsed = parseScenario(readFileSync(new URL(file, folder), 'utf8'), scenarioFormats)
-  if (!parsed.ok) throw new Error(`${file} is refused: ${JSON.stringify(parsed.faults)}`)
+  if (!parsed.ok) throw new Error(`${file} is refused: ${JSON.stringify(parsed.errors)}`)
   const protocol = getLoadedProtocol(parsed.scenario.lab)
   return { protocol, ...remapUserActionsByEventName(protocol, withPublicFiles(parsed.scenario)) }
 }

@@ -14,7 +14,7 @@ export async function runExperiment(
   const experiment = await loadExperiment(name)
   if (experiment === undefined) throw new Error(`There is no experiment ${name}`)
   const checked = validateCliParameters(experiment, given)
-  if ('faults' in checked) throw new Error(JSON.stringify(checked.faults))
+  if ('errors' in checked) throw new Error(JSON.stringify(checked.errors))
   return experiment.run(checked.values, control)
 }
 
@@ -26,7 +26,7 @@ export async function experimentErrors(
   const experiment = await loadExperiment(name)
   if (experiment === undefined) throw new Error(`There is no experiment ${name}`)
   const checked = validateCliParameters(experiment, given)
-  return 'faults' in checked ? checked.faults.map(({ path, text }) => `${path}: ${text}`) : []
+  return 'errors' in checked ? checked.errors.map(({ path, text }) => `${path}: ${text}`) : []
 }
 
 /** Returns the points of the named series or reference curve in a result. */

@@ -43,7 +43,7 @@ export function chordDocument(
 /** Parses a document into a scenario. Throws if the document is invalid. */
 export function read(document: Document): Scenario {
   const result = validateScenario(document, scenarioFormats)
-  if (!result.ok) throw new Error(`The scenario is refused:\n${formatErrorLines(result.faults).join('\n')}`)
+  if (!result.ok) throw new Error(`The scenario is refused:\n${formatErrorLines(result.errors).join('\n')}`)
   return result.scenario
 }
 
@@ -71,7 +71,7 @@ export function publicText(name: string): string {
 
 export function publicScenario(name: string): Scenario {
   const result = parseScenario(publicText(name), scenarioFormats)
-  if (!result.ok) throw new Error(`${name} is refused:\n${formatErrorLines(result.faults).join('\n')}`)
+  if (!result.ok) throw new Error(`${name} is refused:\n${formatErrorLines(result.errors).join('\n')}`)
   return withPublicFiles(result.scenario)
 }
 
@@ -87,7 +87,7 @@ export function withPublicFiles(scenario: Scenario): Scenario {
 export function validationErrors(document: unknown): string[] {
   const text = typeof document === 'string' ? document : JSON.stringify(document)
   const result = parseScenario(text, scenarioFormats)
-  return result.ok ? [] : formatErrorLines(result.faults)
+  return result.ok ? [] : formatErrorLines(result.errors)
 }
 
 /** Records a scenario to its end. */

@@ -50,7 +50,7 @@ function onEscape(title: string, run: () => void, enabled: () => boolean): Comma
 function togglePseudocode(): void {
   const run = getActiveRun()
   const keyStep = run && findDisplayedKeyStep(run, usePlayer.getState())
-  const { pane } = applyKeyStepSwitches(view(), keyStep?.beat.show)
+  const { pane } = applyKeyStepSwitches(view(), keyStep?.definition.show)
   view().showPane(pane === 'Code' ? undefined : 'Code')
 }
 

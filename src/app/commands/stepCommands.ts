@@ -110,7 +110,7 @@ export const stepCommands: readonly AppCommand[] = [
     pace: {
       title: 'Switch mode: Key steps or All messages',
       keys: ['b'],
-      run: () => player().setSteppingMode(player().steppingMode === 'beats' ? 'events' : 'beats'),
+      run: () => player().setSteppingMode(player().steppingMode === 'keySteps' ? 'events' : 'keySteps'),
       enabled: hasKeySteps,
     },
     'forward-otherwise': {

@@ -88,7 +88,7 @@ export function MinimalRunPage({ views, home, children }: Props) {
 function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; home: ReactNode }) {
   const { cursor, length, recording, scenario } = opened
   const { back, forward } = usePlayer.getState()
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
   const isAtEnd = recording.stopAfter(cursor) <= cursor
   const run = useInertWhileNavigating()
@@ -125,7 +125,7 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
             <ChevronRight size={22} strokeWidth={2.4} aria-hidden="true" />
           </Button>
           {keySteps.length > 0 ? (
-            <KeyStepProgressTrack beats={keySteps} cursor={cursor} />
+            <KeyStepProgressTrack keySteps={keySteps} cursor={cursor} />
           ) : (
             <>
               <p

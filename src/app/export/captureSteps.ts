@@ -51,14 +51,14 @@ export async function captureKeyStepsForExport(
   const { title } = opened.scenario
   // A key step's `show` and `in_flight` apply only in Key steps mode.
   const { steppingMode, setSteppingMode } = usePlayer.getState()
-  if (keySteps.length > 0) setSteppingMode('beats')
+  if (keySteps.length > 0) setSteppingMode('keySteps')
   return inLightPresenterMode(async () => {
     const screens: ExportedScreen[] = []
     for await (const now of visitSteps(opened, [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES), progress)) {
       const claim = currentKeyStepHeadline(now)
       // The question and notes were written for the key step's headline. If the headline is not true in this run, leave
       // them out and export the step's normal narration.
-      const beat = claim && keySteps.find(({ step }) => step === now.cursor)?.beat
+      const definition = claim && keySteps.find(({ step }) => step === now.cursor)?.definition
       const shownScreen = await captureShownScreen(title)
       const { picture, altText } = shownScreen
       const headline = sentenceToText(
@@ -68,8 +68,8 @@ export async function captureKeyStepsForExport(
         topic: title,
         headline,
         highlights: headline === shownScreen.headline ? shownScreen.highlights : undefined,
-        question: beat?.question,
-        notes: beat?.notes,
+        question: definition?.question,
+        notes: definition?.notes,
         picture: await rasterizeForSlide(picture),
         altText,
       })

@@ -19,13 +19,13 @@ export function scenarioWithShownKeySteps(opened: LoadedRun): Scenario {
   const shown = keyStepsOfRun(opened)
   if (!shown.some(({ isDerived }) => isDerived)) return scenario
   const names = ['start', ...eventNames(opened.recording)]
-  const beats = shown.map(({ step, beat, isDerived }) => {
-    if (!isDerived) return beat
+  const keySteps = shown.map(({ step, definition, isDerived }) => {
+    if (!isDerived) return definition
     // The scenario format requires a `check` that verifies each key step's headline. A generated headline only
     // describes its event, so it is enough to check the kind of the event.
     const check = [{ path: 'event.kind', equals: opened.recording.step(step)?.kind ?? null }]
-    return { at: names[step] ?? 'end', claim: truncateClaim(beat.claim), check }
+    return { at: names[step] ?? 'end', claim: truncateClaim(definition.claim), check }
   })
   const { changed_at_step: _, ...rest } = scenario
-  return { ...rest, beats }
+  return { ...rest, beats: keySteps }
 }

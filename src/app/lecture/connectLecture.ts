@@ -71,6 +71,6 @@ function followCursor(): void {
   const { beats } = keySteps.stop
   const located = keyStepsOfRun(opened)
   const reached = located.findLast(({ step }) => step <= opened.cursor) ?? located[0]
-  const keyStep = reached === undefined ? -1 : beats.indexOf(reached.beat)
+  const keyStep = reached === undefined ? -1 : beats.indexOf(reached.definition)
   if (keyStep !== -1 && keyStep !== screen.keyStep) useLecture.setState({ screen: { ...screen, keyStep } })
 }

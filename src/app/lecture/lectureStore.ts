@@ -69,7 +69,7 @@ export function isLectureScreenShown(): boolean {
 
 /** Whether the user steps through the run by the lecture's key steps, and has neither edited it nor acted in it. */
 export function followsLectureKeySteps(run: LoadedRun): boolean {
-  return usePlayer.getState().steppingMode === 'beats' && run.branch === 0 && lectureKeyStepsOf(run) !== undefined
+  return usePlayer.getState().steppingMode === 'keySteps' && run.branch === 0 && lectureKeyStepsOf(run) !== undefined
 }
 
 /**
@@ -82,7 +82,7 @@ export function isLectureStep(direction: -1 | 1): boolean {
   const player = usePlayer.getState()
   if (useLecture.getState().isLoading || page?.kind === 'section') return true
   if (page !== undefined) {
-    return player.steppingMode === 'beats' || !getPageNavigationHandlers()?.[direction > 0 ? 'forward' : 'back']
+    return player.steppingMode === 'keySteps' || !getPageNavigationHandlers()?.[direction > 0 ? 'forward' : 'back']
   }
   const run = getVisibleRun()
   if (run === undefined || followsLectureKeySteps(run)) return true

@@ -25,7 +25,7 @@ export async function restoreLecture(openUrl: () => Promise<void>): Promise<void
   }
   useLecture.setState({ isLoading: false, ...(shownSection && { ...shownSection, isActive: true }) })
   if (!isInLecture()) return
-  if (!location.hash.endsWith('/all-messages')) usePlayer.getState().setSteppingMode('beats')
+  if (!location.hash.endsWith('/all-messages')) usePlayer.getState().setSteppingMode('keySteps')
   if (presenting) mainView.getState().present(true)
   // The URL of a run is written with a delay, so the stored screen can be newer than the URL.
   const run = page === undefined ? mainSession.getState().opened : undefined

@@ -21,7 +21,7 @@ import { loadScenarioOfStop } from './loadScenarioOfStop.ts'
 
 /** Returns the number of the step that a key step shows, or undefined if that step is not recorded. */
 export function findStepOfKeyStep(run: LoadedRun, keyStep: ScenarioKeyStep | undefined): number | undefined {
-  return keyStepsOfRun(run).find(({ beat }) => beat === keyStep)?.step
+  return keyStepsOfRun(run).find(({ definition }) => definition === keyStep)?.step
 }
 
 let latestRequestId = 0
@@ -42,7 +42,7 @@ export async function showScreen(screen: LectureScreen): Promise<string | undefi
   stopPlayback()
   useNotices.getState().clearStepNotices()
   useLecture.setState({ screen, isActive: true, isLoading: true })
-  usePlayer.getState().setSteppingMode('beats')
+  usePlayer.getState().setSteppingMode('keySteps')
   await replaceView(async (isCurrent) => {
     const showTitle = () => mainView.getState().showPage({ kind: 'section', id, lecture, section: screen.section })
     try {

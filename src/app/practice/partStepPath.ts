@@ -13,7 +13,7 @@ export async function findPathToPartStep(
   entered: ProblemPartValue | undefined,
 ): Promise<string> {
   const parsed = await readScenario(JSON.stringify(problem.scenario))
-  if (!parsed.ok) throw new Error(formatErrorLines(parsed.faults).join(' '))
+  if (!parsed.ok) throw new Error(formatErrorLines(parsed.errors).join(' '))
   const { scenario } = parsed
   const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
@@ -26,7 +26,7 @@ export async function findPathToPartStep(
   const path = formatLink(
     { source: { builtIn: undefined }, scenario, tree, branch: 0, cursor, recording },
     undefined,
-    'beats',
+    'keySteps',
     part.logicalTime,
   )
   if (path === undefined) throw new Error('The scenario is too large for a link.')

@@ -20,7 +20,7 @@ function useDisplayedKeyStep(): LocatedKeyStep | undefined {
 /** Makes its children see the view with the current key step's `show` applied. The user's settings do not change. */
 export function KeyStepSwitchesScope({ children }: { children: ReactNode }) {
   const userView = useViewStore()
-  const show = useDisplayedKeyStep()?.beat.show
+  const show = useDisplayedKeyStep()?.definition.show
   const view = useMemo(
     () => (show ? deriveRunStore(userView, (state) => applyKeyStepSwitches(state, show)) : userView),
     [userView, show],
@@ -32,7 +32,7 @@ export function KeyStepSwitchesScope({ children }: { children: ReactNode }) {
 export function InFlightScope({ children }: { children: ReactNode }) {
   const run = useSessionStore()
   const keyStep = useDisplayedKeyStep()
-  const pausedStep = keyStep?.beat.in_flight ? keyStep.step : undefined
+  const pausedStep = keyStep?.definition.in_flight ? keyStep.step : undefined
   const session = useMemo(
     () =>
       pausedStep === undefined

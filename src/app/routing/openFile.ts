@@ -72,7 +72,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     if (!parsed.ok) {
       const openInEditor = await findEditorForRefusedText(text).catch(() => undefined)
       if (!isCurrent()) return
-      return openInEditor === undefined ? showError(formatErrorLines(parsed.faults)) : openInEditor()
+      return openInEditor === undefined ? showError(formatErrorLines(parsed.errors)) : openInEditor()
     }
     const attached = await prepareScenarioInBrowser(parsed.scenario)
     if (!isCurrent()) return

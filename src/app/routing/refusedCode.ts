@@ -20,7 +20,7 @@ export async function findEditorForRefusedCode(document: unknown): Promise<(() =
   const lab = LABS.find(({ id }) => id === Object(document).lab)
   const checked = validateScenario(document, scenarioFormats)
   if (lab === undefined || isEmbedded) return undefined
-  const errors = checked.ok ? [] : checked.faults
+  const errors = checked.ok ? [] : checked.errors
   const { refusedCode } = await loadLabViews(lab)
   const schema = scenarioFormats[lab.id]?.schema
   if (!schema || !refusedCode || errors.some(({ path }) => path !== refusedCode.path)) return undefined

@@ -91,7 +91,7 @@ async function setMode({ link, hasStep }: LinkTarget): Promise<void> {
   if (hasStep) return applySteppingModeFromLink(link.pace)
   // Normally the run chooses its default stepping mode. Keep the current mode instead during a lecture, or if the user
   // is presenting in Key steps mode.
-  const isPresentingKeySteps = mainView.getState().presenting && usePlayer.getState().steppingMode === 'beats'
+  const isPresentingKeySteps = mainView.getState().presenting && usePlayer.getState().steppingMode === 'keySteps'
   return isInLecture() || isPresentingKeySteps ? goToFirstKeyStepWhenReady() : showRunInDefaultSteppingMode()
 }
 

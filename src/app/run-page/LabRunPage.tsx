@@ -70,7 +70,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const said = useView((view) => view.narrationOverride)
   const pane = useView((view) => view.pane)
   // When presenting in Key steps mode, only the key step's headline is shown, so `StuckRunNotice` is hidden.
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const logicalTime = useLogicalTimeSettings()
   const diagramHeadline = useChangedDiagramHeadline()
   const pageZoom = usePresenterZoom()

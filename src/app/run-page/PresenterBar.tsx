@@ -32,14 +32,14 @@ export function PresenterBar() {
   if (opened === undefined) return <PresenterFooter />
   const { cursor, length } = opened
   const player = usePlayer.getState()
-  const keySteps = mode === 'beats' ? keyStepsOfRun(opened) : NONE
+  const keySteps = mode === 'keySteps' ? keyStepsOfRun(opened) : NONE
   // A lecture may list its key steps in any order, and several of them may show the same step.
-  const lecture = mode === 'beats' && opened.branch === 0 ? lectureKeyStepsOf(opened) : undefined
+  const lecture = mode === 'keySteps' && opened.branch === 0 ? lectureKeyStepsOf(opened) : undefined
   const isWaiting = player.isWaitingForRecording()
   const isAtEnd = !isWaiting && !isInLecture && nextPlaybackStop(opened) <= cursor
   return (
     <PresenterFooter
-      question={keySteps.find(({ step }) => step === cursor)?.beat.question}
+      question={keySteps.find(({ step }) => step === cursor)?.definition.question}
       status={isWaiting ? 'Simulating…' : isAtEnd ? 'End of run' : undefined}
       progress={
         lecture?.current ? (
@@ -49,7 +49,7 @@ export function PresenterBar() {
             onSelect={lecture.onSelect}
           />
         ) : keySteps.length > 0 ? (
-          <KeyStepProgressTrack beats={keySteps} cursor={cursor} />
+          <KeyStepProgressTrack keySteps={keySteps} cursor={cursor} />
         ) : (
           <CompactTimelineSlider opened={opened} />
         )
@@ -64,12 +64,12 @@ export function PresenterBar() {
 }
 
 /** The track of a run's key steps. A click on a dot moves the cursor to that key step. */
-export function KeyStepProgressTrack({ beats, cursor }: { beats: readonly LocatedKeyStep[]; cursor: number }) {
+export function KeyStepProgressTrack({ keySteps, cursor }: { keySteps: readonly LocatedKeyStep[]; cursor: number }) {
   return (
     <KeyStepDotsTrack
-      claims={beats.map(({ beat }) => beat.claim)}
-      currentIndex={beats.findLastIndex(({ step }) => step <= cursor)}
-      onSelect={(beat) => usePlayer.getState().seek(beats[beat]?.step ?? cursor)}
+      claims={keySteps.map(({ definition }) => definition.claim)}
+      currentIndex={keySteps.findLastIndex(({ step }) => step <= cursor)}
+      onSelect={(index) => usePlayer.getState().seek(keySteps[index]?.step ?? cursor)}
     />
   )
 }

@@ -43,7 +43,7 @@ function NoticeOfLab({ opened, views, presenting }: StuckRunNoticeProps) {
   )
   const [first, ...others] = hidesVerdicts ? [] : userError === undefined ? atEnd : [userError]
   const violation = useViolationMessage(opened, isAtEnd, hidesVerdicts ? undefined : views.describeViolation)
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const repeatsHeadline = isKeyStepMode && violation === undefined && userCodeFailureHeadline(opened) !== undefined
   const labRemedy = first && views.remedy?.(opened)
   const remedy = labRemedy ?? first?.remedy

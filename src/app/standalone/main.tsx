@@ -31,7 +31,7 @@ async function start(): Promise<void> {
   const { lab } = run.scenario
   await loadProtocol(lab)
   const checked = validateScenario(run.scenario, scenarioFormats)
-  if (!checked.ok) throw new Error(formatErrorLines(checked.faults).join('\n'))
+  if (!checked.ok) throw new Error(formatErrorLines(checked.errors).join('\n'))
   const scenario = withScenarioFiles(checked.scenario, run.files)
   assertScenarioFitsInBrowser(getLoadedProtocol(lab), scenario)
   await prepareScenario(scenario, { now: () => performance.now() })

@@ -24,7 +24,7 @@ export function checkLinearizabilityOfText(
   onProgress?: (progress: LinearizabilityProgress) => void,
 ): { json: string; why: string | undefined } {
   const read = parseOperationHistory(history)
-  if (!read.ok) throw new InputError(read.faults)
+  if (!read.ok) throw new InputError(read.errors)
   const { verdict, witness, why } = checkHistoryLinearizability(
     read.operations,
     initial,

@@ -6,9 +6,9 @@ export class InputError extends Error {
   /** If the model checker has reached an error in a protocol: a scenario that leads to the error. */
   declare readonly counterexample?: object
 
-  constructor(faults: readonly ValidationError[], options?: ErrorOptions) {
-    super(formatErrorLines(faults).join('\n'), options)
-    this.faults = faults.map(({ path, text }) => ({ path, text }))
+  constructor(errors: readonly ValidationError[], options?: ErrorOptions) {
+    super(formatErrorLines(errors).join('\n'), options)
+    this.faults = errors.map(({ path, text }) => ({ path, text }))
     const cause = options?.cause
     if (cause instanceof Error && 'counterexample' in cause) this.counterexample = cause.counterexample as object
   }

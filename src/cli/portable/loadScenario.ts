@@ -43,7 +43,7 @@ export async function loadScenarioFromText(
   { printsWarnings = true, hasTimeLimit = false } = {},
 ): Promise<Scenario> {
   const parsed = await readScenario(source)
-  if (!parsed.ok) throw new InputError(parsed.faults)
+  if (!parsed.ok) throw new InputError(parsed.errors)
   if (printsWarnings) printScenarioWarnings(findScenarioWarnings(parsed.scenario, source))
   const prepared = await prepareScenario(parsed.scenario, {
     readFile: readBuiltInText,

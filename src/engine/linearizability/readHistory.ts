@@ -25,7 +25,7 @@ export const HISTORY_LIMITS = { bytes: 64_000_000, operations: 200_000 } as cons
 
 export type HistoryParseResult =
   | { readonly ok: true; readonly operations: readonly ParsedHistoryOperation[] }
-  | { readonly ok: false; readonly faults: readonly ValidationError[] }
+  | { readonly ok: false; readonly errors: readonly ValidationError[] }
 
 /**
  * Parses a history of registers. The text has either one JSON object per operation, or two events per operation in
@@ -39,11 +39,11 @@ export function parseOperationHistory(text: string): HistoryParseResult {
   if (records.length > maxRecords) {
     return {
       ok: false,
-      faults: [validationError(areEvents ? 'events' : 'operations', `at most ${maxRecords}`, records.length)],
+      errors: [validationError(areEvents ? 'events' : 'operations', `at most ${maxRecords}`, records.length)],
     }
   }
   const operations = areEvents ? combineEventsIntoOperations(records, errors) : parseOperations(records, errors)
-  return errors.length > 0 ? { ok: false, faults: addLineNumbersToErrorPaths(errors) } : { ok: true, operations }
+  return errors.length > 0 ? { ok: false, errors: addLineNumbersToErrorPaths(errors) } : { ok: true, operations }
 }
 
 /** Guesses from the first record whether a text is a history. */

@@ -86,12 +86,12 @@ export interface ScenarioFormat {
 
 export interface ResolvedScenarioDocument {
   readonly document: Record<string, unknown>
-  readonly faults: readonly ValidationError[]
+  readonly errors: readonly ValidationError[]
 }
 
 export type ScenarioParseResult =
   | { readonly ok: true; readonly scenario: Scenario }
-  | { readonly ok: false; readonly faults: readonly ValidationError[] }
+  | { readonly ok: false; readonly errors: readonly ValidationError[] }
 
 /** Parses and validates a scenario from JSON text. Returns either the whole scenario or all validation errors. */
 export function parseScenario(text: string, formats: Readonly<Record<string, ScenarioFormat>>): ScenarioParseResult {
@@ -138,16 +138,16 @@ export function validateScenario(
   const labs = Object.keys(formats)
   const format = typeof fields.lab === 'string' && Object.hasOwn(formats, fields.lab) ? formats[fields.lab] : undefined
   if (format === undefined) return failWith(validationError('lab', `one of ${labs.join(', ')}`, fields.lab, labs))
-  const resolved = format.resolve?.(fields) ?? { document, faults: [] }
+  const resolved = format.resolve?.(fields) ?? { document, errors: [] }
   const checked = checkFields(resolved.document, format)
-  if (checked.ok && resolved.faults.length === 0) return checked
+  if (checked.ok && resolved.errors.length === 0) return checked
   // Where `resolve` reported an error, omit the schema's errors for the same field. They would describe values that
   // `resolve` generated and the author never wrote.
-  const errorPaths = new Set(resolved.faults.map(({ path }) => path))
+  const errorPaths = new Set(resolved.errors.map(({ path }) => path))
   const others = checked.ok
     ? []
-    : checked.faults.filter(({ path }) => !withParents(path).some((item) => errorPaths.has(item)))
-  return { ok: false, faults: withSpellingSuggestions([...resolved.faults, ...others]) }
+    : checked.errors.filter(({ path }) => !withParents(path).some((item) => errorPaths.has(item)))
+  return { ok: false, errors: withSpellingSuggestions([...resolved.errors, ...others]) }
 }
 
 function checkFields(fields: Record<string, unknown>, format: ScenarioFormat): ScenarioParseResult {
@@ -165,7 +165,7 @@ function checkFields(fields: Record<string, unknown>, format: ScenarioFormat): S
     ...validateActionTimes(fields, isValid),
     ...validateCodeMutations(fields, format.mutations ?? []),
   ]
-  return errors.length > 0 ? { ok: false, faults: errors } : { ok: true, scenario: parsed.output as Scenario }
+  return errors.length > 0 ? { ok: false, errors } : { ok: true, scenario: parsed.output as Scenario }
 }
 
 /** Converts a scenario to JSON text. Parsing that text gives the same scenario. */
@@ -179,7 +179,7 @@ function withParents(path: string): string[] {
 }
 
 function failWith(error: ValidationError): ScenarioParseResult {
-  return { ok: false, faults: withSpellingSuggestions([error]) }
+  return { ok: false, errors: withSpellingSuggestions([error]) }
 }
 
 /** Detects nesting that would overflow the stack of recursive code. `JSON.parse` itself accepts such nesting. */

@@ -143,6 +143,6 @@ export function schedulerWorkloadScenario(
       .map(({ at_s, framework, task }) => ({ at_ms: at_s * 1000, do: 'submit', framework, task })),
   }
   const checked = validateScenario(document, { mesos: mesosScenarioFormat })
-  if (!checked.ok) throw new Error(checked.faults.map(({ path, text }) => `${path}: ${text}`).join('; '))
+  if (!checked.ok) throw new Error(checked.errors.map(({ path, text }) => `${path}: ${text}`).join('; '))
   return checked.scenario
 }

@@ -74,7 +74,7 @@ export function runQuorumRequests(
     actions: entries.flatMap(toActions),
   }
   const checked = validateScenario(document, { quorum: narratedQuorumProtocol.format })
-  if (!checked.ok) throw new RangeError(formatErrorLines(checked.faults).join('\n'))
+  if (!checked.ok) throw new RangeError(formatErrorLines(checked.errors).join('\n'))
   const recorder = new Recorder(narratedQuorumProtocol, checked.scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
@@ -103,8 +103,8 @@ export function runQuorumRequests(
 
 /** Returns the run with other headlines for some key steps. `claims` maps a key step's `at` to its headline. */
 export function withQuorumKeyStepClaims(run: QuorumRequestRun, claims: ReadonlyMap<string, string>): QuorumRequestRun {
-  const beats = run.scenario.beats.map((step) => ({ ...step, claim: claims.get(step.at) ?? step.claim }))
-  return { ...run, scenario: { ...run.scenario, beats } }
+  const keySteps = run.scenario.beats.map((step) => ({ ...step, claim: claims.get(step.at) ?? step.claim }))
+  return { ...run, scenario: { ...run.scenario, beats: keySteps } }
 }
 
 function toActions(entry: QuorumListEntry): Record<string, unknown>[] {

@@ -71,7 +71,7 @@ export const interleavingsExperiment = defineExperiment({
   },
   async run(values, yieldControl) {
     const read = scenarioOf(values)
-    if (!read.ok) throw new RangeError(read.faults[0]?.text)
+    if (!read.ok) throw new RangeError(read.errors[0]?.text)
     const search = threadInterleavingsOf(read.scenario)
     while (!search.search(100)) {
       if (search.states > MAX_STATES)

@@ -32,7 +32,7 @@ export function showLogicalTime(settings: LogicalTimeSettings = DEFAULT_SETTINGS
 }
 
 export function closeLogicalTime(): void {
-  const isOpenByDefault = mainSession.getState().opened?.scenario.beats?.some((beat) => beat.logical_time)
+  const isOpenByDefault = mainSession.getState().opened?.scenario.beats?.some((keyStep) => keyStep.logical_time)
   mainView.setState({ logicalTime: isOpenByDefault ? LOGICAL_TIME_CLOSED : undefined })
 }
 
@@ -41,7 +41,7 @@ export function useKeyStepLogicalTime(): LogicalTimeSettings | undefined {
   const opened = useSession((session) => session.opened)
   const steppingMode = usePlayer((player) => player.steppingMode)
   const targetKeyStep = usePlayer((player) => player.targetKeyStep)
-  return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })?.beat.logical_time
+  return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })?.definition.logical_time
 }
 
 /**
@@ -50,7 +50,9 @@ export function useKeyStepLogicalTime(): LogicalTimeSettings | undefined {
  */
 export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
   const segment = useView((view) => view.logicalTime)
-  const isOpenByDefault = useSession((session) => session.opened?.scenario.beats?.some((beat) => beat.logical_time))
+  const isOpenByDefault = useSession((session) =>
+    session.opened?.scenario.beats?.some((keyStep) => keyStep.logical_time),
+  )
   const ofKeyStep = useKeyStepLogicalTime()
   if (segment === LOGICAL_TIME_CLOSED) return undefined
   if (segment !== undefined) return parseLogicalTimeSettings(segment)

@@ -35,7 +35,7 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
   const { context, quizSteps } = useQuestions(opened, labGenerators)
   const posed = useView((view) => view.posedQuestion)
   const presenting = useView((view) => view.presenting)
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const answers = useQuizAnswers(recording)
   const [isNarrowed, setNarrowed] = useState(false)
   const [highlighted, highlight] = useState<QuizChoice>()

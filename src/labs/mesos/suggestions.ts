@@ -38,7 +38,7 @@ function firstTasksPlacedStep({ steps }: Recording<unknown>): number {
  * Does nothing if the run has no such key step.
  */
 export function performActionAtKeyStep(at: string, action: ScenarioAction): void {
-  const found = keySteps().find(({ beat }) => beat.at === at)
+  const found = keySteps().find(({ definition }) => definition.at === at)
   if (found === undefined) return
   usePlayer.getState().seek(found.step)
   performAction(action)

@@ -73,7 +73,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     check: [{ path, equals }],
   })
   // If the last step of the run changes a table, the summary at the end replaces that table's key step.
-  const beats = [
+  const keySteps = [
     {
       at: 'start',
       check: [{ path: `nodes.${joining}`, equals: null }],
@@ -100,7 +100,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     prompt: `${describeRingWithKeys(task)} Node ${joining} joins. Find its successor, its predecessor, the keys that move to it, and the existing nodes whose finger tables change. ${rules}`,
     given: { bits, nodes, keys, joining },
     answer,
-    scenario: { ...scenario, beats },
+    scenario: { ...scenario, beats: keySteps },
     partsTitle: `After node ${joining} has joined`,
     parts: [successorPart, predecessorPart, keysPart, tablesPart],
     draw: (submitted) => (submitted === undefined ? drawBeforeJoin(task) : drawAfterJoin(task, answer)),

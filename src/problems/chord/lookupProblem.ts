@@ -78,7 +78,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
       },
     },
   ]
-  const beats = [
+  const keySteps = [
     {
       at: 'start',
       check: [{ path: 'operations.length', equals: 0 }],
@@ -101,7 +101,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
     prompt: `${describePracticeRing(task)} Find the path of a lookup for key ${key} that starts at node ${from}. ${RULES}`,
     given: { bits, nodes, from, key },
     answer: path,
-    scenario: { ...scenario, beats },
+    scenario: { ...scenario, beats: keySteps },
     partsTitle: `Lookup of key ${key}`,
     parts,
     draw: (submitted) => drawLookup(task, path, submitted),

@@ -51,7 +51,7 @@ export function generateOwnerProblem(seed: number): PracticeProblem {
       at: run.firstStepWhere((found) => found.length > i),
     }
   })
-  const beats = [
+  const keySteps = [
     {
       at: 'start',
       check: [{ path: 'operations.length', equals: 0 }],
@@ -74,7 +74,7 @@ export function generateOwnerProblem(seed: number): PracticeProblem {
     given: { bits, nodes, keys },
     answer: owners,
     // The question is about owners, so the finger tables that route the lookups would only distract.
-    scenario: { ...scenario, beats: beats.map((keyStep) => ({ ...keyStep, show: { fingers: false } })) },
+    scenario: { ...scenario, beats: keySteps.map((keyStep) => ({ ...keyStep, show: { fingers: false } })) },
     partsTitle: 'Owners of the keys',
     parts,
     draw: (submitted) => drawOwners(task, owners, submitted),

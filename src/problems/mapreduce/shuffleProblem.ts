@@ -90,7 +90,7 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
   ]
   const allPairsEmitted = { path: 'counters.MAP_OUTPUT_RECORDS', equals: mapOutputs.flat().length }
   const atReducer = [allPairsEmitted, { path: 'event.node', equals: worker }]
-  const beats = [
+  const keySteps = [
     {
       at: 'submit client>master',
       label: 'Start',
@@ -127,7 +127,7 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
     prompt: `A MapReduce job has ${reducers} reducers. ${describeMapOutputs(task)} Find the reducer that receives key ${key}, the values of key ${key} that reach it, its output value for key ${key}, and the total number of pairs that reach it. ${rules}`,
     given: task,
     answer,
-    scenario: { ...scenario, beats },
+    scenario: { ...scenario, beats: keySteps },
     partsTitle: `Shuffle of key ${key}`,
     parts,
     draw: (submitted) =>

@@ -75,7 +75,7 @@ export function generateStageProblem(seed: number): PracticeProblem {
       at: finishedAt,
     },
   ]
-  const beats = [
+  const keySteps = [
     {
       at: definedAt,
       label: 'Lineage',
@@ -108,7 +108,7 @@ export function generateStageProblem(seed: number): PracticeProblem {
     code: program,
     given,
     answer,
-    scenario: { ...scenario, beats },
+    scenario: { ...scenario, beats: keySteps },
     partsTitle: 'Dependencies, stages and tasks',
     parts,
     draw: (submitted) => drawStageFigure(rdds, submitted && rddsOfStages),

@@ -81,7 +81,7 @@ export function replaceNamesWithHashedIds<Part extends Fields>(part: Part, bits:
 /** Hashes the names in a scenario document, and reports collisions and unknown names. */
 export function hashNodeAndKeyNames(document: Fields): ResolvedScenarioDocument {
   const { config } = document
-  if (!isObject(config) || !isBits(config.bits)) return { document, faults: [] }
+  if (!isObject(config) || !isBits(config.bits)) return { document, errors: [] }
   const { bits } = config
   const named: ScenarioSectionWithNames[] = []
   const resolved = transformConfigAndActions(document, (written, path) => {
@@ -90,7 +90,7 @@ export function hashNodeAndKeyNames(document: Fields): ResolvedScenarioDocument 
       named.push({ path, part, nodes: savedNodeOrKeyNames(part, 'nodes'), keys: savedNodeOrKeyNames(part, 'keys') })
     return part
   })
-  return { document: resolved, faults: named.length === 0 ? [] : validateHashedNames(named, config, bits) }
+  return { document: resolved, errors: named.length === 0 ? [] : validateHashedNames(named, config, bits) }
 }
 
 const isBits = (bits: unknown): bits is number => Number.isInteger(bits) && Number(bits) >= 3 && Number(bits) <= 32

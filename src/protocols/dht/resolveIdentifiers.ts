@@ -9,7 +9,7 @@ type Fields = Record<string, unknown>
 /** Replaces `0x…`, `0b…` and names with numbers. The document has not been validated yet, so it may have any shape. */
 export function convertIdentifiersToNumbers(document: Fields): ResolvedScenarioDocument {
   const { config, allowed } = document
-  if (!isObject(config)) return { document, faults: [] }
+  if (!isObject(config)) return { document, errors: [] }
   const numeric = transformConfigAndActions(document, (part) => replaceNodesAndKeys(part, toNumber))
   if (isObject(config.state)) {
     const pointers = Object.entries(config.state).map(([node, state]) => [
@@ -20,7 +20,7 @@ export function convertIdentifiersToNumbers(document: Fields): ResolvedScenarioD
   }
   if (Array.isArray(allowed)) numeric.allowed = allowed.map((item: unknown) => withNumbersIn(item, ['nodes']))
   const named = hashNodeAndKeyNames(numeric)
-  return { ...named, faults: [...collisions(config, 'keys'), ...collisions(config, 'state'), ...named.faults] }
+  return { ...named, errors: [...collisions(config, 'keys'), ...collisions(config, 'state'), ...named.errors] }
 }
 
 function toNumber(value: unknown): unknown {

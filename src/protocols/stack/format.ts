@@ -54,7 +54,7 @@ function validateParts(config: WholeStackConfig): ValidationError[] {
     const prefixPath = (text: string) => text.replace(/^config/, `config.parts.${part}`)
     return read.ok
       ? []
-      : read.faults.map((found) => ({ ...found, path: prefixPath(found.path), text: prefixPath(found.text) }))
+      : read.errors.map((found) => ({ ...found, path: prefixPath(found.path), text: prefixPath(found.text) }))
   })
 }
 

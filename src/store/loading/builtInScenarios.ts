@@ -38,7 +38,7 @@ async function load(url: URL): Promise<ScenarioLoadResult> {
   if (text === undefined) return failure(`${url.pathname} is too large to load.`)
   try {
     const parsed = await readScenario(text)
-    return parsed.ok ? await prepareScenarioInBrowser(parsed.scenario) : failure(...formatErrorLines(parsed.faults))
+    return parsed.ok ? await prepareScenarioInBrowser(parsed.scenario) : failure(...formatErrorLines(parsed.errors))
   } catch {
     return failure('Could not load the lab for this scenario.', 'Check your connection, then try again.')
   }

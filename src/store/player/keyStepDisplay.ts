@@ -15,7 +15,7 @@ interface PlayerPosition {
  * changes together with the headline.
  */
 export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition): LocatedKeyStep | undefined {
-  if (player.steppingMode !== 'beats') return undefined
+  if (player.steppingMode !== 'keySteps') return undefined
   const shownStep = player.targetKeyStep ?? opened.cursor
   return keyStepsOfRun(opened).find(({ step }) => step === shownStep)
 }

@@ -20,7 +20,7 @@ interface CacheEntry {
   readonly length: number
   readonly isRecording: boolean
   readonly lecture: LectureKeySteps | undefined
-  readonly beats: readonly LocatedKeyStep[]
+  readonly keySteps: readonly LocatedKeyStep[]
 }
 
 /**
@@ -52,19 +52,19 @@ export function keyStepsOfRun(opened: LoadedRun): readonly LocatedKeyStep[] {
   const { scenario, recording, length, isRecording } = opened
   const lecture = lectureKeyStepsOf(opened)
   const known = cache.get(recording)
-  if (known?.length === length && known.isRecording === isRecording && known.lecture === lecture) return known.beats
+  if (known?.length === length && known.isRecording === isRecording && known.lecture === lecture) return known.keySteps
   const listed = lecture?.stop.beats ?? scenario.beats ?? []
   const located = keepEndBeforeAppendedActions(opened, locateKeySteps(recording, listed, !isRecording))
   const written = lecture === undefined ? located : keepOnePerStep(located, lecture.current)
   const changedAtStep = firstStepWithoutWrittenText(opened)
   const isAdapted = listed.length === 0 || (changedAtStep !== NO_CHANGE && scenario.goal === undefined)
-  const beats = (isAdapted ? adaptKeySteps(opened, listed, written, changedAtStep === 0) : written).map((keyStep) =>
+  const keySteps = (isAdapted ? adaptKeySteps(opened, listed, written, changedAtStep === 0) : written).map((keyStep) =>
     keyStep.step < changedAtStep || keyStep.isDerived
       ? keyStep
-      : createNarratedKeyStep(opened, keyStep.step, keyStep.beat),
+      : createNarratedKeyStep(opened, keyStep.step, keyStep.definition),
   )
-  cache.set(recording, { length, isRecording, lecture, beats })
-  return beats
+  cache.set(recording, { length, isRecording, lecture, keySteps })
+  return keySteps
 }
 
 /**
@@ -75,14 +75,14 @@ function keepEndBeforeAppendedActions({ tree, branch }: LoadedRun, located: Loca
   const original = tree.recording(0)
   const { origin } = tree.branch(branch)
   if (origin?.parent !== 0 || !original?.complete || origin.action.at_step !== original.length) return located
-  return located.map((keyStep) => (keyStep.beat.at === 'end' ? { ...keyStep, step: original.length } : keyStep))
+  return located.map((keyStep) => (keyStep.definition.at === 'end' ? { ...keyStep, step: original.length } : keyStep))
 }
 
 /** Where several key steps show the same step, keeps `preferred` or else the first of them. */
 function keepOnePerStep(located: readonly LocatedKeyStep[], preferred: ScenarioKeyStep | undefined): LocatedKeyStep[] {
   const byStep = new Map<number, LocatedKeyStep>()
   for (const keyStep of located) {
-    if (keyStep.beat === preferred || !byStep.has(keyStep.step)) byStep.set(keyStep.step, keyStep)
+    if (keyStep.definition === preferred || !byStep.has(keyStep.step)) byStep.set(keyStep.step, keyStep)
   }
   return [...byStep.values()]
 }
@@ -92,7 +92,7 @@ function createNarratedKeyStep(opened: LoadedRun, step: number, written?: Scenar
   const event = opened.recording.step(step)
   const claim = event === undefined ? opened.scenario.title : narrateStepAsText(event, opened.protocol)
   const { at = '', show } = written ?? {}
-  return { step, beat: { at, claim, check: [], ...(show && { show }) }, isDerived: true }
+  return { step, definition: { at, claim, check: [], ...(show && { show }) }, isDerived: true }
 }
 
 /**
@@ -121,17 +121,18 @@ function adaptKeySteps(
       .map((step) => {
         const derived = createNarratedKeyStep(opened, step)
         const label = labels.get(step)
-        return label === undefined ? derived : { ...derived, beat: { ...derived.beat, label } }
+        return label === undefined ? derived : { ...derived, definition: { ...derived.definition, label } }
       })
   }
   // Keep the written key steps whose checks still pass. Drop any that falls on a user's action, because that step must
   // describe the action instead.
   const kept = written.filter(
-    ({ step, beat }) =>
-      !actions.includes(step) && doAllResultChecksPass(beat, resultSnapshotOfFrame(protocol, recording.frame(step))),
+    ({ step, definition }) =>
+      !actions.includes(step) &&
+      doAllResultChecksPass(definition, resultSnapshotOfFrame(protocol, recording.frame(step))),
   )
   const start =
-    written.find(({ beat }) => beat === listed[0])?.step ??
+    written.find(({ definition }) => definition === listed[0])?.step ??
     recording.milestones.find(({ kind }) => kind === protocol.narration?.lessonStartsAt)?.step ??
     0
   const minimum = length > MAX_SHORT_RUN_STEPS ? MIN_KEY_STEPS : 0
@@ -188,9 +189,9 @@ export function currentKeyStepHeadline(opened: LoadedRun): Sentence | undefined 
   const { cursor, frame, protocol, recording } = opened
   const found = keyStepsOfRun(opened).find(({ step }) => step === cursor)
   if (found === undefined || found.isDerived || findUserCodeFailure(opened) !== undefined) return undefined
-  if (!doAllResultChecksPass(found.beat, resultSnapshotOfFrame(protocol, frame))) return undefined
+  if (!doAllResultChecksPass(found.definition, resultSnapshotOfFrame(protocol, frame))) return undefined
   // Use the nodes of the whole run, because the headline may name a node that does not exist yet at this step.
-  return parseKeyStepHeadline(found.beat.claim, recording.addressesAt(recording.length))
+  return parseKeyStepHeadline(found.definition.claim, recording.addressesAt(recording.length))
 }
 
 /**

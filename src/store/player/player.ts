@@ -150,7 +150,7 @@ export const usePlayer = create<Player>()((set, get) => {
     }
     const stops = stopsUpToKeyStep(opened, keyStep)
     const each_ms = BETWEEN_KEY_STEPS_ms / stops.length
-    const isInFlight = keyStepsOfRun(opened).find(({ step }) => step === keyStep)?.beat.in_flight
+    const isInFlight = keyStepsOfRun(opened).find(({ step }) => step === keyStep)?.definition.in_flight
     const stopsBeforeArrival = isInFlight && findMessageEndingAtStep(opened, keyStep) !== undefined
     set({ targetKeyStep: keyStep })
     const go = () => {
@@ -203,7 +203,7 @@ export const usePlayer = create<Player>()((set, get) => {
     else animateToKeyStep(opened, keyStep)
   }
 
-  const otherMode = (): SteppingMode => (get().steppingMode === 'beats' ? 'events' : 'beats')
+  const otherMode = (): SteppingMode => (get().steppingMode === 'keySteps' ? 'events' : 'keySteps')
 
   /** Finishes the current animation immediately. */
   function finishAnimation(): void {
@@ -282,8 +282,8 @@ export const usePlayer = create<Player>()((set, get) => {
     isWaitingForRecording() {
       const opened = getVisibleRun()
       if (opened?.isRecording !== true) return false
-      const usesKeySteps = get().steppingMode === 'beats' && hasKeySteps(opened)
-      return usesKeySteps ? adjacentKeyStep(1, 'beats') === undefined : atEnd()
+      const usesKeySteps = get().steppingMode === 'keySteps' && hasKeySteps(opened)
+      return usesKeySteps ? adjacentKeyStep(1, 'keySteps') === undefined : atEnd()
     },
     isAtStart: () => cursor() <= start(),
     toStart: () => get().seek(start()),

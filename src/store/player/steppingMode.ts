@@ -15,14 +15,14 @@ function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   // blank scenario or a quiz that waits for the user's answers.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
   return length > MAX_SHORT_RUN_STEPS || scenariosOpeningInKeyStepMode.has(builtInScenarioNameOf(opened))
-    ? 'beats'
+    ? 'keySteps'
     : 'events'
 }
 
 /** Returns the stepping mode to use when a link to the current step does not specify one. */
 export function steppingModeImpliedByLink(opened: LoadedRun): SteppingMode {
-  return defaultSteppingMode(opened) === 'beats' && playbackStopsInKeyStepMode(opened).includes(opened.cursor)
-    ? 'beats'
+  return defaultSteppingMode(opened) === 'keySteps' && playbackStopsInKeyStepMode(opened).includes(opened.cursor)
+    ? 'keySteps'
     : 'events'
 }
 
@@ -81,10 +81,10 @@ export function applySteppingModeFromLink(named: SteppingMode | undefined): void
  */
 export function goToFirstKeyStepWhenReady(replaced?: LoadedRun): Promise<void> {
   const isWanted = ({ cursor }: LoadedRun) =>
-    cursor === 0 && usePlayer.getState().steppingMode === 'beats' && !isEmbedded
+    cursor === 0 && usePlayer.getState().steppingMode === 'keySteps' && !isEmbedded
   const isKnown = (opened: LoadedRun) => {
     const first = keyStepsOfRun(opened)[0]
-    return !opened.isRecording || (first !== undefined && first.beat.at === opened.scenario.beats?.[0]?.at)
+    return !opened.isRecording || (first !== undefined && first.definition.at === opened.scenario.beats?.[0]?.at)
   }
   return whenRunMeetsCondition(
     (opened) => opened.tree !== replaced?.tree && (!isWanted(opened) || isKnown(opened)),

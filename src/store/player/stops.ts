@@ -3,7 +3,7 @@ import type { LoadedRun } from '../session/openRun.ts'
 import { keyStepsOfRun } from './keySteps.ts'
 
 /** The stepping mode: "All messages" or "Key steps". */
-export type SteppingMode = 'events' | 'beats'
+export type SteppingMode = 'events' | 'keySteps'
 
 /** The steps that → visits in Key steps mode: the key steps, then the end of the run. Empty without key steps. */
 export function playbackStopsInKeyStepMode(opened: LoadedRun): number[] {
@@ -26,6 +26,6 @@ export function nextPlaybackStop({ recording, cursor, length, isRecording }: Loa
  * earlier steps only set up the scenario. If the cursor is already before that step, returns 0.
  */
 export function firstPlaybackStop(opened: LoadedRun, mode: SteppingMode): number {
-  const first = mode === 'beats' && !isEmbedded ? (keyStepsOfRun(opened)[0]?.step ?? 0) : 0
+  const first = mode === 'keySteps' && !isEmbedded ? (keyStepsOfRun(opened)[0]?.step ?? 0) : 0
   return first <= opened.cursor ? first : 0
 }

@@ -37,7 +37,7 @@ function editRedirected(
   change: (scenario: Scenario) => Scenario,
 ): readonly ValidationError[] {
   const outcome = applyScenarioEdit(opened, change)
-  if (!outcome.ok) return outcome.faults
+  if (!outcome.ok) return outcome.errors
   onEdited(outcome.next)
   if (outcome.removedActions !== undefined)
     showRemovedActionsNotice(outcome.removedActions, 'Click the run’s title to choose another run.')
@@ -66,7 +66,7 @@ export function editScenario<Config>(
   const builtIn = opened?.source.builtIn
   const edited = (old: Scenario) => asEdited(old, change(old as Scenario<Config>), builtIn)
   const restarts =
-    !editTarget && !cursor && usePlayer.getState().steppingMode === 'beats' && opened && hasKeySteps(opened)
+    !editTarget && !cursor && usePlayer.getState().steppingMode === 'keySteps' && opened && hasKeySteps(opened)
   const errors = editTarget
     ? editRedirected(editTarget, edited)
     : mainSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)

@@ -96,7 +96,7 @@ function catchUserCodeError(applyChange: () => SessionChangeResult): SessionChan
   try {
     return applyChange()
   } catch (error) {
-    if (error instanceof UserCodeError) return { ok: false, faults: [{ path: '', text: error.message }] }
+    if (error instanceof UserCodeError) return { ok: false, errors: [{ path: '', text: error.message }] }
     throw error
   }
 }
@@ -212,7 +212,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
     function finish(applyChange: () => SessionChangeResult, what: UndoEntry['change']): readonly ValidationError[] {
       const outcome = catchUserCodeError(applyChange)
       const { opened, undoHistory } = get()
-      if (!outcome.ok) return outcome.faults
+      if (!outcome.ok) return outcome.errors
       if (opened === undefined) return []
       const { next, removedActions } = outcome
       const before = toSessionSnapshot(opened)

@@ -69,7 +69,7 @@ export type SessionChangeResult =
       /** Set if actions were removed because the messages that they apply to no longer exist. */
       readonly removedActions?: RemovedActionsKind | undefined
     }
-  | { readonly ok: false; readonly faults: readonly ValidationError[] }
+  | { readonly ok: false; readonly errors: readonly ValidationError[] }
 
 /**
  * Says which actions on messages (such as drops) an edit removed. `byHand`: actions that the user added. `allOfScript`
@@ -96,15 +96,15 @@ export function applyUserActions(
   if (cursor < firstStep)
     return applyUserActions({ ...opened, cursor: firstStep, frame: opened.recording.frame(firstStep) }, actions, steps)
   const refused = validateChallengeActions(opened, actions)
-  if (refused.length > 0) return { ok: false, faults: refused }
+  if (refused.length > 0) return { ok: false, errors: refused }
   if (first.do === 'deliver' && opened.scenario.network.fifo && hasEarlierMessageInChannel(opened, first.message))
     return {
       ok: false,
-      faults: [{ path: '', text: 'The channel is FIFO, so its earlier messages must arrive first.' }],
+      errors: [{ path: '', text: 'The channel is FIFO, so its earlier messages must arrive first.' }],
     }
   const preconditionErrors = protocol.script?.checkPreconditions?.(first, frame) ?? []
   if (isAtEndOfScenario(opened)) {
-    if (preconditionErrors.length > 0) return { ok: false, faults: preconditionErrors }
+    if (preconditionErrors.length > 0) return { ok: false, errors: preconditionErrors }
     const added = [scheduleAtEnd(first, opened), ...others]
     const append = (old: Scenario) => ({ ...old, actions: [...old.actions, ...added] })
     return applyScenarioEdit(opened, append, cursor + steps, cursor + 1)
@@ -119,7 +119,7 @@ export function applyUserActions(
     placed,
   )
   if (!checked.ok) return checked
-  if (preconditionErrors.length > 0) return { ok: false, faults: preconditionErrors }
+  if (preconditionErrors.length > 0) return { ok: false, errors: preconditionErrors }
   const { action } = checked
   const branch = extendsBranch ? opened.branch : opened.tree.branches.length
   const tree = extendsBranch
@@ -154,8 +154,8 @@ function actWhenSettled(next: SessionSnapshot, actions: readonly ScenarioAction[
     const before = tree.branch(branch).scenario.actions
     const checked = validateAction(scenario, before, placed)
     if (!checked.ok) return checked
-    const faults = protocol.script?.checkPreconditions?.(placed, run.kernel) ?? []
-    if (faults.length > 0) return { ok: false, faults }
+    const errors = protocol.script?.checkPreconditions?.(placed, run.kernel) ?? []
+    if (errors.length > 0) return { ok: false, errors }
     run.add(checked.action, before.length)
     run.step()
     tree = tree.extend(branch, [checked.action])
@@ -168,7 +168,7 @@ function validateAction(
   scenario: Scenario,
   before: readonly ScenarioAction[],
   action: ScenarioAction,
-): { ok: true; action: ScenarioAction } | { ok: false; faults: readonly ValidationError[] } {
+): { ok: true; action: ScenarioAction } | { ok: false; errors: readonly ValidationError[] } {
   const actions = [...before.filter((item) => item !== action), action]
   const checked = validateScenario({ ...toScenarioDocument(scenario), actions }, scenarioFormats)
   return checked.ok ? { ok: true, action: checked.scenario.actions.at(-1) as ScenarioAction } : checked

@@ -24,7 +24,7 @@ const MAX_PACKED_LENGTH = 2_000_000
 const VERSION = 2
 
 /** The final URL segment for each stepping mode. */
-const STEPPING_MODE_SEGMENTS = { beats: 'key-steps', events: 'all-messages' } as const satisfies Record<
+const STEPPING_MODE_SEGMENTS = { keySteps: 'key-steps', events: 'all-messages' } as const satisfies Record<
   SteppingMode,
   string
 >
@@ -140,7 +140,7 @@ export function parseLink(path: string): LinkParseResult {
     const [, run = place, layer] = /^((?:\/[^/]*){3,4})\/in-([a-z]{1,20})$/.exec(place) ?? []
     const found = parseRunPath(run)
     if (!found.ok) return found
-    const pace = mode === STEPPING_MODE_SEGMENTS.beats ? 'beats' : 'events'
+    const pace = mode === STEPPING_MODE_SEGMENTS.keySteps ? 'keySteps' : 'events'
     return {
       ok: true,
       link: { ...found.link, ...(layer && { layer }), ...(mode && { pace }), ...(logicalTime && { logicalTime }) },
@@ -205,11 +205,11 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
   }
   const checked = validateScenario(scenario, scenarioFormats)
   if (!checked.ok) {
-    const newer = checked.faults.some(({ code }) => code === 'newerVersion')
+    const newer = checked.errors.some(({ code }) => code === 'newerVersion')
     throw new LinkParseException(
       newer
         ? createLinkError('newer')
-        : { ...createLinkError('invalid', ...formatErrorLines(checked.faults)), document: scenario },
+        : { ...createLinkError('invalid', ...formatErrorLines(checked.errors)), document: scenario },
     )
   }
   return { scenario: { kind: 'own', scenario: checked.scenario }, isOld: v === 1 }

@@ -17,7 +17,7 @@ export async function openExerciseRun(createScenario: () => ExerciseScenario): P
     const scenario = createScenario()
     await loadProtocol(String(scenario.lab))
     const checked = validateScenario(scenario, scenarioFormats)
-    if (!checked.ok) return void showErrorNotice(ERROR_TITLE, formatErrorLines(checked.faults))
+    if (!checked.ok) return void showErrorNotice(ERROR_TITLE, formatErrorLines(checked.errors))
     const link = linkToScenario(checked.scenario)
     if (link === undefined) return void showErrorNotice(ERROR_TITLE, ['The exercise is too large for a link.'])
     rememberRunOrigin('exercise', checked.scenario)

@@ -103,7 +103,7 @@ function buildBranchTree(
       toScenarioDocument(written.branch(written.branches.length - 1).scenario),
       scenarioFormats,
     )
-    if (!checked.ok) return createLinkError('invalid', ...formatErrorLines(checked.faults))
+    if (!checked.ok) return createLinkError('invalid', ...formatErrorLines(checked.errors))
     const whole = withScenarioFiles(checked.scenario, scenario.files)
     budget -= at_step
     const placed = budget < 0 ? { scenario: whole, strays: [] } : remapUserActionsByEventName(protocol, whole)

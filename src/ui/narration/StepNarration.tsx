@@ -18,7 +18,7 @@ interface StepNarrationProps {
 export function StepNarration({ opened, headline }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const heading = usePlayer((player) => player.targetKeyStep)
   // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
   const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)

@@ -35,8 +35,8 @@ function buildKeyStepMarkers(
   return [...labels].map(([step, label]) => ({ step, label }))
 }
 
-function labelOf({ recording, protocol }: RecordedRun, { step, beat }: LocatedKeyStep): string {
-  if (beat.label !== undefined) return beat.label
+function labelOf({ recording, protocol }: RecordedRun, { step, definition }: LocatedKeyStep): string {
+  if (definition.label !== undefined) return definition.label
   const event = recording.step(step)
   if (event === undefined) return 'Start'
   const isAction = event.kind !== 'message' && event.kind !== 'timer'

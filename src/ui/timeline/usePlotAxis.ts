@@ -21,7 +21,7 @@ interface PlotAxis {
 /** The axis of the timeline: the whole run in Key steps mode, a window of evenly spaced steps in All messages mode. */
 export function usePlotAxis(opened: LoadedRun, width: number, dragging: boolean): PlotAxis {
   const { recording, isRecording, cursor } = opened
-  const byKeySteps = usePlayer((player) => player.steppingMode === 'beats') && !isRecording
+  const byKeySteps = usePlayer((player) => player.steppingMode === 'keySteps') && !isRecording
   const nearCursor = useVisibleStepRange(opened, dragging)
   const evenAxis = useStepAxis(opened, nearCursor, width)
   const stops = byKeySteps ? playbackStopsInKeyStepMode(opened) : []

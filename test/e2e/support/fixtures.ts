@@ -80,7 +80,7 @@ export async function setPreferences(page: Page, preferences: Preferences) {
 export async function open(page: Page, route: string) {
   const [, run, , step = '0'] = /^(#\/(\w+)\/\2-[\w-]+)(?:\/(\d+))?$/.exec(route) ?? []
   await openAsUser(page, run === undefined ? route : `${run}/${step}/x/all-messages`)
-  if ((await page.locator('main [data-pace="beats"]').count()) === 0 || route.endsWith('/key-steps')) return
+  if ((await page.locator('main [data-pace="keySteps"]').count()) === 0 || route.endsWith('/key-steps')) return
   await page.keyboard.press('b')
   if (route.split('/').length <= 3) await page.keyboard.press('Home')
   await waitUntilReady(page)

@@ -55,10 +55,10 @@ export class RunModel {
 
   /** The key steps in order, each with its claim as plain text. */
   get keySteps() {
-    return locateKeySteps(this.recording, this.scenario.beats ?? [], true).map(({ step, beat }) => ({
+    return locateKeySteps(this.recording, this.scenario.beats ?? [], true).map(({ step, definition }) => ({
       step,
-      beat,
-      claim: stripHeadlineMarkup(beat.claim),
+      definition,
+      claim: stripHeadlineMarkup(definition.claim),
     }))
   }
 

@@ -12,7 +12,7 @@ import {
   formatTimeAheadOfSchedule,
 } from '../../../src/app/lecture/speaker/schedule.ts'
 
-const keyStep = (step: number, claim: string) => ({ step, beat: { at: claim, claim, check: [] } })
+const keyStep = (step: number, claim: string) => ({ step, definition: { at: claim, claim, check: [] } })
 const stop = (title: string, count: number, optional = false) => ({
   title,
   optional,
@@ -31,9 +31,9 @@ const shown = (cursor: number, position?: PresentationState['position']): Presen
   link: undefined,
   ahead: undefined,
   isQrFullScreen: false,
-  pace: 'beats',
+  pace: 'keySteps',
   cursor,
-  beats: [
+  keySteps: [
     keyStep(0, '[50] wants to join.'),
     keyStep(7, '50 has its successor: *58*.'),
     keyStep(9, 'The ring is whole.'),

@@ -42,7 +42,7 @@ export function scenarioText(name: string): string {
 
 export function scenarioOf(name: string): Scenario {
   const parsed = parseScenario(scenarioText(name), scenarioFormats)
-  if (!parsed.ok) throw new Error(parsed.faults[0]?.text)
+  if (!parsed.ok) throw new Error(parsed.errors[0]?.text)
   return parsed.scenario
 }
 

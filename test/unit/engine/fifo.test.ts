@@ -39,7 +39,7 @@ test('the action "deliver" cannot overtake an earlier message', () => {
 test('a lab whose model checker reorders all messages refuses FIFO channels', () => {
   const document = { schema: 'clusterscope/1', lab: 'raft', title: 'a test', config: {}, actions: [] }
   const errorPaths = (fifo) =>
-    validateScenario({ ...document, network: { fifo } }, { raft: getLoadedProtocol('raft').format }).faults?.map(
+    validateScenario({ ...document, network: { fifo } }, { raft: getLoadedProtocol('raft').format }).errors?.map(
       ({ path }) => path,
     ) ?? []
   expect(errorPaths(true)).toContain('network.fifo')

@@ -44,9 +44,9 @@ test('damaged rows are reported by line, also after an error column', () => {
     '2\t:invoke\t:write\t[7',
     '3\t:invoke\t:txn\t[]',
   ]
-  const { faults } = parseOperationHistory(rows.join('\n'))
-  expect(faults.map(({ path }) => Number(/\d+/.exec(path)[0]))).toEqual([2, 4, 5, 6])
-  expect(faults.map(({ text }) => text)).toMatchInlineSnapshot(`
+  const { errors } = parseOperationHistory(rows.join('\n'))
+  expect(errors.map(({ path }) => Number(/\d+/.exec(path)[0]))).toEqual([2, 4, 5, 6])
+  expect(errors.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
       "expected a process, a type, a function and a value, such as 0 :ok :read [7 1]",
       "expected a process, a type, a function and a value, such as 0 :ok :read [7 1]",

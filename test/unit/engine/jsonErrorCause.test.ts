@@ -46,5 +46,5 @@ test.each(['[1▸}', '{"a": "say “hi”" ▸"b": 1}', '{"a": ▸}'])('no cause
 })
 
 test.each(['[\n// first\n{"do": "get"}]', '// first'])('an error in a history names its cause: %j', (text) => {
-  expect(parseOperationHistory(text).faults[0].text).toContain(causeOf(MISTAKES.comment[0]))
+  expect(parseOperationHistory(text).errors[0].text).toContain(causeOf(MISTAKES.comment[0]))
 })

@@ -6,7 +6,7 @@ import { expectErrors } from '../protocols/quorum/validationErrors.ts'
 /** Returns the verdict for a history text followed by the line numbers of its witness, or the validation errors. */
 function checkText(text, initial = null) {
   const read = parseOperationHistory(text)
-  if (!read.ok) return read.faults
+  if (!read.ok) return read.errors
   const { verdict, witness } = checkHistoryLinearizability(read.operations, initial, 10_000)
   return [verdict, ...witness.map(({ line }) => line)]
 }

@@ -7,6 +7,6 @@ import { scenarioFormats } from '../../../src/narration/registry.ts'
 export function rejectedPaths(document: unknown): string[] {
   const result = parseScenario(typeof document === 'string' ? document : JSON.stringify(document), scenarioFormats)
   if (result.ok) return []
-  expect(formatErrorLines(result.faults)).toMatchSnapshot()
-  return result.faults.map(({ path }) => path)
+  expect(formatErrorLines(result.errors)).toMatchSnapshot()
+  return result.errors.map(({ path }) => path)
 }

@@ -9,7 +9,7 @@ import { chordDocument, publicText } from '../../support/scenarios.ts'
 
 function errorsOf(document) {
   const result = validateScenario(document, scenarioFormats)
-  return result.ok ? [] : result.faults
+  return result.ok ? [] : result.errors
 }
 const suggestionsOf = (document) => errorsOf(document).map(({ suggestions }) => suggestions)
 const firstScenario = (lab) => JSON.parse(publicText(LABS.find(({ id }) => id === lab).firstScenario))
@@ -93,7 +93,7 @@ test('a misspelled line of the listing gets a suggestion', () => {
 })
 
 test('a misspelling in a history gets a suggestion', () => {
-  const suggestions = (text) => parseOperationHistory(text).faults.map((error) => error.suggestions)
+  const suggestions = (text) => parseOperationHistory(text).errors.map((error) => error.suggestions)
   expect(suggestions('{"do": "put", "value": 1, "call": 0, "return": 1, "clinet": 1}')).toEqual([['client']])
   expect(suggestions('{:process 0, :type :invoke, :f :wirte, :value 1}')).toEqual([['write']])
 })

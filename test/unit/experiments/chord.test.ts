@@ -23,7 +23,7 @@ async function run(name: string, given: ParameterValues, control = QUIET) {
   const experiment = await loadExperiment(name)
   if (experiment === undefined) throw new Error(`There is no experiment ${name}`)
   const checked = validateCliParameters(experiment, given)
-  if ('faults' in checked) throw new Error(JSON.stringify(checked.faults))
+  if ('errors' in checked) throw new Error(JSON.stringify(checked.errors))
   return experiment.run(checked.values, control)
 }
 
@@ -335,8 +335,8 @@ describe('every experiment', () => {
     const experiment = await loadExperiment('chord/failures')
     if (experiment === undefined) throw new Error('missing')
     const checked = validateCliParameters(experiment, { nodes: 'many', failed: '0.5', lookups: 1.5, color: 'red' })
-    expect(checked.faults.map(({ path }) => path)).toEqual(['color', 'nodes', 'lookups'])
-    expect(checked.faults.map(({ text }) => text)).toMatchInlineSnapshot(`
+    expect(checked.errors.map(({ path }) => path)).toEqual(['color', 'nodes', 'lookups'])
+    expect(checked.errors.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
         "is not a parameter of the experiment chord/failures. Use one of these parameters: nodes, successors, failed, lookups, rings, seed",
         "expected an integer 2..100000, got "many"",

@@ -319,7 +319,7 @@ test('every outcome code can be parsed and formatted', () => {
 })
 
 test('the experiment refuses a number of threads that the program does not allow', () => {
-  const faults = interleavingsExperiment.validate({ program: 'counter-plain', threads: 7, rounds: 1 })
-  expect(faults.map(({ path }) => path)).toEqual(['threads'])
-  expect(faults[0].text).toMatchInlineSnapshot(`"expected 2 to 4 threads, got 7"`)
+  const errors = interleavingsExperiment.validate({ program: 'counter-plain', threads: 7, rounds: 1 })
+  expect(errors.map(({ path }) => path)).toEqual(['threads'])
+  expect(errors[0].text).toMatchInlineSnapshot(`"expected 2 to 4 threads, got 7"`)
 })

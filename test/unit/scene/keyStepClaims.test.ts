@@ -21,13 +21,14 @@ describe('the key steps of a scenario', () => {
     // This run stops at its first offer and waits for the user.
     expect(beats.length).toBeGreaterThanOrEqual(name === 'mesos-place-tasks' ? 1 : 5)
     expect(beats.length).toBeLessThanOrEqual(9)
-    expect(placed.map(({ beat }) => beat.at)).toEqual(beats.map(({ at }) => at))
+    expect(placed.map(({ definition }) => definition.at)).toEqual(beats.map(({ at }) => at))
     expect(new Set(placed.map(({ step }) => step)).size).toBe(beats.length)
     const protocol = getLoadedProtocol(scenario.lab)
     const wrong = placed.filter(
-      ({ step, beat }) => !doAllResultChecksPass(beat, resultSnapshotOfFrame(protocol, recording.frame(step) as never)),
+      ({ step, definition }) =>
+        !doAllResultChecksPass(definition, resultSnapshotOfFrame(protocol, recording.frame(step) as never)),
     )
-    expect(wrong.map(({ beat }) => beat.claim)).toEqual([])
+    expect(wrong.map(({ definition }) => definition.claim)).toEqual([])
     expect(beats.at(-1)?.question).toBeDefined()
   }
   const isLong = (name: string) => !['chord-join-50', 'quorum-overlap', 'mesos-drf'].includes(name)
@@ -39,12 +40,12 @@ describe('the key steps of a scenario', () => {
 
   test('a key step whose event does not occur is omitted', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    const beat = { claim: 'c', check: [{ path: 'steps', equals: 0 }] }
+    const keyStep = { claim: 'c', check: [{ path: 'steps', equals: 0 }] }
     const found = locateKeySteps(
       recording,
       [
-        { ...beat, at: 'notify 50>58' },
-        { ...beat, at: 'notify 50>4' },
+        { ...keyStep, at: 'notify 50>58' },
+        { ...keyStep, at: 'notify 50>4' },
       ],
       true,
     )

@@ -47,9 +47,11 @@ function stepsWithWrittenText(run, written = run.scenario.beats): number[] {
   texts.delete(undefined)
   const steps = keyStepsOfRun(run)
     .filter(
-      ({ step, beat, isDerived }) =>
+      ({ step, definition, isDerived }) =>
         currentKeyStepHeadline(atStep(run, step)) !== undefined ||
-        [beat.question, beat.notes, ...(isDerived ? [] : [beat.claim, beat.label])].some((text) => texts.has(text)),
+        [definition.question, definition.notes, ...(isDerived ? [] : [definition.claim, definition.label])].some(
+          (text) => texts.has(text),
+        ),
     )
     .map(({ step }) => step)
   return finalKeyStepHeadline(atStep(run, run.length)) === undefined ? steps : [...steps, run.length]
@@ -95,7 +97,7 @@ describe('after a crash at step 9 of join(50)', () => {
     const { changed_at_step: _, ...saved } = scenarioOfCurrentBranch(opened())
     await open(await markSavedBranch(saved, findBuiltInByTitle))
     expectTextOnlyBeforeCrash()
-    const reworded = { ...saved, beats: saved.beats.map((beat) => ({ ...beat, claim: 'My own words.' })) }
+    const reworded = { ...saved, beats: saved.beats.map((keyStep) => ({ ...keyStep, claim: 'My own words.' })) }
     expect(await markSavedBranch(reworded, findBuiltInByTitle)).toBe(reworded)
   })
 
@@ -197,7 +199,7 @@ describe('no written text follows any crash or dropped message', { tags: ['slow'
 
   test.each(stops)('in the lecture’s stop $title', async (stop) => {
     await (typeof stop.scenario === 'string' ? openBuiltIn(stop.scenario) : open(stop.scenario))
-    setLectureKeySteps({ stop, current: stop.beats[0], onSelect() {} })
+    setLectureKeySteps({ stop, current: stop.keySteps[0], onSelect() {} })
     expect(stepsWithWrittenText(opened(), stop.beats)).not.toEqual([])
     expectNoTextAfterAnyChange(stop.beats)
   })

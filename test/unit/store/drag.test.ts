@@ -17,7 +17,7 @@ async function openAt(name: string, cursor: number): Promise<LoadedRun> {
 
 function branchOf(opened: LoadedRun, actions: readonly ScenarioAction[]) {
   const outcome = applyUserActions(opened, actions, 1)
-  if (!outcome.ok) throw new Error(JSON.stringify(outcome.faults))
+  if (!outcome.ok) throw new Error(JSON.stringify(outcome.errors))
   return outcome.next.tree.branch(outcome.next.branch).scenario
 }
 

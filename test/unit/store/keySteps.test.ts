@@ -91,10 +91,10 @@ describe('opening a run', () => {
 
 test('a link includes its mode only if the step does not imply it', async () => {
   await openBuiltIn('mesos-drf')
-  expect([steppingModeImpliedByLink(opened()), steppingModeForLink(opened())]).toEqual(['beats', undefined])
+  expect([steppingModeImpliedByLink(opened()), steppingModeForLink(opened())]).toEqual(['keySteps', undefined])
   player().seek(1)
-  expect([steppingModeImpliedByLink(opened()), steppingModeForLink(opened())]).toEqual(['events', 'beats'])
-  for (const pace of ['beats', 'events'] as const) {
+  expect([steppingModeImpliedByLink(opened()), steppingModeForLink(opened())]).toEqual(['events', 'keySteps'])
+  for (const pace of ['keySteps', 'events'] as const) {
     expect(parseLink(formatLink(opened(), 'hdfs', pace)).link).toMatchObject({
       cursor: 1,
       layer: 'hdfs',
@@ -125,7 +125,7 @@ describe('the user’s own input', () => {
     player().seek(opened().length)
     editScenario('seed', (old) => ({ ...old, seed: 7 }))
     await recorded()
-    expect([player().steppingMode, opened().cursor, opened().scenario.seed]).toEqual(['beats', first, 7])
+    expect([player().steppingMode, opened().cursor, opened().scenario.seed]).toEqual(['keySteps', first, 7])
   })
 
   test('a crash by the user is a key step with its own narration', async () => {
@@ -139,7 +139,7 @@ describe('the user’s own input', () => {
 
   test('→ stops at the result of a lookup that the user starts', async () => {
     await openBuiltIn('chord-join-50')
-    player().setSteppingMode('beats')
+    player().setSteppingMode('keySteps')
     player().seek(7)
     expect(performAction({ do: 'lookup', key: 37, from: 4 })).toBe(true)
     await recorded()
@@ -218,8 +218,8 @@ describe('an edited built-in scenario', () => {
       scenarioFormats,
     ).scenario
     const placed = locateKeySteps(opened().recording, beats, true)
-    expect(placed.map(({ step, beat }) => [step, beat.claim])).toEqual(
-      keyStepsOfRun(opened()).map(({ step, beat }) => [step, beat.claim]),
+    expect(placed.map(({ step, definition }) => [step, definition.claim])).toEqual(
+      keyStepsOfRun(opened()).map(({ step, definition }) => [step, definition.claim]),
     )
   })
 
@@ -251,7 +251,7 @@ test('in All messages the counter rises by one up to the end, although backgroun
 test('the counter labels key steps, the steps between them and the end', async () => {
   await openBuiltIn('chord-join-50')
   expect(
-    [7, 8, 16].map((step) => Object.values(getStepCounterText(opened(), 'beats', step)).join(' ')),
+    [7, 8, 16].map((step) => Object.values(getStepCounterText(opened(), 'keySteps', step)).join(' ')),
   ).toMatchInlineSnapshot(`
     [
       "Key step 2 of 6",

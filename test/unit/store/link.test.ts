@@ -22,7 +22,7 @@ const crash = (node: number, at_step: number): BranchOrigin => ({
 
 function load(name: string): Scenario {
   const parsed = parseScenario(readFileSync(`public/scenarios/${name}.json`, 'utf8'), scenarioFormats)
-  if (!parsed.ok) throw new Error(parsed.faults[0]?.text)
+  if (!parsed.ok) throw new Error(parsed.errors[0]?.text)
   return parsed.scenario
 }
 

@@ -40,7 +40,7 @@ test('the diagram computes the same timestamps as the protocol of the lesson', (
 })
 
 test('the key steps of the lesson choose the events and cuts that their headlines describe', () => {
-  const models = lesson.scenario.beats.map((beat) => lesson.modelOf(beat.logical_time))
+  const models = lesson.scenario.beats.map((keyStep) => lesson.modelOf(keyStep.logical_time))
   const pairs = models.filter(({ chosen }) => chosen.length === 2)
   expect(pairs.map(({ chosen }) => causalOrderOf(...chosen))).toEqual(['before', 'concurrent', 'concurrent', 'before'])
   const verdicts = models.flatMap(({ history, cut }) => (cut ? [checkCut(history, cut)] : []))
@@ -95,7 +95,7 @@ test('events are named like the columns of a spreadsheet', () => {
 test('a link keeps the settings', () => {
   const settings = { timestamps: 'vector', events: ['i', 'k'], cut: [4, 0, 5] }
   const { link } = parseLink(`/stack/stack-job/8/in-hdfs/key-steps/${formatLogicalTimeSettings(settings)}`)
-  expect(link).toMatchObject({ cursor: 8, layer: 'hdfs', pace: 'beats' })
+  expect(link).toMatchObject({ cursor: 8, layer: 'hdfs', pace: 'keySteps' })
   expect(parseLogicalTimeSettings(link.logicalTime)).toEqual(settings)
 })
 

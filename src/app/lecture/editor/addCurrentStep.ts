@@ -61,8 +61,8 @@ async function captureRun(): Promise<LectureStop> {
   const { source, branch, cursor } = opened
   const scenario = scenarioOfCurrentBranch(opened)
   const builtIn = branch === 0 ? source.builtIn : undefined
-  const showsHeadline = usePlayer.getState().steppingMode === 'beats' && currentKeyStepHeadline(opened) !== undefined
-  const written = showsHeadline ? keyStepsOfRun(opened).find(({ step }) => step === cursor)?.beat : undefined
+  const showsHeadline = usePlayer.getState().steppingMode === 'keySteps' && currentKeyStepHeadline(opened) !== undefined
+  const written = showsHeadline ? keyStepsOfRun(opened).find(({ step }) => step === cursor)?.definition : undefined
   const keyStep = written ?? createKeyStepOfRun({ ...opened, scenario }, cursor)
   if (keyStep === undefined) throw new Error('A lecture cannot refer to this step. Choose the previous or next step.')
   // Keep the choices from the View menu, so that the lecture shows the same picture.

@@ -139,7 +139,7 @@ function SpeakerHeader({
   shown: PresentationState | undefined
   progress: ScreenProgress | undefined
 }) {
-  const { beats = [], pace } = shown ?? {}
+  const { keySteps = [], pace } = shown ?? {}
   return (
     <p className={styles.head}>
       <b>{shown?.title ?? 'Clusterscope'}</b>
@@ -149,12 +149,12 @@ function SpeakerHeader({
           Screen {Math.min(progress.done + 1, progress.all)} of {progress.all}
         </span>
       )}
-      {shown && beats.length > 0 && (
+      {shown && keySteps.length > 0 && (
         <>
           <span>
-            Key step {countReachedKeySteps(shown)} of {beats.length}
+            Key step {countReachedKeySteps(shown)} of {keySteps.length}
           </span>
-          <span className={styles.pace}>Mode: {pace === 'beats' ? 'Key steps' : 'All messages'}</span>
+          <span className={styles.pace}>Mode: {pace === 'keySteps' ? 'Key steps' : 'All messages'}</span>
         </>
       )}
     </p>
@@ -184,13 +184,13 @@ function Headline({ words }: { words: string }) {
 function Notes({ shown, lecture }: ShownLectureProps) {
   const screen = shown.position?.screen
   const summary = screen && screen.stop === undefined ? lecture?.sections[screen.section]?.summary : undefined
-  const beat = shown.isChanged ? undefined : shown.beats[countReachedKeySteps(shown) - 1]?.beat
+  const definition = shown.isChanged ? undefined : shown.keySteps[countReachedKeySteps(shown) - 1]?.definition
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
-      {beat?.question && <p className={styles.ask}>Ask the class: {beat.question}</p>}
+      {definition?.question && <p className={styles.ask}>Ask the class: {definition.question}</p>}
       {shown.claim && <StaticNarration sentence={shown.claim} toneOf={plainTone} />}
       {summary && <p className={styles.say}>{summary}</p>}
-      {beat?.notes && <p className={styles.say}>{beat.notes}</p>}
+      {definition?.notes && <p className={styles.say}>{definition.notes}</p>}
     </section>
   )
 }

@@ -9,7 +9,7 @@ import { stopOfScreen } from '../lectureStore.ts'
 /** The fields of a key step that the speaker view needs. */
 interface SpeakerKeyStep {
   readonly step: number
-  readonly beat: Pick<ScenarioKeyStep, 'claim' | 'question' | 'notes'>
+  readonly definition: Pick<ScenarioKeyStep, 'claim' | 'question' | 'notes'>
 }
 
 /** The state of the presentation window. It is plain data, because it is sent to other windows. */
@@ -27,7 +27,7 @@ export interface PresentationState {
   readonly pace: SteppingMode
   readonly cursor: number
   /** The key steps of the run or of the lecture's stop. For a stop, `cursor` is an index into this list. */
-  readonly beats: readonly SpeakerKeyStep[]
+  readonly keySteps: readonly SpeakerKeyStep[]
   /** The headline of the key step at the cursor. Undefined between key steps, or if an edit made the headline false. */
   readonly claim: Sentence | undefined
   /** Whether the lecturer's change affects the screen, so that the written question and notes may be false. */
@@ -44,14 +44,14 @@ interface LecturePosition {
 }
 
 /** Returns the number of key steps up to the cursor. The last of them is the current key step. */
-export function countReachedKeySteps({ beats, cursor }: Pick<PresentationState, 'beats' | 'cursor'>): number {
-  return beats.filter(({ step }) => step <= cursor).length
+export function countReachedKeySteps({ keySteps, cursor }: Pick<PresentationState, 'keySteps' | 'cursor'>): number {
+  return keySteps.filter(({ step }) => step <= cursor).length
 }
 
 /** Returns the headline or title of the screen that the → key will show next, or undefined if nothing follows. */
 export function describeNextScreen(shown: PresentationState, lecture: LectureDocument | undefined): string | undefined {
   if (shown.position === undefined || shown.ahead !== undefined)
-    return shown.beats[countReachedKeySteps(shown)]?.beat.claim
+    return shown.keySteps[countReachedKeySteps(shown)]?.definition.claim
   const { next } = shown.position
   if (lecture === undefined || next === undefined) return undefined
   return keyStepOfScreen(lecture, next)?.claim ?? `Title screen: ${lecture.sections[next.section]?.title}`
@@ -70,9 +70,9 @@ export function buildSpeakerOutline(
   lecture: LectureDocument | undefined,
 ): readonly SpeakerOutlineItem[] {
   const now = countReachedKeySteps(shown) - 1
-  const items = shown.beats.map(({ beat }, i): SpeakerOutlineItem => {
+  const items = shown.keySteps.map(({ definition }, i): SpeakerOutlineItem => {
     const tense = i < now ? 'past' : i === now ? 'now' : 'future'
-    return { name: shortenKeyStepHeadline(beat.claim), tense, isStop: false }
+    return { name: shortenKeyStepHeadline(definition.claim), tense, isStop: false }
   })
   const next = lecture && shown.position && findScreenBeyondStop(lecture, shown.position.screen, 1)
   const name = next && (stopOfScreen(lecture, next) ?? lecture.sections[next.section])?.title

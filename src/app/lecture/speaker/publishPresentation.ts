@@ -91,7 +91,7 @@ function getPresentationState(): PresentationState {
     isBlank: useBlankScreen.getState().isBlank,
     pace: usePlayer.getState().steppingMode,
     cursor: run?.cursor ?? 0,
-    beats: run ? keyStepsOfRun(run) : [],
+    keySteps: run ? keyStepsOfRun(run) : [],
     claim: run && currentKeyStepHeadline(run),
     isChanged: run !== undefined && run.cursor >= firstStepWithoutWrittenText(run),
     position: undefined,
@@ -103,16 +103,16 @@ function getPresentationState(): PresentationState {
   if (run !== undefined && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)) {
     return { ...state, title, position: { id, screen, next: findScreenBeyondStop(lecture, screen, 1) } }
   }
-  const beats = stopOfScreen(lecture, screen)?.beats ?? []
+  const keySteps = stopOfScreen(lecture, screen)?.beats ?? []
   const cursor = screen.keyStep ?? 0
   const { page } = mainView.getState()
-  const pageKeyStep = page?.kind === 'lab' && beats[cursor]?.at === page.rest ? beats[cursor] : undefined
+  const pageKeyStep = page?.kind === 'lab' && keySteps[cursor]?.at === page.rest ? keySteps[cursor] : undefined
   return {
     ...state,
     title,
     ahead: undefined,
     cursor,
-    beats: beats.map((beat, step) => ({ step, beat })),
+    keySteps: keySteps.map((definition, step) => ({ step, definition })),
     claim: state.claim ?? (pageKeyStep && parseKeyStepHeadline(pageKeyStep.claim, [])),
     isChanged: state.isChanged || (page?.kind === 'lab' && pageKeyStep === undefined),
     position: { id, screen, next: findAdjacentScreen(lecture, screen, 1) },

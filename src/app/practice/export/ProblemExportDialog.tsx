@@ -85,7 +85,7 @@ function IntegerField({ label, help, text, error, onChange }: IntegerFieldProps)
         aria-describedby={`${id}-help`}
         onChange={({ target }) => onChange(target.value)}
       />
-      <p id={`${id}-help`} className={error ? fieldStyles.fault : fieldStyles.help} aria-live="polite">
+      <p id={`${id}-help`} className={error ? fieldStyles.error : fieldStyles.help} aria-live="polite">
         {error ?? help}
       </p>
     </div>

@@ -74,8 +74,8 @@ export function saveRecordedScenario(
 function withKeySteps(document: Record<string, unknown>): Record<string, unknown> {
   const checked = validateScenario(document, { mapreduce: mapReduceScenarioFormat })
   if (!checked.ok) {
-    if (checked.faults[0]?.path === 'config.job.recorded') throw new UnsavableJobError(TOO_LARGE)
-    throw new UnsavableJobError(`the simulator cannot replay this job (${formatErrorLines(checked.faults)[0]})`)
+    if (checked.errors[0]?.path === 'config.job.recorded') throw new UnsavableJobError(TOO_LARGE)
+    throw new UnsavableJobError(`the simulator cannot replay this job (${formatErrorLines(checked.errors)[0]})`)
   }
   // The recording is the longest part, so it comes last.
   const { config, ...description } = document

@@ -25,7 +25,7 @@ export function withProtocolSource(scenario: Scenario, source: string): Scenario
   const first = validateScenario(edited, scenarioFormats)
   if (first.ok) return first.scenario
   const keepValid = (field: string, actions: readonly ScenarioAction[]) =>
-    actions.filter((_, i) => !first.faults.some(({ path }) => path.startsWith(`${field}[${i}]`)))
+    actions.filter((_, i) => !first.errors.some(({ path }) => path.startsWith(`${field}[${i}]`)))
   const { actions, may, solution } = edited
   const second = validateScenario(
     {
@@ -36,6 +36,6 @@ export function withProtocolSource(scenario: Scenario, source: string): Scenario
     },
     scenarioFormats,
   )
-  if (!second.ok) throw new UserCodeError(formatErrorLines(second.faults).join(' '))
+  if (!second.ok) throw new UserCodeError(formatErrorLines(second.errors).join(' '))
   return second.scenario
 }

@@ -36,7 +36,7 @@ interface ExperimentParameterFormProps {
  */
 export function ExperimentParameterForm({ experiment, drafts, busy, onChange, onRun }: ExperimentParameterFormProps) {
   const checked = validateParameters(experiment, drafts)
-  const errors = 'faults' in checked ? checked.faults : []
+  const errors = 'errors' in checked ? checked.errors : []
   const isBlocked = busy || errors.length > 0
   // The parameter that a lecturer is most likely to change: the swept parameter, or else the first.
   const main = experiment.sweeps?.[0]?.parameter ?? experiment.parameters[0]?.name
@@ -169,7 +169,7 @@ function Field({ parameter, draft, isMain, isIdle, error, onChange }: FieldProps
           )}
         </>
       )}
-      <p id={`${id}-help`} className={error === undefined ? styles.help : styles.fault} data-aside>
+      <p id={`${id}-help`} className={error === undefined ? styles.help : styles.error} data-aside>
         {error === undefined
           ? [parameter.meaning, formatParameterBounds(parameter)].filter(Boolean).join(' ')
           : formatParameterError(error)}

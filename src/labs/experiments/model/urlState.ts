@@ -40,7 +40,7 @@ export function parseExperimentUrlState(urlState: string, experiments: readonly 
   }
   const given = Object.fromEntries(new URLSearchParams(query))
   const asGiven = validateParameters(experiment, given)
-  const errors = 'faults' in asGiven ? asGiven.faults : []
+  const errors = 'errors' in asGiven ? asGiven.errors : []
   const bad = new Set(errors.map(({ path }) => path))
   const good = Object.fromEntries(Object.entries(given).filter(([name]) => !bad.has(name)))
   const checked = validateParameters(experiment, good)

@@ -34,7 +34,7 @@ function DatanodeHeartbeats({ mark, y, layout }: { mark: DatanodeShape; y: numbe
     path += `H${at}l${3 * zoom} ${-6 * zoom} ${4 * zoom} ${11 * zoom} ${3 * zoom} ${-8 * zoom} ${2 * zoom} ${3 * zoom}`
   }
   return (
-    <g className={`${styles.beats} ${isSilent ? styles.silent : ''}`}>
+    <g className={`${styles.heartbeats} ${isSilent ? styles.silent : ''}`}>
       <path d={`${path}H${hasLabel ? left : right}`} />
       {hasLabel && (
         <text x={right} y={y} dy="0.35em" fontSize={fontSize}>

@@ -197,7 +197,7 @@ function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobF
  */
 function useFeaturedKey(): string | undefined {
   const opened = useMapReduceRun()
-  const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
+  const isInKeySteps = usePlayer((player) => player.steppingMode === 'keySteps')
   return useMemo(() => {
     const claim = opened && isInKeySteps ? currentKeyStepHeadline(opened) : undefined
     return claim && /(?<=")[^"]+(?=")|\[\d+(,\d+)+\]/.exec(sentenceToText(claim))?.[0]

@@ -21,7 +21,7 @@ const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 export function useMapReduceLayers(): ShownLayers {
   const scenario = useMapReduceScenario()
   const builtIn = useSession((session) => session.opened?.source.builtIn)
-  const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
+  const isInKeySteps = usePlayer((player) => player.steppingMode === 'keySteps')
   const chosen = useView((view) => view.layers.machines)
   return useMemo(() => selectLayers(scenario, builtIn, isInKeySteps, chosen), [scenario, builtIn, isInKeySteps, chosen])
 }

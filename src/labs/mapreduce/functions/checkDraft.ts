@@ -58,7 +58,7 @@ export async function checkDraft(
   try {
     const unchecked = createScenario()
     const checked = validateScenario(toScenarioDocument(unchecked), scenarioFormats)
-    if (!checked.ok) return generalError(...checked.faults.map(formatValidationError))
+    if (!checked.ok) return generalError(...checked.errors.map(formatValidationError))
     const scenario = withScenarioFiles(checked.scenario, unchecked.files) as MapReduceScenario
     await precomputeUserFunctions(scenario, controller)
     if (controller.signal.aborted) return undefined

@@ -15,7 +15,7 @@ const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.
  */
 export function JobCodePane() {
   const opened = useMapReduceRun()
-  const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
+  const isInKeySteps = usePlayer((player) => player.steppingMode === 'keySteps')
   const toneOf = useNodeChipStyle()
   if (opened === undefined) return null
   const { last } = opened.frame

@@ -43,9 +43,9 @@ export function findRecentHeartbeats(
   const log = scanUpTo(recording, cursor).get(worker)
   if (log === undefined) return { times: [], ago_us: undefined }
   const last = bisectRight(log.steps, cursor) - 1
-  const beats = log.times.slice(bisectLeft(log.times, now_us - window_us), last + 1)
+  const heartbeats = log.times.slice(bisectLeft(log.times, now_us - window_us), last + 1)
   const at = log.times[last]
-  return { times: beats, ago_us: at === undefined ? undefined : now_us - at }
+  return { times: heartbeats, ago_us: at === undefined ? undefined : now_us - at }
 }
 
 /** Continues the cached scan of the recording up to step `cursor`. */
@@ -68,7 +68,7 @@ function scanUpTo(recording: Recording<MapReduceState>, cursor: number): Readonl
  * time window that ends now.
  */
 export function heartbeatSvgPath(
-  beats: readonly Microseconds[],
+  heartbeats: readonly Microseconds[],
   now_us: Microseconds,
   window_us: Microseconds,
   width: number,
@@ -77,7 +77,7 @@ export function heartbeatSvgPath(
   const x = (time: Microseconds) => Math.round((1 - (now_us - time) / window_us) * (width - 16) * 10) / 10
   let path = 'M0 12'
   let end = 0
-  for (const time of beats) {
+  for (const time of heartbeats) {
     const at = Math.max(x(time), end)
     path += `H${at}l4 -9 5 15 4 -10 3 4`
     end = at + 16

@@ -49,7 +49,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   // `chosen` is the node that the user has clicked, and only this node gets a double ring. If the user has clicked
   // none, `selected` is the node of the current event.
   const { size, zoom, presenting, selected, chosen, layers } = stage
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const asTabs = useMediaQuery(TABBED_SIDEBAR_QUERY)
   const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])

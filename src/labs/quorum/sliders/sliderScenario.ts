@@ -43,7 +43,7 @@ export function buildWorstCaseScenario(sizes: QuorumSizes): Scenario {
     beats: keyStepsFor(sizes),
   }
   const checked = validateScenario(document, { quorum: quorumScenarioFormat })
-  if (!checked.ok) throw new RangeError(formatErrorLines(checked.faults).join('\n'))
+  if (!checked.ok) throw new RangeError(formatErrorLines(checked.errors).join('\n'))
   return checked.scenario
 }
 

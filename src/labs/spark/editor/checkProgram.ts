@@ -24,7 +24,7 @@ export async function findSparkProgramError(
     // Validation would also report an error before the first action, but without its line number.
     finishesQuickly(() => describePausedSparkProgram(sparkProgramOf(scenario.config, scenario.files), []))
     const checked = validateScenario({ ...toScenarioDocument(scenario), actions: [{ do: 'submit' }] }, scenarioFormats)
-    if (!checked.ok) return new UserCodeError(formatErrorSentences(checked.faults).join(' '))
+    if (!checked.ok) return new UserCodeError(formatErrorSentences(checked.errors).join(' '))
     const trial = withScenarioFiles(checked.scenario, scenario.files)
     await precomputeUserFunctions(trial, controller, onProgress)
     if (!controller.signal.aborted) await recordTrialRun(trial, controller.signal)

@@ -18,8 +18,8 @@ export function formatStepPosition({ recording, cursor, length }: LoadedRun): st
 export function getStepCounterText(opened: LoadedRun, mode: SteppingMode, step: number): StepCounterText {
   const { recording, length } = opened
   if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
-  const keySteps = mode === 'beats' ? [...new Set(keyStepsOfRun(opened).map((beat) => beat.step))] : []
-  const isWaiting = mode === 'beats' && opened.isRecording && hasKeySteps(opened)
+  const keySteps = mode === 'keySteps' ? [...new Set(keyStepsOfRun(opened).map((keyStep) => keyStep.step))] : []
+  const isWaiting = mode === 'keySteps' && opened.isRecording && hasKeySteps(opened)
   if (isWaiting && keySteps.length === 0) return { position: 'Before key step 1' }
   if (keySteps.length === 0) {
     return { position: `Step ${formatStepNumber(recording, step)}`, total: `of ${formatStepNumber(recording, length)}` }

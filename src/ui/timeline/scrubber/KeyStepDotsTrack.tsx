@@ -4,7 +4,7 @@ import styles from './KeyStepDotsTrack.module.css'
 interface KeyStepDotsTrackProps {
   claims: readonly string[]
   currentIndex: number
-  onSelect(beat: number): void
+  onSelect(index: number): void
 }
 
 /** Shows the key steps as evenly spaced dots, with a counter such as "3 of 8". */

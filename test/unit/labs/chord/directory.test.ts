@@ -272,9 +272,9 @@ describe('the URL state', () => {
     ['queries/13/fingers', 1, 'queries/8/fingers/none'],
     ['queries/6/pastry/none/more', 2, 'queries/6/directory/none'],
   ])('the invalid state %s is reported and repaired', (rest, errorCount, repaired) => {
-    const { state: place, errors: faults } = directoryPageUrlCodec.parse(rest)
-    expect([faults.length, directoryPageUrlCodec.format(place)]).toEqual([errorCount, repaired])
-    expect(faults).toMatchSnapshot()
+    const { state: place, errors } = directoryPageUrlCodec.parse(rest)
+    expect([errors.length, directoryPageUrlCodec.format(place)]).toEqual([errorCount, repaired])
+    expect(errors).toMatchSnapshot()
   })
 
   test('the changes before an invalid change are kept', () => {

@@ -211,13 +211,13 @@ describe('formatting', () => {
   })
 
   test('of each kind of validation error', () => {
-    const faults = [
-      ...validateParameters(coinExperiment, { tosses: 0, side: 'edge', fairCoin: 2 }).faults,
+    const errors = [
+      ...validateParameters(coinExperiment, { tosses: 0, side: 'edge', fairCoin: 2 }).errors,
       valueAboveLimitError('trials', '500 with 3 replicas', 900),
       exceedsOtherParameterError('stabilizeMin_s', 45, 'stabilizeMax_s', 60),
       unmetRequirementError('leaves', 'an even number', 3),
     ]
-    expect(faults.map(({ requirement }) => requirement.kind)).toEqual([
+    expect(errors.map(({ requirement }) => requirement.kind)).toEqual([
       'domain',
       'domain',
       'domain',
@@ -225,7 +225,7 @@ describe('formatting', () => {
       'maximumParameter',
       'other',
     ])
-    expect(faults.map(formatParameterError)).toMatchInlineSnapshot(`
+    expect(errors.map(formatParameterError)).toMatchInlineSnapshot(`
       [
         "Must be a whole number from 1 to 1,000.",
         "Must be one of heads, it's tails.",

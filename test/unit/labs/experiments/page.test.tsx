@@ -89,7 +89,7 @@ describe('the form', () => {
     await user.clear(ui.field('tosses'))
     await user.type(ui.field('tosses'), '5000')
     expect(ui.field('tosses')).toHaveAccessibleDescription(
-      formatParameterError(validateParameters(coinExperiment, { tosses: 5000 }).faults[0]),
+      formatParameterError(validateParameters(coinExperiment, { tosses: 5000 }).errors[0]),
     )
     expect(ui.field('tosses')).toBeInvalid()
     expect(ui.run()).toBeDisabled()

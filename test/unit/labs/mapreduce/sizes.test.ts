@@ -106,7 +106,7 @@ describe('the number of mappers', () => {
 describe('the user’s own text', () => {
   const accepted = (scenario: Scenario) => {
     const checked = validateScenario(toScenarioDocument(scenario), scenarioFormats)
-    return checked.ok ? [] : checked.faults
+    return checked.ok ? [] : checked.errors
   }
 
   test('runs on a suitable cluster if no scenario is open', () => {

@@ -38,7 +38,7 @@ function expectDrawnCases(n: number) {
       after: valuesAt(recording.length),
       put: [put.status, put.acks],
       get: [get.outcome, get.value, get.answers.map(({ from }) => from)],
-      trueKeySteps: keySteps.filter(({ beat, step }) => doAllResultChecksPass(beat, factsAt(step))).length,
+      trueKeySteps: keySteps.filter(({ definition, step }) => doAllResultChecksPass(definition, factsAt(step))).length,
     }).toEqual({
       sizes,
       before: upTo(n).map(() => 'v1'),

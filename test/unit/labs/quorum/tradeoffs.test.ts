@@ -114,12 +114,10 @@ describe('the URL state of the page', () => {
   })
 
   test('is validated: invalid values are reported, and the other values are used', () => {
-    const { state: settings, errors: faults } = quorumCalculatorUrlCodec.parse(
-      'n=5&w=6&r=x&lost=9&p=-1&show=all&size=3',
-    )
+    const { state: settings, errors } = quorumCalculatorUrlCodec.parse('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
     expect(settings).toEqual({ ...quorumCalculatorUrlCodec.defaults, n: 5 })
-    expect(faults).toHaveLength(6)
-    expect(faults).toMatchInlineSnapshot(`
+    expect(errors).toHaveLength(6)
+    expect(errors).toMatchInlineSnapshot(`
       [
         "This page has no setting named “size”. Remove it from the link.",
         "W must be a whole number from 1 to 5.",

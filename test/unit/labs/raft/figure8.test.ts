@@ -69,10 +69,10 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
 })
 
 test('valid values in the URL are kept, and invalid values are reported', () => {
-  const { state: place, errors: faults } = figure8UrlCodec.parse('part=z&line=out')
+  const { state: place, errors } = figure8UrlCodec.parse('part=z&line=out')
   expect(place).toEqual({ part: 'a', line: 'out' })
-  expect(faults).toHaveLength(1)
-  expect(faults).toMatchInlineSnapshot(`
+  expect(errors).toHaveLength(1)
+  expect(errors).toMatchInlineSnapshot(`
     [
       "“z” is not a valid value for “part”.",
     ]

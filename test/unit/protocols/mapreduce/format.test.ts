@@ -11,7 +11,7 @@ const refused = (config: Record<string, unknown>, actions: Record<string, unknow
 
 /** Expects a validation error at `path` whose message contains these numbers. */
 function expectLimit(document, path, numbers) {
-  const error = validateScenario(document, scenarioFormats).faults.find((fault) => fault.path === path)
+  const error = validateScenario(document, scenarioFormats).errors.find((fault) => fault.path === path)
   expect(numbersIn(error.text)).toEqual(expect.arrayContaining(numbers))
   expect(error.text).toMatchSnapshot()
 }

@@ -29,7 +29,7 @@ function errorPaths(actions, config = {}) {
     actions,
   }
   const checked = validateScenario(document, { mapreduce: narratedMapReduceProtocol.format })
-  return checked.ok ? [] : checked.faults.map(({ path }) => path)
+  return checked.ok ? [] : checked.errors.map(({ path }) => path)
 }
 
 describe('a file without contents', () => {

@@ -124,7 +124,7 @@ export const failureOf = (scenario: Scenario) => finalState(scenario, 'client').
 /** Returns the paths of a document's validation errors. */
 export function errorPaths(document: Document): string[] {
   const result = validateScenario(document, scenarioFormats)
-  return result.ok ? [] : result.faults.map(({ path }) => path)
+  return result.ok ? [] : result.errors.map(({ path }) => path)
 }
 
 /** The messages of a recording, each with its receiver and sender. */

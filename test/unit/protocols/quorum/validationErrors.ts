@@ -7,12 +7,12 @@ import { scenarioFormats } from '../../../../src/narration/registry.ts'
 
 export function scenarioErrors(document: unknown): readonly ValidationError[] {
   const result = parseScenario(JSON.stringify(document), scenarioFormats)
-  return result.ok ? [] : result.faults
+  return result.ok ? [] : result.errors
 }
 
 export async function experimentErrors(name: string, given): Promise<readonly ValidationError[]> {
   const checked = validateCliParameters(await loadExperiment(name), given)
-  return 'faults' in checked ? checked.faults : []
+  return 'errors' in checked ? checked.errors : []
 }
 
 /** The path of a validation error, alone or followed by the limits and values that its message must name. */

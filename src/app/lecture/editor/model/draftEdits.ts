@@ -109,8 +109,8 @@ export function moveDraftItem(draft: LectureDraft, id: DraftItemId, target: Draf
   }
   if (stop.id !== id) {
     if (to.stop !== stop || to.keyStep?.id !== target.id) return draft
-    const beats = insertBeside(without(stop.beats, id), keyStep, target)
-    return mapStops(draft, (other) => (other === stop ? { ...stop, beats } : other))
+    const keySteps = insertBeside(without(stop.beats, id), keyStep, target)
+    return mapStops(draft, (other) => (other === stop ? { ...stop, beats: keySteps } : other))
   }
   const rest = removeDraftItem(draft, id)
   if (to.stop?.id === target.id) {

@@ -52,8 +52,8 @@ function createDraftKeyStep(keyStep: ScenarioKeyStep, originalClaim = keyStep.cl
 }
 
 export function createDraftStop(stop: LectureStop, originalClaims: string[] = []): DraftStop {
-  const beats = stop.beats.map((keyStep) => createDraftKeyStep(keyStep, originalClaims.shift()))
-  return { ...stop, id: ++lastId, beats }
+  const keySteps = stop.beats.map((keyStep) => createDraftKeyStep(keyStep, originalClaims.shift()))
+  return { ...stop, id: ++lastId, beats: keySteps }
 }
 
 export function createDraftSection(section: LectureSection, originalClaims: string[] = []): DraftSection {

@@ -21,7 +21,7 @@ export function createChordExerciseScenario(solution: ChordExerciseSolution): Sc
     actions: listActions(solution),
   }
   const parsed = validateScenario(document, { chord: narratedChordProtocol.format })
-  if (!parsed.ok) throw new Error(formatErrorSentences(parsed.faults).join(' '))
+  if (!parsed.ok) throw new Error(formatErrorSentences(parsed.errors).join(' '))
   const recorder = new Recorder(narratedChordProtocol, parsed.scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   return { ...parsed.scenario, beats: createChordExerciseKeySteps(solution, recorder.recording) }

@@ -115,7 +115,7 @@ function NumberField({ field, value, onChange }: NumberFieldProps) {
         autoComplete="off"
         value={typed ?? value.toLocaleString('en', { maximumSignificantDigits: 12 })}
         aria-invalid={isBad}
-        aria-describedby={isBad ? `${id}-fault` : undefined}
+        aria-describedby={isBad ? `${id}-error` : undefined}
         onChange={(event) => {
           setTyped(event.target.value)
           const to = field.parse(event.target.value)
@@ -124,7 +124,7 @@ function NumberField({ field, value, onChange }: NumberFieldProps) {
         onBlur={() => setTyped(undefined)}
       />
       {isBad && (
-        <p id={`${id}-fault`} className={styles.fault}>
+        <p id={`${id}-error`} className={styles.error}>
           Enter a number from {formatChartNumber(field.min)} to {formatChartNumber(field.max)}.
         </p>
       )}

@@ -25,7 +25,7 @@ export function checkUserHistory(
 ): LinearizabilityCheckResult {
   const read = parseOperationHistory(text)
   if (!read.ok) {
-    const lines = formatErrorLines(read.faults)
+    const lines = formatErrorLines(read.errors)
     return { kind: 'refused', lines: lines.slice(0, MAX_ERRORS), more: Math.max(0, lines.length - MAX_ERRORS) }
   }
   const histories = checkHistoriesByKey(read.operations, initial === '' ? null : parseHistoryValue(initial), onProgress)

@@ -47,7 +47,7 @@ function chanceOfSlowRequestChart(fanOut: number): ChartModel {
 
 const pathOf = (scenario: TiersScenario) => {
   const tree = { branches: [{ origin: undefined }] }
-  return formatLink({ source: { builtIn: undefined }, scenario, tree, branch: 0, cursor: 0 }, undefined, 'beats')
+  return formatLink({ source: { builtIn: undefined }, scenario, tree, branch: 0, cursor: 0 }, undefined, 'keySteps')
 }
 
 /** The first lesson of the lab: the more servers a request needs, the more often one of them is slow. */
