@@ -7,7 +7,7 @@ import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { ProtocolLayerView } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
-import type { ToggleableFigureLayer } from '../ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../ui/stage/ViewMenu.tsx'
 import type { TryItTabOptions } from '../ui/tryIt.ts'
 import type { LabLessons } from './lesson.ts'
 
@@ -141,13 +141,13 @@ export interface LabViews<State = unknown, Config = unknown>
   /** The figure with its actions and layer switches, shown below the narration. */
   readonly Stage: ComponentType
   /** Lists the layers of the figure that a key step's `show` can switch on or off. */
-  listLayers?(scenario: Scenario<Config>): readonly ToggleableFigureLayer[]
+  listToggles?(scenario: Scenario<Config>): readonly FigureToggle[]
   /** The content of the header's Settings menu. On a narrow screen it is a pane. */
   readonly Parameters: ComponentType
   /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */
   readonly compareView?: {
     /** The layers whose visibility differs from the default. */
-    readonly layers?: Readonly<Record<string, boolean>>
+    readonly toggles?: Readonly<Record<string, boolean>>
     /** Controls for the parameters that the user would otherwise set in the sidebar. */
     readonly Sliders?: ComponentType
   }

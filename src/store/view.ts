@@ -65,7 +65,7 @@ export interface ViewState {
   /** The word that the user selected to highlight throughout the run, such as a key in a word count job. */
   readonly followedWord: string | undefined
   /** The figure layers that the user switched on or off, by lab-specific name. */
-  readonly layers: Readonly<Record<string, boolean>>
+  readonly toggles: Readonly<Record<string, boolean>>
   /** The layers, and `pseudocode`, that the user switched at this step. They take priority over a key step's `show`. */
   readonly switchesChangedAtStep: readonly string[]
   /**
@@ -81,7 +81,7 @@ export interface ViewState {
   overrideNarration: (sentence: Sentence | undefined) => void
   followWord: (word: string | undefined) => void
   showPage: (page: PageRoute | undefined) => void
-  setLayer: (name: string, on: boolean) => void
+  setToggle: (name: string, on: boolean) => void
 }
 
 /** The value of `logicalTime` after the user has closed a diagram that the scenario opens with. */
@@ -108,7 +108,7 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
     narrationOverride: undefined,
     narrationPrompt: undefined,
     followedWord: undefined,
-    layers: {},
+    toggles: {},
     switchesChangedAtStep: [],
     logicalTime: undefined,
     select: (selected) => set({ selected }),
@@ -122,8 +122,8 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
     showPage: (page) =>
       set(page && !['lab', 'section', 'practice'].includes(page.kind) ? { page, presenting: false } : { page }),
     followWord: (followed) => set({ followedWord: followed }),
-    setLayer: (name, on) =>
-      set((view) => ({ layers: { ...view.layers, [name]: on }, ...markSwitchChanged(view, name) })),
+    setToggle: (name, on) =>
+      set((view) => ({ toggles: { ...view.toggles, [name]: on }, ...markSwitchChanged(view, name) })),
     ...initial,
   }))
 

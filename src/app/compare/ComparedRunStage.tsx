@@ -22,7 +22,7 @@ interface Props {
 
 /** The narration and figure of one side. The figure has no buttons, as in presenter mode. */
 export function ComparedRunStage({ name, views, opened, waits, marked }: Props) {
-  const view = useMemo(() => createViewStore({ presenting: true, layers: views.compareView?.layers ?? {} }), [views])
+  const view = useMemo(() => createViewStore({ presenting: true, toggles: views.compareView?.toggles ?? {} }), [views])
   const stage = useRef<HTMLDivElement>(null)
   const boxes = useNodeBoundingBoxes(stage, marked)
   return (

@@ -14,7 +14,7 @@ interface DraggableCutProps {
   layout: EventDiagramLayout
   cut: EventCut
   /** The group in which the line is drawn. It lies behind the timestamps, so that they stay readable. */
-  lineLayer: SVGGElement
+  lineGroup: SVGGElement
   onChange(cut: EventCut): void
   /** Called with the new position of a handle that a key has moved. */
   onReveal(x: number): void
@@ -30,7 +30,7 @@ const KEY_OFFSETS: Readonly<Record<string, number>> = {
 }
 
 /** A cut as a dashed line, with one handle on each lane. A handle is a slider over the events of its node. */
-export function DraggableCut({ history, layout, cut, lineLayer, onChange, onReveal }: DraggableCutProps) {
+export function DraggableCut({ history, layout, cut, lineGroup, onChange, onReveal }: DraggableCutProps) {
   // The positions after the user's last move, so that moving one handle does not shift the others.
   const [moved, setMoved] = useState<{ layout: EventDiagramLayout; cut: EventCut; xs: readonly number[] }>()
   const isAsMoved = moved?.layout === layout && moved.cut.join() === cut.join()
@@ -46,7 +46,7 @@ export function DraggableCut({ history, layout, cut, lineLayer, onChange, onReve
 
   return (
     <>
-      {createPortal(<path className={styles.cut} d={`M${pathAcrossLanes(layout, xs)}`} />, lineLayer)}
+      {createPortal(<path className={styles.cut} d={`M${pathAcrossLanes(layout, xs)}`} />, lineGroup)}
       {history.eventsByNode.map((events, lane) => {
         const count = cut[lane] as number
         const last = events[count - 1]

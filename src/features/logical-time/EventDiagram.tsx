@@ -43,7 +43,7 @@ export function EventDiagram(props: EventDiagramProps) {
   const current = history.events.findLast(({ step }) => step <= cursor)
   const [first, second] = chosen
   const [focusedIndex, setFocusedIndex] = useState<number>()
-  const [cutLayer, setCutLayer] = useState<SVGGElement | null>(null)
+  const [cutGroup, setCutGroup] = useState<SVGGElement | null>(null)
   const isWiderThanView = size !== undefined && width > size.width - NODE_NAMES_WIDTH
   const tabStop = history.events[focusedIndex ?? -1] ?? current ?? history.events[0]
   // If several of these positions change at once, the last one wins.
@@ -121,7 +121,7 @@ export function EventDiagram(props: EventDiagramProps) {
               )
             )
           })}
-          <g ref={setCutLayer} />
+          <g ref={setCutGroup} />
           {history.events.map((event) => {
             const place = placeOf(event)
             return (
@@ -142,12 +142,12 @@ export function EventDiagram(props: EventDiagramProps) {
             )
           })}
         </svg>
-        {cut && cutLayer && (
+        {cut && cutGroup && (
           <DraggableCut
             history={history}
             layout={layout}
             cut={cut}
-            lineLayer={cutLayer}
+            lineGroup={cutGroup}
             onChange={onCutChange}
             onReveal={(x) => reveal({ x })}
           />

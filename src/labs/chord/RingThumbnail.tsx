@@ -10,7 +10,7 @@ import { layOutChordRing } from './layout/ringShapes.ts'
  * The layers that a thumbnail never shows. The other layers (keys and key ranges) appear only if the thumbnail draws
  * every node.
  */
-const LAYERS = { pointers: false, route: false, table: false } as const
+const TOGGLES = { pointers: false, route: false, table: false } as const
 const ZOOM = 0.55
 /** For a larger ring, the thumbnail shows an evenly spaced sample of the nodes. */
 const MAX_NODES = 64
@@ -26,7 +26,7 @@ function RingThumbnail({ frame, config, width, height }: LabThumbnailProps<Chord
   const stride = Math.ceil(frame.addresses.length / MAX_NODES)
   const isComplete = stride === 1
   const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, {
-    ...LAYERS,
+    ...TOGGLES,
     keys: isComplete,
     ownership: isComplete,
   })

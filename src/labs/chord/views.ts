@@ -20,8 +20,8 @@ import { ChordStage } from './components/ChordStage.tsx'
 import { chordLegend } from './legend.tsx'
 import { chordLessons } from './lessons.ts'
 import { inapplicableChordProperties } from './model/hiddenProperties.ts'
-import { getChordLayerOptions } from './model/ringLayers.ts'
 import { getRingNodeStatus } from './model/ringSnapshot.ts'
+import { listChordToggles } from './model/ringToggles.ts'
 import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
 import { ChordParameters } from './settings/ChordParameters.tsx'
@@ -33,7 +33,7 @@ const chordGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, .
 /** The components and hooks that the Chord lab provides to the run page. */
 export const chordViews = defineLabViews<ChordState, ChordConfig>({
   Stage: ChordStage,
-  listLayers: ({ config }) => getChordLayerOptions(config),
+  listToggles: ({ config }) => listChordToggles(config),
   Parameters: ChordParameters,
   QuickSettings: RingSettings,
   lessons: chordLessons,

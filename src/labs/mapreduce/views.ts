@@ -20,7 +20,7 @@ import {
 } from '../sidebarPanes.tsx'
 import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameters } from './controls/MapReduceParameters.tsx'
-import { listMapReduceLayers } from './controls/useMapReduceLayers.ts'
+import { listMapReduceToggles } from './controls/useMapReduceToggles.ts'
 import { countOccurrences } from './follow-word/countOccurrences.ts'
 import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
 import { findEventsOfWord } from './follow-word/wordEvents.ts'
@@ -69,7 +69,7 @@ const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCo
 /** The components and callbacks that make up the page of the MapReduce lab. */
 export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   Stage: MapReduceStage,
-  listLayers: listMapReduceLayers,
+  listToggles: listMapReduceToggles,
   Parameters: MapReduceParameters,
   loadQuestions: () => import('./questions.ts'),
   panes: [

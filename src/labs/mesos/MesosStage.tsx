@@ -17,10 +17,9 @@ import {
   AgentMapOutlines,
   AgentMapSummary,
   findMesosNodeAt,
-} from './components/agent-map/stageLayers.tsx'
+} from './components/agent-map/stageContents.tsx'
 import { MesosFigure } from './components/MesosFigure.tsx'
 import { MesosTableView } from './components/MesosTableView.tsx'
-import { MESOS_LAYERS } from './layers.ts'
 import { buildMesosShapes } from './layout/shapes.ts'
 import { layOutMesosStage } from './layout/stageLayout.ts'
 import bar from './MesosActionBar.module.css'
@@ -28,6 +27,7 @@ import { MesosActionBar, OfferAnswerButtons } from './MesosActionBar.tsx'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import { getMesosParticipants } from './model/participants.ts'
 import { getMesosNodeMenu } from './nodeActions.ts'
+import { MESOS_TOGGLES } from './toggles.ts'
 import { useMesosRun } from './typedRun.ts'
 
 /** The height reserved for the actions below the figure, in pixels. */
@@ -62,8 +62,8 @@ export function MesosStage() {
  * Draws the frameworks at the top, the master in the middle, the agents at the bottom, and the messages between them.
  */
 function ClusterStage({ frame }: { frame: Frame<MesosNodeState> }) {
-  const stage = useStage(MESOS_LAYERS)
-  const { size, zoom, presenting, chosen, layers } = stage
+  const stage = useStage(MESOS_TOGGLES)
+  const { size, zoom, presenting, chosen, toggles } = stage
   const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const layout = useMemo(() => {
@@ -78,8 +78,8 @@ function ClusterStage({ frame }: { frame: Frame<MesosNodeState> }) {
     return layOutMesosStage(participants, size, narrow ? Math.min(0.9, zoom) : zoom, bottomSpace)
   }, [frame, size, zoom, presenting])
   const shapes = useMemo(
-    () => layout && buildMesosShapes(frame, focus, layout, chosen, layers),
-    [frame, focus, layout, chosen, layers],
+    () => layout && buildMesosShapes(frame, focus, layout, chosen, toggles),
+    [frame, focus, layout, chosen, toggles],
   )
 
   const { frameworks, agents } = getMesosParticipants(frame)
@@ -95,7 +95,7 @@ function ClusterStage({ frame }: { frame: Frame<MesosNodeState> }) {
       menuOf={(id) => getMesosNodeMenu(String(id), frame)}
       background={squares && size && <AgentMapBackground world={frame} squares={squares} size={size} />}
       nodeUnder={squares && ((at) => findMesosNodeAt(layout, squares, leader, at))}
-      staticLayer={
+      staticShapes={
         shapes &&
         layout && (
           <g data-key-object="">

@@ -8,7 +8,6 @@ import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { mesosGlossary } from './glossary.ts'
-import { MESOS_LAYERS } from './layers.ts'
 import { mesosLegend } from './legend.tsx'
 import { mesosLessons } from './lessons.ts'
 import { MesosStage } from './MesosStage.tsx'
@@ -18,11 +17,12 @@ import { MesosInspector } from './panes/MesosInspector.tsx'
 import { PlacementGoalPane } from './panes/PlacementGoalPane.tsx'
 import { hasUserControlledFramework } from './parameters/frameworkSettings.ts'
 import { MesosParameters } from './parameters/MesosParameters.tsx'
+import { MESOS_TOGGLES } from './toggles.ts'
 
 /** The components and settings of the Mesos lab's page. */
 export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
   Stage: MesosStage,
-  listLayers: () => MESOS_LAYERS,
+  listToggles: () => MESOS_TOGGLES,
   Parameters: MesosParameters,
   lessons: mesosLessons,
   hasOpenEndedOperations: true,

@@ -15,8 +15,8 @@ import { OverlayStage } from './components/OverlayStage.tsx'
 import { overlayGlossary } from './glossary.ts'
 import { overlayLegend } from './legend.tsx'
 import { overlayLessons } from './lessons.ts'
-import { LAYER_SWITCHES_BY_DHT } from './model/layers.ts'
 import { getOverlayNodeStatus } from './model/nodeStatus.ts'
+import { TOGGLES_BY_DHT } from './model/toggles.ts'
 import { OverlayCodePane } from './panes/OverlayCodePane.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
 
@@ -26,7 +26,7 @@ const hiddenProperties = (config: OverlayConfig) => inapplicableOverlayPropertie
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
 export const overlayViews = defineLabViews<OverlayPeer, OverlayConfig>({
   Stage: OverlayStage,
-  listLayers: ({ config }) => LAYER_SWITCHES_BY_DHT[config.overlay],
+  listToggles: ({ config }) => TOGGLES_BY_DHT[config.overlay],
   Parameters: OverlayParameters,
   panes: [
     createCodePane(OverlayCodePane),

@@ -8,7 +8,7 @@ import { layOutQuorumStage } from './layout/stageLayout.ts'
 import { displayedOperationsAt } from './model/displayedOperations.ts'
 import { quorumParticipantsOf } from './model/participants.ts'
 
-const LAYERS = { sets: true, ways: false } as const
+const TOGGLES = { sets: true, ways: false } as const
 const ZOOM = 0.42
 
 /** A small drawing of the replicas and the two quorums, without text. */
@@ -19,7 +19,7 @@ function QuorumThumbnail({ frame, config, width, height }: LabThumbnailProps<unk
   const participants = { ...allParticipants, others: [], order: allParticipants.replicas }
   const layout = layOutQuorumStage(participants, width, height, ZOOM)
   const focus = getDisplayedStepDetails(frame)
-  const shapes = layOutQuorumShapes({ frame, focus, shown, cast: participants, layout, selected: undefined }, LAYERS)
+  const shapes = layOutQuorumShapes({ frame, focus, shown, cast: participants, layout, selected: undefined }, TOGGLES)
   return (
     <>
       <SvgGroupWithHiddenText>

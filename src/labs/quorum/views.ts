@@ -6,7 +6,6 @@ import { createCodePane, createInvariantsPane, createSidebarPane } from '../side
 import { QuorumStage } from './components/QuorumStage.tsx'
 import { quorumGlossary } from './glossary.ts'
 import { QuorumHistoryPane } from './history/QuorumHistoryPane.tsx'
-import { QUORUM_LAYERS } from './layers.ts'
 import { quorumLegend } from './legend.tsx'
 import { quorumLessons } from './lessons.ts'
 import { QuorumCodePane } from './panes/QuorumCodePane.tsx'
@@ -17,10 +16,11 @@ import { QuorumSizesPane } from './panes/QuorumSizesPane.tsx'
 import { StalenessPane } from './panes/StalenessPane.tsx'
 import { QuorumSliderScreen } from './sliders/QuorumSliderScreen.tsx'
 import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
+import { QUORUM_TOGGLES } from './toggles.ts'
 
 export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig>({
   Stage: QuorumStage,
-  listLayers: () => QUORUM_LAYERS,
+  listToggles: () => QUORUM_TOGGLES,
   Parameters: QuorumParameters,
   intro: { isFor: isWorstCaseQuorumRun, Screen: QuorumSliderScreen },
   lessons: quorumLessons,

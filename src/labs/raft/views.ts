@@ -9,14 +9,14 @@ import { raftGlossary } from './glossary.ts'
 import { raftLegend } from './legend.tsx'
 import { raftLessons } from './lessons.ts'
 import { describeRaftViolation } from './model/describeViolation.ts'
-import { RAFT_LAYERS } from './model/layers.ts'
+import { RAFT_TOGGLES } from './model/toggles.ts'
 import { RaftCodePane } from './panes/RaftCodePane.tsx'
 import { RaftInvariants } from './panes/RaftInvariants.tsx'
 import { RaftStatePane } from './panes/RaftStatePane.tsx'
 
 export const raftViews = defineLabViews<RaftNodeState, RaftConfig>({
   Stage: RaftStage,
-  listLayers: () => RAFT_LAYERS,
+  listToggles: () => RAFT_TOGGLES,
   Parameters: RaftParameters,
   panes: [
     createCodePane(RaftCodePane),

@@ -2,7 +2,7 @@ import type { SparkConfig } from '../../protocols/spark/config.ts'
 import type { SparkState } from '../../protocols/spark/state.ts'
 import { defineLabViews } from '../lab.ts'
 import { LineageStage } from './components/LineageStage.tsx'
-import { LINEAGE_LAYERS } from './components/lineageLayers.ts'
+import { LINEAGE_TOGGLES } from './components/lineageToggles.ts'
 import { SparkParameters } from './controls/SparkParameters.tsx'
 import { sparkGlossary } from './glossary.ts'
 import { sparkLegend } from './legend.tsx'
@@ -12,7 +12,7 @@ import { sparkTimelineLanes } from './timelineLanes.ts'
 
 export const sparkViews = defineLabViews<SparkState, SparkConfig>({
   Stage: LineageStage,
-  listLayers: () => LINEAGE_LAYERS,
+  listToggles: () => LINEAGE_TOGGLES,
   Parameters: SparkParameters,
   refusedCode: {
     path: 'config.program',

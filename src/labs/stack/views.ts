@@ -44,7 +44,7 @@ const hasNoCrash = (scenario: WholeStackScenario) => !hasCrash(scenario)
 
 export const wholeStackViews = defineLabViews<unknown, WholeStackConfig>({
   Stage: StackStage,
-  listLayers: () => STACK_VIEW_OPTIONS,
+  listToggles: () => STACK_VIEW_OPTIONS,
   Parameters: StackParameters,
   panes: [
     createCodePane(CodePane, { appliesTo: hasNoCrash }),

@@ -44,7 +44,7 @@ export const scheduleThreadsRandomly = (): boolean => performBetweenLines({ do: 
 export function applyInterleaving(order: readonly Address[]): void {
   // Presenter mode shows the list of interleavings only at the end of a run. Turn the list on explicitly, so that it
   // stays visible after the jump to the start.
-  mainView.getState().setLayer('orders', true)
+  mainView.getState().setToggle('orders', true)
   editThreadsScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
 }
 

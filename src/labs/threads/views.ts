@@ -7,7 +7,7 @@ import { concurrencyGlossaryTerms } from '../../scene/glossary/concurrency.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
-import { ThreadsStage, threadsViewLayers } from './components/ThreadsStage.tsx'
+import { listThreadsToggles, ThreadsStage } from './components/ThreadsStage.tsx'
 import { threadsLegend } from './legend.tsx'
 import { threadsLessons } from './lessons.ts'
 import { InterleavingsPane, ThreadsCodePane, ThreadsInvariantsPane } from './panes/ThreadsPanes.tsx'
@@ -18,9 +18,9 @@ const threadsGlossary: Glossary = { ...commonGlossaryTerms, ...concurrencyGlossa
 
 export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig>({
   Stage: ThreadsStage,
-  listLayers: () => threadsViewLayers(false),
+  listToggles: () => listThreadsToggles(false),
   Parameters: ThreadsParameters,
-  compareView: { layers: { orders: false, trace: false } },
+  compareView: { toggles: { orders: false, trace: false } },
   loadQuestions: () => import('./questions.ts'),
   panes: [
     createCodePane(ThreadsCodePane),

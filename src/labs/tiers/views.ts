@@ -7,7 +7,6 @@ import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.t
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { TiersStage } from './components/TiersStage.tsx'
-import { TIERS_VIEW_LAYERS } from './layers.ts'
 import { tiersLegend } from './legend.tsx'
 import { tiersLessons } from './lessons.ts'
 import { LoadTestPane } from './panes/LoadTestPane.tsx'
@@ -16,12 +15,13 @@ import { TiersCodePane } from './panes/TiersCodePane.tsx'
 import { TiersInspector } from './panes/TiersInspector.tsx'
 import { TiersParameters } from './panes/TiersParameters.tsx'
 import { FanOutSlider } from './panes/TiersSliders.tsx'
+import { TIERS_TOGGLES } from './toggles.ts'
 
 const tiersGlossary: Glossary = { ...commonGlossaryTerms, ...cloudGlossaryTerms }
 
 export const tiersViews = defineLabViews<TiersNodeState, TiersConfig>({
   Stage: TiersStage,
-  listLayers: () => TIERS_VIEW_LAYERS,
+  listToggles: () => TIERS_TOGGLES,
   Parameters: TiersParameters,
   QuickSettings: FanOutSlider,
   compareView: { Sliders: FanOutSlider },

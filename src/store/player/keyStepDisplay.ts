@@ -24,12 +24,12 @@ export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition):
 export function applyKeyStepSwitches(view: ViewState, show: Readonly<Record<string, boolean>> | undefined): ViewState {
   if (show === undefined) return view
   const switches = Object.entries(show).filter(([name]) => !view.switchesChangedAtStep.includes(name))
-  const { pseudocode, ...layers } = Object.fromEntries(switches)
+  const { pseudocode, ...toggles } = Object.fromEntries(switches)
   // Outside presenter mode, the sidebar shows the pseudocode anyway.
   const keepsPane = pseudocode === undefined || !view.presenting || (!pseudocode && view.pane !== 'Code')
   return {
     ...view,
-    layers: { ...view.layers, ...layers },
+    toggles: { ...view.toggles, ...toggles },
     pane: keepsPane ? view.pane : pseudocode ? 'Code' : undefined,
   }
 }

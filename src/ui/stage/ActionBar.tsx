@@ -8,10 +8,10 @@ import { checkboxesField } from '../controls/actionFields.ts'
 import { Button } from '../controls/Button.tsx'
 import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
 import { WholeStackLayerContext } from './stackLayerContext.ts'
-import { PhoneViewMenu, type ToggleableFigureLayer } from './ViewMenu.tsx'
+import { type FigureToggle, PhoneViewMenu } from './ViewMenu.tsx'
 
 interface ActionBarProps {
-  layers: readonly ToggleableFigureLayer[]
+  toggles: readonly FigureToggle[]
   className: string | undefined
   children: ReactNode
 }
@@ -20,13 +20,13 @@ interface ActionBarProps {
  * A lab's buttons and forms, followed by the View menu on a phone. If the figure shows one layer of the lab that
  * combines all systems, these actions do not apply, and only the View menu is shown.
  */
-export function ActionBar({ layers, className, children }: ActionBarProps) {
+export function ActionBar({ toggles, className, children }: ActionBarProps) {
   const openForm = useState<string>()
-  if (use(WholeStackLayerContext)) return <PhoneViewMenu layers={layers} />
+  if (use(WholeStackLayerContext)) return <PhoneViewMenu toggles={toggles} />
   return (
     <div className={className}>
       <ExpandedActionFormContext value={openForm}>{children}</ExpandedActionFormContext>
-      <PhoneViewMenu layers={layers} />
+      <PhoneViewMenu toggles={toggles} />
     </div>
   )
 }

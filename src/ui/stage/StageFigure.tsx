@@ -19,8 +19,8 @@ import { getViewportRect } from '../dom/cssZoom.ts'
 import { getPointerPosition } from '../dom/pointerPosition.ts'
 import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
 import { useMenuRequestHandler } from '../menus/useMenuRequestHandler.ts'
-import { AnimatedMessagesLayer } from './AnimatedMessagesLayer.tsx'
-import { DragLayer } from './drag/DragLayer.tsx'
+import { AnimatedMessages } from './AnimatedMessages.tsx'
+import { DragSurface } from './drag/DragSurface.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
 import { MessageMenu } from './MessageMenu.tsx'
 import styles from './StageFigure.module.css'
@@ -56,7 +56,7 @@ export function StageFigure({
   ids,
   menuTitle = (id) => `Node ${id}`,
   menuOf,
-  staticLayer,
+  staticShapes,
   messages = [],
   zoom = stage.zoom,
   tableView,
@@ -80,7 +80,7 @@ export function StageFigure({
   /** Returns the menu items that are currently available for a node. */
   menuOf(id: Address): readonly MenuItem[]
   /** The SVG content that does not move during a step. */
-  staticLayer: ReactNode
+  staticShapes: ReactNode
   messages: readonly DrawnMessage<TravelPath>[] | undefined
   /** The scale of the messages. By default, the scale that the page asks for. */
   zoom?: number | undefined
@@ -106,7 +106,7 @@ export function StageFigure({
   children?: ReactNode
 }) {
   const select = useView((view) => view.select)
-  const { box, size, chosen, selected, presenting, layers } = stage
+  const { box, size, chosen, selected, presenting, toggles } = stage
   const layer = use(WholeStackLayerContext)
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
@@ -177,26 +177,26 @@ export function StageFigure({
           if (event.buttons === 0) onHover?.(nodeAt(event))
         }}
       >
-        {size && !layers.table && (
+        {size && !toggles.table && (
           <>
             {background}
             <svg width={size.width} height={size.height} aria-hidden="true">
-              {staticLayer}
+              {staticShapes}
             </svg>
             <svg className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
-              <AnimatedMessagesLayer messages={messages} zoom={zoom} onOpen={openMessage} />
+              <AnimatedMessages messages={messages} zoom={zoom} onOpen={openMessage} />
             </svg>
           </>
         )}
-        {layers.table && tableView}
+        {toggles.table && tableView}
         {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
       </div>
       {/* The projected table is so large that a lab's cards and panels would cover it. */}
-      {!(presenting && layers.table) && children}
+      {!(presenting && toggles.table) && children}
       {!isEmbedded && (
-        <DragLayer
+        <DragSurface
           box={box}
-          messages={layers.table ? [] : messages}
+          messages={toggles.table ? [] : messages}
           zoom={zoom}
           getDragBehavior={layer ? undefined : getDragBehavior}
           nodeAt={nodeAt}
@@ -208,7 +208,7 @@ export function StageFigure({
           <div className={`${styles.actions} ${showActionsOnPhone ? styles.stay : ''}`} data-control>
             {actions}
           </div>
-          <ViewMenu layers={stage.layerOptions} />
+          <ViewMenu toggles={stage.toggleOptions} />
         </>
       )}
       {menu && 'node' in menu && (

@@ -6,7 +6,7 @@ import { FeatureSlot } from '../slots.tsx'
 import styles from './ViewMenu.module.css'
 
 /** A part of a figure that the user can show or hide. */
-export interface ToggleableFigureLayer<Name extends string = string> {
+export interface FigureToggle<Name extends string = string> {
   readonly name: Name
   readonly label: string
   /** Whether the layer is visible by default. */
@@ -14,24 +14,24 @@ export interface ToggleableFigureLayer<Name extends string = string> {
 }
 
 /** Every View menu ends with this entry, which replaces the figure with tables. */
-export const TABLE_VIEW_LAYER: ToggleableFigureLayer = { name: 'table', label: 'Table view', on: false }
+export const TABLE_VIEW_TOGGLE: FigureToggle = { name: 'table', label: 'Table view', on: false }
 
 /** The View menu in the corner of a figure. */
-export function ViewMenu({ layers }: { layers: readonly ToggleableFigureLayer[] }) {
-  return <ViewMenuPopup layers={layers} className={styles.corner} />
+export function ViewMenu({ toggles }: { toggles: readonly FigureToggle[] }) {
+  return <ViewMenuPopup toggles={toggles} className={styles.corner} />
 }
 
 /** The View menu among a lab's actions. It appears only on a phone, whose figure has no free corner. */
-export function PhoneViewMenu({ layers }: { layers: readonly ToggleableFigureLayer[] }) {
-  return <ViewMenuPopup layers={layers} className={styles.amongActions} />
+export function PhoneViewMenu({ toggles }: { toggles: readonly FigureToggle[] }) {
+  return <ViewMenuPopup toggles={toggles} className={styles.amongActions} />
 }
 
 interface ViewMenuPopupProps {
-  layers: readonly ToggleableFigureLayer[]
+  toggles: readonly FigureToggle[]
   className: string | undefined
 }
 
-function ViewMenuPopup({ layers, className }: ViewMenuPopupProps) {
+function ViewMenuPopup({ toggles, className }: ViewMenuPopupProps) {
   return (
     <Popup
       trigger={
@@ -42,22 +42,22 @@ function ViewMenuPopup({ layers, className }: ViewMenuPopupProps) {
       }
       align="end"
     >
-      <LayerCheckboxes layers={layers} />
+      <ToggleCheckboxes toggles={toggles} />
     </Popup>
   )
 }
 
-function LayerCheckboxes({ layers }: { layers: readonly ToggleableFigureLayer[] }) {
-  const switches = useView((view) => view.layers)
-  const setLayer = useView((view) => view.setLayer)
+function ToggleCheckboxes({ toggles }: { toggles: readonly FigureToggle[] }) {
+  const switches = useView((view) => view.toggles)
+  const setToggle = useView((view) => view.setToggle)
   return (
     <fieldset className={styles.switches} aria-label="Show in the figure">
-      {[...layers, TABLE_VIEW_LAYER].map(({ name, label, on }) => (
+      {[...toggles, TABLE_VIEW_TOGGLE].map(({ name, label, on }) => (
         <label key={name}>
           <input
             type="checkbox"
             checked={switches[name] ?? on}
-            onChange={(event) => setLayer(name, event.target.checked)}
+            onChange={(event) => setToggle(name, event.target.checked)}
           />
           {label}
         </label>

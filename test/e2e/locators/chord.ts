@@ -33,7 +33,7 @@ export const chord = {
   modeField: field('Lookup style'),
   lookupRoutingField: (form: Scope) => form.getByLabel('Routing'),
   longerSuccessorList: button(/^increase successor list$/i),
-  fingerLayer: byRole('checkbox', 'Finger table'),
+  fingerToggle: byRole('checkbox', 'Finger table'),
   nodeList: byRole('textbox', 'Nodes'),
   moreBits: button('increase m'),
   skipToFullTable: button('Skip to the full table'),

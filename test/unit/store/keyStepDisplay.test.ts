@@ -8,11 +8,11 @@ import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 describe('show', () => {
   test('overrides the layers that it names, and leaves the stored view unchanged', () => {
-    const view = createViewStore({ presenting: true, layers: { keys: true, route: false } })
+    const view = createViewStore({ presenting: true, toggles: { keys: true, route: false } })
     const shown = applyKeyStepSwitches(view.getState(), { pseudocode: true, keys: false, table: true })
-    expect(shown.layers).toEqual({ keys: false, route: false, table: true })
+    expect(shown.toggles).toEqual({ keys: false, route: false, table: true })
     expect(shown.pane).toBe('Code')
-    expect(view.getState()).toMatchObject({ pane: undefined, layers: { keys: true, route: false } })
+    expect(view.getState()).toMatchObject({ pane: undefined, toggles: { keys: true, route: false } })
   })
 
   test('pseudocode: false closes the pseudocode, but no other pane', () => {
@@ -23,10 +23,10 @@ describe('show', () => {
 
   test('a switch that the user changes at the key step takes priority', () => {
     const view = createViewStore({ presenting: true })
-    view.getState().setLayer('table', false)
+    view.getState().setToggle('table', false)
     view.getState().showPane(undefined)
     const shown = applyKeyStepSwitches(view.getState(), { pseudocode: true, table: true, keys: true })
-    expect(shown).toMatchObject({ pane: undefined, layers: { table: false, keys: true } })
+    expect(shown).toMatchObject({ pane: undefined, toggles: { table: false, keys: true } })
   })
 })
 

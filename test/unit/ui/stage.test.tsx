@@ -68,7 +68,7 @@ describe('action forms', () => {
 
   test('an action bar keeps at most one form open', () => {
     render(
-      <ActionBar layers={[]} className={undefined}>
+      <ActionBar toggles={[]} className={undefined}>
         <ActionForm label="First" fields={[]} onSubmit={() => true} />
         <ActionForm label="Second" fields={[]} onSubmit={() => true} />
       </ActionBar>,

@@ -12,11 +12,11 @@ import { stopPlayback, usePlayer } from '../../../store/player/player.ts'
 import { builtInScenarioNameOf, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { mainSession } from '../../../store/session/session.ts'
 import { LOGICAL_TIME_CLOSED, mainView } from '../../../store/view.ts'
-import { TABLE_VIEW_LAYER } from '../../../ui/stage/ViewMenu.tsx'
+import { TABLE_VIEW_TOGGLE } from '../../../ui/stage/ViewMenu.tsx'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { readLectureText } from '../loadLecture.ts'
-import { analyzePageState, listLayersOfScenario } from './analyzeStop.ts'
+import { analyzePageState, listTogglesOfScenario } from './analyzeStop.ts'
 import { useIsChoosingStep } from './choosingStep.ts'
 import { formatLectureItemTitle } from './draftList.ts'
 import { editDraft, useLectureEditor } from './editorStore.ts'
@@ -66,9 +66,9 @@ async function captureRun(): Promise<LectureStop> {
   const keyStep = written ?? createKeyStepOfRun({ ...opened, scenario }, cursor)
   if (keyStep === undefined) throw new Error('A lecture cannot refer to this step. Choose the previous or next step.')
   // Keep the choices from the View menu, so that the lecture shows the same picture.
-  const { layers, logicalTime } = mainView.getState()
-  const switched = [...(await listLayersOfScenario(scenario)), TABLE_VIEW_LAYER]
-    .filter(({ name, on }) => (layers[name] ?? on) !== on)
+  const { toggles, logicalTime } = mainView.getState()
+  const switched = [...(await listTogglesOfScenario(scenario)), TABLE_VIEW_TOGGLE]
+    .filter(({ name, on }) => (toggles[name] ?? on) !== on)
     .map(({ name, on }) => [name, !on])
   const show = { ...Object.fromEntries(switched), ...keyStep.show }
   const hasOwnDiagram = logicalTime !== undefined && logicalTime !== LOGICAL_TIME_CLOSED

@@ -10,7 +10,7 @@ import { LABS } from '../../../labs/registry.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { PAGE_FACT_LOADERS } from '../../../page-models/pageFacts.ts'
 import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
-import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import { loadLabViews } from '../../shell/labLoaders.ts'
 import { loadScenarioOfStop } from '../loadScenarioOfStop.ts'
 import { proposeChecks } from './model/proposeChecks.ts'
@@ -28,13 +28,13 @@ interface KeyStepAnalysis {
 export interface StopAnalysis {
   /** By the key step's `at`. A key step that the run never reaches has no entry. */
   readonly keySteps: ReadonlyMap<string, KeyStepAnalysis>
-  readonly layers: readonly ToggleableFigureLayer[]
+  readonly toggles: readonly FigureToggle[]
   readonly invariantLabels: ReadonlyMap<string, string>
 }
 
-export async function listLayersOfScenario(scenario: Scenario): Promise<readonly ToggleableFigureLayer[]> {
+export async function listTogglesOfScenario(scenario: Scenario): Promise<readonly FigureToggle[]> {
   const lab = LABS.find(({ id }) => id === scenario.lab)
-  return (lab && (await loadLabViews(lab)).listLayers?.(scenario)) ?? []
+  return (lab && (await loadLabViews(lab)).listToggles?.(scenario)) ?? []
 }
 
 /** Computes a page's results. The proposed checks are the results that differ from those of the default settings. */
@@ -53,10 +53,10 @@ export async function analyzeStop(stop: LectureStop, signal: AbortSignal): Promi
       signal.throwIfAborted()
       keySteps.set(at, await analyzePageState(stop.page ?? '', at))
     }
-    return { keySteps, layers: [], invariantLabels: new Map() }
+    return { keySteps, toggles: [], invariantLabels: new Map() }
   }
   const loaded = await loadScenarioOfStop(stop.scenario, { isPreview: true })
-  const layers = await listLayersOfScenario(loaded)
+  const toggles = await listTogglesOfScenario(loaded)
   signal.throwIfAborted()
   const protocol = getLoadedProtocol(loaded.lab)
   const { scenario } = remapUserActionsByEventName(protocol, loaded)
@@ -79,5 +79,5 @@ export async function analyzeStop(stop: LectureStop, signal: AbortSignal): Promi
     keySteps.set(at, { result: resultAtStep(run, step), proposedChecks: proposeChecksAtStep(run, step), hasMessage })
   }
   const invariantLabels = new Map(propertySuiteOf(protocol, loaded).properties.map(({ name, label }) => [name, label]))
-  return { keySteps, layers, invariantLabels }
+  return { keySteps, toggles, invariantLabels }
 }

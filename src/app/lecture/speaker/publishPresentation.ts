@@ -127,7 +127,7 @@ function findPathOfNextKeyStep(run: LoadedRun): string | undefined {
 function getMirroredViewState(): MirroredViewState {
   const view = mainView.getState()
   const { selected, presenting, revealsFuture, posedQuestion, narrationOverride, followedWord, logicalTime } = view
-  const switches = { pane: view.pane, layers: view.layers, switchesChangedAtStep: view.switchesChangedAtStep }
+  const switches = { pane: view.pane, toggles: view.toggles, switchesChangedAtStep: view.switchesChangedAtStep }
   return {
     selected,
     presenting,

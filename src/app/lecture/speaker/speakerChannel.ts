@@ -12,7 +12,7 @@ export type MirroredViewState = Pick<
   | 'pane'
   | 'narrationOverride'
   | 'followedWord'
-  | 'layers'
+  | 'toggles'
   | 'logicalTime'
   | 'switchesChangedAtStep'
 >

@@ -11,8 +11,8 @@ import { DhtActionForms, findLatestLookup } from '../../dht/DhtActionForms.tsx'
 import { createIdentifierField, hashNamesAndPerformAction, parseIdentifierOrName } from '../../dht/hashedNames.ts'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
-import { getChordLayerOptions } from '../model/ringLayers.ts'
 import { isShallowEqualList } from '../model/ringSnapshot.ts'
+import { listChordToggles } from '../model/ringToggles.ts'
 import styles from './ChordActionBar.module.css'
 
 const ROUTING_OPTIONS = [
@@ -31,7 +31,7 @@ export function ChordActionBar({ config, frame, selected }: ChordActionBarProps)
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
   const routing = (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing
   return (
-    <ActionBar className={styles.bar} layers={getChordLayerOptions(config)}>
+    <ActionBar className={styles.bar} toggles={listChordToggles(config)}>
       {live.length === 0 ? (
         <ActionForm
           label="Add a node"

@@ -17,7 +17,7 @@ import { buildChordStageShapes, isSpaceAroundRingEmpty } from '../layout/stageSh
 import { findCurrentWrongLookupResult, findVisibleLookupComparison } from '../model/lookupComparison.ts'
 import { findPointerChangesDuringRun } from '../model/pointerChanges.ts'
 import { isRingBroken } from '../model/ringCycles.ts'
-import { getChordLayerOptions } from '../model/ringLayers.ts'
+import { listChordToggles } from '../model/ringToggles.ts'
 import { describeWrongLookup } from '../model/wrongLookupResult.ts'
 import type { ChordRun } from '../typedRun.ts'
 import { useChordRun } from '../typedRun.ts'
@@ -62,8 +62,8 @@ function Stage({ opened }: { opened: ChordRun }) {
   const { config } = opened.scenario
   const identifiers = 2 ** config.bits
   const inspected = useInspectedChordNode()
-  const stage = useStage(useMemo(() => getChordLayerOptions(config), [config]))
-  const { box, size, presenting, layers } = stage
+  const stage = useStage(useMemo(() => listChordToggles(config), [config]))
+  const { box, size, presenting, toggles } = stage
   const clicked = stage.chosen as DhtId | undefined
   const [shownPaths] = useShownLookupPaths()
   const comparison = useMemo(() => findVisibleLookupComparison(frame, config), [frame, config])
@@ -72,15 +72,15 @@ function Stage({ opened }: { opened: ChordRun }) {
 
   const candidate = useFingerTable(frame, clicked, config.bits)
   const isSearching = candidate?.table.search !== undefined
-  const showsFingers = config.routing === 'finger' ? layers.fingers : isSearching
+  const showsFingers = config.routing === 'finger' ? toggles.fingers : isSearching
   // The side panel shows either the compared lookups or the finger table. The table has priority if the user has
   // clicked a node, or if a node is searching its fingers for the next hop.
   // The successor lists replace both, because they appear only on request.
-  const hasLists = layers.lists === true && !layers.table
+  const hasLists = toggles.lists === true && !toggles.table
   const hasTable =
-    showsFingers && !hasLists && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
+    showsFingers && !hasLists && !toggles.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
-  const hasSidePanel = hasLists || fingers !== undefined || (comparison !== undefined && !layers.table)
+  const hasSidePanel = hasLists || fingers !== undefined || (comparison !== undefined && !toggles.table)
   const stageLayoutResult = useChordStageLayout(stage, config, hasSidePanel, frame.addresses.length)
   const layout = stageLayoutResult?.ring
   const side = stageLayoutResult?.side
@@ -99,19 +99,19 @@ function Stage({ opened }: { opened: ChordRun }) {
   }, [stepFocus, runChanges])
 
   const selected = fingers?.table.owner ?? inspected
-  const ring = useRingViewport(box, { frame, focus, selected, layout, size, layers })
+  const ring = useRingViewport(box, { frame, focus, selected, layout, size, toggles })
   const { scene, hovered } = ring
   const hasFingerTable = fingers !== undefined
   const shapes = useMemo(() => {
     if (scene === undefined) return undefined
-    const content = { frame, scenario, focus, layers, selected, hovered, comparison, shownPaths }
+    const content = { frame, scenario, focus, toggles, selected, hovered, comparison, shownPaths }
     return buildChordStageShapes(scene, { ...content, broken, showsWholeRun, hasFingerTable })
   }, [
     scene,
     frame,
     scenario,
     focus,
-    layers,
+    toggles,
     selected,
     hovered,
     comparison,
@@ -127,7 +127,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   useKeepRingNodeVisible(stepFocus.nodes[0] as DhtId | undefined, layout)
 
   const ids = scene?.snapshot.ids ?? []
-  const visibleShapes = layers.table ? undefined : shapes
+  const visibleShapes = toggles.table ? undefined : shapes
   const newcomer = shapes?.newcomer?.id
   const zoom = layout?.zoom ?? 1
   const width = size?.width ?? 0
@@ -136,7 +136,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   // Whether to show the notice about crashed nodes and the lookup success rate. On a phone, this notice appears in the
   // State pane instead.
   const showsSuccessRate =
-    !layers.table &&
+    !toggles.table &&
     !hasLists &&
     width >= RING_STAGE_MEDIUM_BREAKPOINT_px &&
     (side !== undefined || !presenting || width >= RING_STAGE_WIDE_BREAKPOINT_px) &&
@@ -175,10 +175,10 @@ function Stage({ opened }: { opened: ChordRun }) {
           ? createRingNodeDragBehavior(visibleShapes, target.node as DhtId)
           : undefined
       }
-      background={size && scene?.usesCanvas && <RingCanvas scene={scene} size={size} layers={layers} />}
+      background={size && scene?.usesCanvas && <RingCanvas scene={scene} size={size} toggles={toggles} />}
       nodeUnder={ring.movable && shapes ? (at) => findRingNodeAtPoint(shapes, at) : undefined}
       onHover={ring.hover}
-      staticLayer={
+      staticShapes={
         shapes && (
           <g data-key-object={hasFingerTable ? undefined : true}>
             <RingFigure
@@ -202,7 +202,7 @@ function Stage({ opened }: { opened: ChordRun }) {
                     focus={stepFocus}
                     marks={shapes}
                     config={config}
-                    keys={layers.keys}
+                    keys={toggles.keys}
                     hasFingerStart={!hasOuterIntervals}
                   />
                   {runChanges && <ChangedPointersNote marks={shapes} {...runChanges} />}
@@ -274,7 +274,7 @@ function Stage({ opened }: { opened: ChordRun }) {
           {notice}
         </div>
       )}
-      {stageLayoutResult?.summary !== undefined && !layers.table && (
+      {stageLayoutResult?.summary !== undefined && !toggles.table && (
         <div className={styles.summary} style={{ width: stageLayoutResult.summary }}>
           <SummaryCardContainer className={styles.slot} />
         </div>

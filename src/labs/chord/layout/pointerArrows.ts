@@ -6,7 +6,7 @@ import { type BezierCurve, curveToSvgPath, distance } from '../../../scene/graph
 import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { predecessorCurve, successorPointerPath } from '../../dht/ring/ringPointers.ts'
-import type { ChordLayerVisibility } from '../model/ringLayers.ts'
+import type { ChordToggleVisibility } from '../model/ringToggles.ts'
 import { interpolatePointerTarget } from './changeAnimation.ts'
 import { createRingNodeRadiusLookup, type RingNodeShape } from './nodeShapes.ts'
 import type { CurveClipper, RingViewport } from './ringViewport.ts'
@@ -46,7 +46,7 @@ export function layOutPointerArrows(
   focus: DisplayedStepDetails,
   { layout, usesCanvas, snapshot }: RingViewport,
   nodes: readonly RingNodeShape[],
-  layers: ChordLayerVisibility,
+  toggles: ChordToggleVisibility,
   clip: CurveClipper,
 ): RingPointerArrow[] {
   const pointers: RingPointerArrow[] = []
@@ -80,7 +80,7 @@ export function layOutPointerArrows(
     const shown = active || selected
     if (status === 'down' || status === 'left') continue
     const state = world.state(id) as ChordState
-    if (!(shown || (!usesCanvas && (layers.pointers || state.successor === id)))) continue
+    if (!(shown || (!usesCanvas && (toggles.pointers || state.successor === id)))) continue
     for (const kind of ['successor', 'predecessor'] as const) {
       const change = findFieldChangeInDisplayedStep(focus, id, kind)
       if (change !== undefined) {

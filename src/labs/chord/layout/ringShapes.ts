@@ -12,8 +12,8 @@ import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import { firstFingerNumberOf } from '../model/fingerRows.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
-import type { ChordLayerVisibility } from '../model/ringLayers.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
+import type { ChordToggleVisibility } from '../model/ringToggles.ts'
 import { moveFingerLabelsOffMessages } from './avoidMessages.ts'
 import { findKeyTransfer, type RingKeyTransfer } from './changeAnimation.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth, layOutFingerArrows } from './fingerArrows.ts'
@@ -101,23 +101,23 @@ export function layOutChordRing(
   focus: DisplayedStepDetails,
   baseLayout: RingLayout,
   selected: DhtId | undefined,
-  layers: ChordLayerVisibility,
+  toggles: ChordToggleVisibility,
   scene: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
   hovered?: DhtId,
 ): ChordRingShapes {
   const { layout } = scene
-  const route = layers.route
+  const route = toggles.route
     ? findRequestRoute(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
     : []
   const inFocus = new Set<DhtId>(focus.nodes as readonly DhtId[])
-  const table = layers.fingers && selected !== undefined ? (frame.state(selected)?.fingers ?? []) : []
+  const table = toggles.fingers && selected !== undefined ? (frame.state(selected)?.fingers ?? []) : []
   const onRoute = new Set(
     [...route, ...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from, to] as DhtId[]),
   )
   const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
   const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
   const fingers =
-    layers.fingers && selected !== undefined
+    toggles.fingers && selected !== undefined
       ? layOutFingerArrows(frame, focus, layout, selected, nodes, firstFingerNumberOf(frame))
       : []
   const shown = clipFingerArrows(fingers, scene, clip)
@@ -128,11 +128,11 @@ export function layOutChordRing(
     nodes,
     names: layOutRingNodeLabels(scene, nodes),
     newcomer: newcomer === undefined ? undefined : layOutJoiningNode(scene, newcomer),
-    arcs: layers.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
-    keys: layers.keys ? layOutRingKeys(scene, findChordLookupTarget(focus)) : [],
-    keyTransfer: layers.keys ? findKeyTransfer(frame) : undefined,
+    arcs: toggles.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
+    keys: toggles.keys ? layOutRingKeys(scene, findChordLookupTarget(focus)) : [],
+    keyTransfer: toggles.keys ? findKeyTransfer(frame) : undefined,
     route: layOutRouteHops(route, layout, nodes, clip),
-    pointers: layOutPointerArrows(frame, focus, scene, nodes, layers, clip),
+    pointers: layOutPointerArrows(frame, focus, scene, nodes, toggles, clip),
     fingers: moveFingerLabelsOffMessages(shown, messages, nodes, layout.zoom),
     messages,
   }

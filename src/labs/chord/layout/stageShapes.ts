@@ -6,7 +6,7 @@ import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
-import type { ChordLayerVisibility } from '../model/ringLayers.ts'
+import type { ChordToggleVisibility } from '../model/ringToggles.ts'
 import type { ChordScenario } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
@@ -18,7 +18,7 @@ export interface ChordStageInputs {
   readonly frame: Frame<ChordState>
   readonly scenario: ChordScenario
   readonly focus: DisplayedStepDetails
-  readonly layers: ChordLayerVisibility
+  readonly toggles: ChordToggleVisibility
   readonly selected: DhtId | undefined
   readonly hovered: DhtId | undefined
   readonly comparison: LookupComparison | undefined
@@ -31,12 +31,12 @@ export interface ChordStageInputs {
 }
 
 export function buildChordStageShapes(scene: RingViewport, content: ChordStageInputs): ChordRingShapes {
-  const { frame, scenario, focus, layers, selected, hovered, comparison, broken } = content
+  const { frame, scenario, focus, toggles, selected, hovered, comparison, broken } = content
   const shown = {
-    ...layers,
+    ...toggles,
     // Compared lookups have their own numbered paths, so hide the route.
-    route: layers.route && comparison === undefined,
-    pointers: layers.pointers || broken,
+    route: toggles.route && comparison === undefined,
+    pointers: toggles.pointers || broken,
     fingers: content.hasFingerTable,
   }
   const all = layOutChordRing(frame, focus, scene.layout, selected, shown, scene, hovered)

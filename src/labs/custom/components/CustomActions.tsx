@@ -69,7 +69,7 @@ export function CustomActions({ model: { frame, module, cards } }: { model: Cust
   const buttonCount = [MAX_BUTTONS, 2].find(fits) ?? 1
   const elements = actions.map(({ element }) => element)
   return (
-    <ActionBar className={styles.actions} layers={[]}>
+    <ActionBar className={styles.actions} toggles={[]}>
       {elements.slice(0, buttonCount)}
       <MoreActionsMenu>{elements.slice(buttonCount)}</MoreActionsMenu>
     </ActionBar>

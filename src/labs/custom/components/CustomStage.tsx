@@ -13,7 +13,7 @@ import { CustomTables } from './CustomTables.tsx'
 import styles from './figure.module.css'
 import { getCustomNodeMenu } from './nodeMenu.ts'
 
-const NO_LAYERS = [] as const
+const NO_TOGGLES = [] as const
 
 const SIZING: FigureSizingRule = ({ presenting, isPhone }) => ({
   normal: { maxZoom: 1.4, width: 880, height: 440 },
@@ -31,7 +31,7 @@ export function CustomStage() {
 
 function Stage({ model }: { model: CustomViewModel }) {
   const { frame, module, recording, length, formatLabel } = model
-  const stage = useStage(NO_LAYERS)
+  const stage = useStage(NO_TOGGLES)
   const space = useFigureSpace(stage, SIZING)
   const samples = useMemo(() => sampleNodeCards(recording, length, module), [recording, length, module])
   const layout = useMemo(() => layOutCustomFigure(samples, space.width, space.height), [samples, space])
@@ -45,7 +45,7 @@ function Stage({ model }: { model: CustomViewModel }) {
       label={`Nodes ${module.nodes.join(', ')} with their state`}
       ids={module.nodes}
       menuOf={(node) => getCustomNodeMenu(String(node), model)}
-      staticLayer={
+      staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>
           <CustomFigure model={model} layout={layout} chosen={stage.chosen} selected={stage.selected} />
         </g>

@@ -3,7 +3,7 @@ import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.t
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
-import { useMapReduceLayers } from '../../mapreduce/controls/useMapReduceLayers.ts'
+import { useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggles.ts'
 import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
@@ -20,8 +20,8 @@ import { HdfsTable } from './HdfsTable.tsx'
 export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const { frame, scenario, recording, isRecording } = opened
   const { config } = scenario
-  const stage = useStage(useMapReduceLayers().layers)
-  const { size, zoom, presenting, chosen, layers } = stage
+  const stage = useStage(useMapReduceToggles().toggles)
+  const { size, zoom, presenting, chosen, toggles } = stage
   const hasJob = config.input !== undefined
   const Actions = hasJob ? JobActionBar : HdfsActionBar
   const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
@@ -39,11 +39,11 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     if (size === undefined) return undefined
     const block = blocks.find((id) => id === chosen) ?? viewModel.block
     const layout = layOutHdfs(size, zoom, viewModel.racks, presenting)
-    return layOutHdfsFigureAtStep(frame, viewModel, layout, layers, block, slots)
-  }, [frame, viewModel, blocks, chosen, size, zoom, presenting, layers, slots])
+    return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
+  }, [frame, viewModel, blocks, chosen, size, zoom, presenting, toggles, slots])
   const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))
   const area = findDiagramArea(size, presenting)
-  const kind = (['readPath', 'disks', 'cluster'] as const).find((name) => layers[name])
+  const kind = (['readPath', 'disks', 'cluster'] as const).find((name) => toggles[name])
   const diagram = area && kind && <HdfsDiagram kind={kind} frame={frame} hdfs={viewModel} area={area} />
   return (
     <StageFigure
@@ -52,7 +52,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       menuTitle={String}
       menuOf={(id) => hdfsMenuItems(String(id), frame, viewModel)}
-      staticLayer={
+      staticShapes={
         diagram ??
         (frameLayout && (
           <HdfsFigure

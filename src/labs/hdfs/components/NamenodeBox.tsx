@@ -56,8 +56,8 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFigureAtStep; isUp
  */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 
-function subtitleOf({ layers, viewModel }: HdfsFigureAtStep): string {
-  if (layers.daemons) return 'and jobtracker (master), on one machine'
+function subtitleOf({ toggles, viewModel }: HdfsFigureAtStep): string {
+  if (toggles.daemons) return 'and jobtracker (master), on one machine'
   if (viewModel.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return `Blocks of ${formatBinarySize(viewModel.blockBytes)}`
   return `Here ${viewModel.blockBytes} bytes stand in for 64 MB`
 }

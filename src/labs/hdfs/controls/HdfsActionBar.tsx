@@ -12,12 +12,12 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import styles from '../../mapreduce/controls/JobActionBar.module.css'
-import { useMapReduceLayers } from '../../mapreduce/controls/useMapReduceLayers.ts'
+import { useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggles.ts'
 import { listWorkerNames } from '../../mapreduce/model/jobViewModel.ts'
 
 /** The buttons under the HDFS figure, for file operations and for crashing or recovering datanodes. */
 export function HdfsActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
-  const { layers } = useMapReduceLayers()
+  const { toggles } = useMapReduceToggles()
   const datanodes = listWorkerNames(world)
   const up = datanodes.filter((name) => world.status(name) === 'up')
   const down = datanodes.filter((name) => world.status(name) !== 'up')
@@ -28,7 +28,7 @@ export function HdfsActionBar({ world, selected }: { world: World<MapReduceState
   const file = choiceField('file', 'File', files)
   const canRebalance = mapReducePreconditionErrors({ do: 'rebalance' }, world).length === 0
   return (
-    <ActionBar className={styles.row} layers={layers}>
+    <ActionBar className={styles.row} toggles={toggles}>
       <ActionForm
         label="Write a file"
         fields={[

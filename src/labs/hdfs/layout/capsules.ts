@@ -37,7 +37,7 @@ export function layOutHdfsMessages(
   frame: Frame<MapReduceState>,
   layout: HdfsLayout,
   datanodes: readonly DatanodeShape[],
-  layers: { readonly heartbeats: boolean },
+  toggles: { readonly heartbeats: boolean },
 ): DrawnMessage<RoundedPolyline>[] {
   const { corridor, zoom, size } = layout
   const busy: number[] = []
@@ -56,7 +56,7 @@ export function layOutHdfsMessages(
   })
   // While the narration describes a message in flight, hide the heartbeats so that this message stands out.
   const hasNarrated = inFlight.some(({ route }) => route.look.tone === 'told')
-  const shown = inFlight.filter(({ route }) => !route.small || (layers.heartbeats && !hasNarrated))
+  const shown = inFlight.filter(({ route }) => !route.small || (toggles.heartbeats && !hasNarrated))
   const height = corridor.bottom - corridor.top
   const placeInLanes = (lanes: number) => {
     const ys = Array.from({ length: lanes }, (_, i) => corridor.top + ((i + 0.5) * height) / lanes)

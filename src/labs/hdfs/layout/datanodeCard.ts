@@ -1,7 +1,7 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 
-export interface HdfsLayerVisibility {
+export interface HdfsToggleVisibility {
   readonly heartbeats: boolean
   readonly daemons: boolean
 }
@@ -45,15 +45,15 @@ export function layOutDatanodeCard(
   card: PixelRect,
   longest: string,
   zoom: number,
-  layers: HdfsLayerVisibility,
+  toggles: HdfsToggleVisibility,
 ): DatanodeCardLayout {
   const isTiny = card.width < 80 * zoom
   const isSmall = card.width < 150 * zoom
   const isNarrow = isSmall && card.height > 80 * zoom
-  const hasHeartbeats = layers.heartbeats && card.height >= (layers.daemons ? 130 : 62) * zoom
+  const hasHeartbeats = toggles.heartbeats && card.height >= (toggles.daemons ? 130 : 62) * zoom
   const inset = 6 * zoom
   const margin = (isTiny ? 2 : isSmall ? 5 : 9) * zoom
-  const hasRole = !layers.daemons && card.width >= 200 * zoom && card.height >= 44 * zoom
+  const hasRole = !toggles.daemons && card.width >= 200 * zoom && card.height >= 44 * zoom
   const height = hasRole
     ? 35 * Math.max(1, zoom)
     : 2 * Math.min(19 * zoom, card.height * 0.3, Math.max(13, card.width * 0.14))
@@ -73,7 +73,7 @@ export function layOutDatanodeCard(
     width: card.width - left - inset,
     height: card.height - head - inset - (hasHeartbeats ? 24 * zoom : inset),
   }
-  const { daemons, disk } = layers.daemons && !isTiny ? layOutDaemons(area, zoom) : { daemons: undefined, disk: area }
+  const { daemons, disk } = toggles.daemons && !isTiny ? layOutDaemons(area, zoom) : { daemons: undefined, disk: area }
   const id = { x: card.x + margin, y: isNarrow ? card.y + inset : area.y + (area.height - height) / 2, width, height }
   const hasFill = !isNarrow && area.height >= height + 16 * zoom
   return {

@@ -3,7 +3,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DatanodeViewModel, DiskBlockViewModel } from '../model/hdfsViewModel.ts'
 import type { FixedBlockPositions } from '../model/reservedSlots.ts'
-import { type DatanodeCardLayout, type HdfsLayerVisibility, layOutDatanodeCard } from './datanodeCard.ts'
+import { type DatanodeCardLayout, type HdfsToggleVisibility, layOutDatanodeCard } from './datanodeCard.ts'
 import type { DatanodeCardBox, HdfsLayout } from './hdfsLayout.ts'
 
 /** A block drawn on a disk. It has no label if it is too small for one. */
@@ -48,7 +48,7 @@ const MAX_FREE_SLOTS = 24
 export function layOutDatanodes(
   { cards, zoom }: HdfsLayout,
   datanodes: readonly DatanodeViewModel[],
-  layers: HdfsLayerVisibility,
+  toggles: HdfsToggleVisibility,
   reserved?: FixedBlockPositions,
 ): DatanodeShape[] {
   const slotsOn = ({ blocks, freeBlocks }: DatanodeViewModel) =>
@@ -58,7 +58,7 @@ export function layOutDatanodes(
   const [first] = cards
   if (first === undefined) return []
   const longest = datanodes.reduce((name, one) => (one.name.length > name.length ? one.name : name), '')
-  const { disk, isTiny } = layOutDatanodeCard(first, longest, zoom, layers)
+  const { disk, isTiny } = layOutDatanodeCard(first, longest, zoom, toggles)
   const grids = BLOCK_SIZES.map((sheet) => ({
     ...sheet,
     columns: Math.floor((disk.width + sheet.gap * zoom) / ((sheet.width + sheet.gap) * zoom)),
@@ -74,7 +74,7 @@ export function layOutDatanodes(
       )
   return datanodes.map((viewModel, i): DatanodeShape => {
     const card = cards[i] as DatanodeCardBox
-    const parts = layOutDatanodeCard(card, longest, zoom, layers)
+    const parts = layOutDatanodeCard(card, longest, zoom, toggles)
     const { blocks } = viewModel
     const shape = { ...card, ...parts, viewModel }
     if (grid === undefined) return { ...shape, blockShapes: [], free: [], count: blocks.length }

@@ -6,7 +6,7 @@ import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { FixedBlockPositions } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'
-import type { HdfsLayerVisibility } from './datanodeCard.ts'
+import type { HdfsToggleVisibility } from './datanodeCard.ts'
 import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import { layOutFilesAtFixedPositions, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
@@ -21,7 +21,7 @@ interface ReplicationQueueRow {
 export interface HdfsFigureAtStep {
   readonly viewModel: HdfsViewModel
   readonly layout: HdfsLayout
-  readonly layers: HdfsLayerVisibility
+  readonly toggles: HdfsToggleVisibility
   /** The highlighted block: the block that the user selected, or else the block in the current event. */
   readonly block: string | undefined
   readonly map: NamenodeFilesLayout
@@ -34,23 +34,23 @@ export function layOutHdfsFigureAtStep(
   frame: Frame<MapReduceState>,
   viewModel: HdfsViewModel,
   layout: HdfsLayout,
-  layers: HdfsLayerVisibility,
+  toggles: HdfsToggleVisibility,
   block: string | undefined,
   slots?: FixedBlockPositions,
 ): HdfsFigureAtStep {
   const datanodeModels = viewModel.racks.flatMap((rack) => rack.datanodes)
-  const datanodes = layOutDatanodes(layout, datanodeModels, layers, slots)
+  const datanodes = layOutDatanodes(layout, datanodeModels, toggles, slots)
   return {
     viewModel,
     layout,
-    layers,
+    toggles,
     block,
     map:
       (slots && layOutFilesAtFixedPositions(layout, viewModel, slots)) ??
       layOutNamenodeFiles(layout, viewModel.files, viewModel.targetReplicas),
     queue: layOutQueue(viewModel.lacking, layout),
     datanodes,
-    messages: layOutHdfsMessages(frame, layout, datanodes, layers),
+    messages: layOutHdfsMessages(frame, layout, datanodes, toggles),
   }
 }
 

@@ -14,7 +14,7 @@ import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { mapReduceNodeActions } from '../controls/nodeActions.ts'
-import { useMapReduceLayers } from '../controls/useMapReduceLayers.ts'
+import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
 import { JobDiagram } from '../diagrams/JobDiagram.tsx'
 import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
 import { useFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
@@ -49,9 +49,9 @@ function contentKindOf({ job, input }: MapReduceConfig): JobContentKind {
 /** Shows a job as columns, from the input splits to the output files. */
 export function JobStage({ opened }: { opened: MapReduceRun }) {
   const { frame, scenario, recording, length } = opened
-  const stage = useStage(useMapReduceLayers().layers)
-  const { size, zoom, presenting, selected, chosen: selectedByUser, layers } = stage
-  const hasNodes = layers.nodes
+  const stage = useStage(useMapReduceToggles().toggles)
+  const { size, zoom, presenting, selected, chosen: selectedByUser, toggles } = stage
+  const hasNodes = toggles.nodes
   const { config } = scenario
   // A narrow stage shows only one group of columns. The user's choice of group lasts until the step changes.
   const [chosen, setChosen] = useState<{ cursor: number; part: JobColumnGroup }>()
@@ -91,7 +91,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
     (id) => frame.status(id) !== undefined,
   )
   const area = findDiagramArea(size, presenting)
-  const kind = (['shuffle', 'overview'] as const).find((name) => layers[name])
+  const kind = (['shuffle', 'overview'] as const).find((name) => toggles[name])
   const diagram = area && kind && <JobDiagram kind={kind} opened={opened} area={area} />
   return (
     <StageFigure
@@ -101,7 +101,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       ids={ids}
       menuTitle={String}
       menuOf={(id) => mapReduceNodeActions(String(id), frame)}
-      staticLayer={diagram ?? (frameLayout && <JobFigure drawing={frameLayout} />)}
+      staticShapes={diagram ?? (frameLayout && <JobFigure drawing={frameLayout} />)}
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={viewModel && <JobTable model={viewModel} />}
       actions={<JobActionBar world={frame} selected={selected} />}
@@ -109,7 +109,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       {size !== undefined &&
         size.width < JOB_STAGE_NARROW_BREAKPOINT_PX &&
         reducers > 0 &&
-        !layers.table &&
+        !toggles.table &&
         !diagram && (
           <div className={styles.parts} role="group" aria-label="Phase to show">
             {SECTION_BUTTONS.map(({ part: name, label }) => (

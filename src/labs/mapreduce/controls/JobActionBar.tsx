@@ -28,7 +28,7 @@ import { useMapReduceScenario } from '../typedRun.ts'
 import { InputTextMenu } from './InputTextMenu.tsx'
 import styles from './JobActionBar.module.css'
 import { DEFAULT_SLOWDOWN_FACTOR } from './nodeActions.ts'
-import { useMapReduceLayers } from './useMapReduceLayers.ts'
+import { useMapReduceToggles } from './useMapReduceToggles.ts'
 
 /** The buttons under the job figure. They inject faults at the current step, run the job, or edit the scenario. */
 export function JobActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
@@ -40,13 +40,13 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   const scenario = useMapReduceScenario()
   const recorded = scenario && recordedJobOf(scenario.config)
   const hasResult = hasJob && client.phase === 'done'
-  const { layers } = useMapReduceLayers()
+  const { toggles } = useMapReduceToggles()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
   if (use(WholeStackLayerContext))
     return (
       <div className={styles.bar}>
         <FollowWordMenu />
-        <PhoneViewMenu layers={layers} />
+        <PhoneViewMenu toggles={toggles} />
       </div>
     )
   const faultControls = live.length > 0 && (
@@ -71,7 +71,7 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   const isChallenge = scenario?.goal !== undefined
   const inputControl = scenario && needsNamedFiles(scenario.config) ? <JobEditorButton /> : <InputTextMenu />
   return (
-    <ActionBar className={styles.bar} layers={layers}>
+    <ActionBar className={styles.bar} toggles={toggles}>
       {isChallenge
         ? faultControls
         : hasJob && (

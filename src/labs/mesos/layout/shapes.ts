@@ -46,7 +46,7 @@ export function buildMesosShapes(
   focus: DisplayedStepDetails,
   layout: MesosStageLayout,
   selected: Address | undefined,
-  layers: { readonly files: boolean },
+  toggles: { readonly files: boolean },
 ) {
   const leader = mesosLeaderOf(frame)
   const master = frame.state(leader) as MesosMasterState
@@ -77,7 +77,7 @@ export function buildMesosShapes(
         selected: name === selected,
       }
     }),
-    agents: buildAgentShapes(frame, focus, layout, identities, selected, layers.files),
+    agents: buildAgentShapes(frame, focus, layout, identities, selected, toggles.files),
     rows: limitRows(rows, layout.rows),
     /** The number of frameworks that do not fit in the master's box. */
     moreRows: Math.max(0, rows.length - layout.rows),

@@ -2,10 +2,10 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { DhtActionForms } from '../../dht/DhtActionForms.tsx'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
-import { LAYER_SWITCHES_BY_DHT } from '../model/layers.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { requestTargetsKey } from '../model/requestProgress.ts'
+import { TOGGLES_BY_DHT } from '../model/toggles.ts'
 import styles from './OverlayActions.module.css'
 
 /** The action bar: forms for the requests that the user can send to the overlay at any step. */
@@ -13,7 +13,7 @@ export function OverlayActions({ model: { frame, ids, rules, focusedNode, reques
   const live = ids.filter((id) => getOverlayNodeStatus(frame, id) === 'member')
   const key = request && requestTargetsKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
   return (
-    <ActionBar className={styles.bar} layers={LAYER_SWITCHES_BY_DHT[rules.overlay]}>
+    <ActionBar className={styles.bar} toggles={TOGGLES_BY_DHT[rules.overlay]}>
       {live.length > 0 && (
         <DhtActionForms
           bits={rules.bits}

@@ -2,14 +2,14 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
 import { crossPath, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../layout/curves.ts'
-import { getOverlayNodeFontSize, type OverlayLayerProps, type OverlayNodeShape } from '../layout/overlayLayout.ts'
+import { getOverlayNodeFontSize, type OverlayNodeShape, type OverlayShapesProps } from '../layout/overlayLayout.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { requestTargetsKey } from '../model/requestProgress.ts'
 import styles from './figure.module.css'
 
 /** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
-export function OverlayNodes({ picture, plan, badges }: OverlayLayerProps & { badges: boolean }) {
+export function OverlayNodes({ picture, plan, badges }: OverlayShapesProps & { badges: boolean }) {
   return [...plan.marks.values()]
     .sort((a, b) => Number(a.isNamed) - Number(b.isNamed) || a.id - b.id)
     .map((mark) => <PeerShape key={mark.id} mark={mark} picture={picture} badges={badges} />)

@@ -7,8 +7,8 @@ import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { getBoxesCoveredByMessages, layOutOverlayHops, layOutOverlayMessages } from '../layout/messageLayout.ts'
 import { findOverlayNodeAt } from '../layout/overlayLayout.ts'
-import { LAYER_SWITCHES_BY_DHT } from '../model/layers.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import { TOGGLES_BY_DHT } from '../model/toggles.ts'
 import { useOverlayViewModel } from '../model/useOverlayViewModel.ts'
 import { FIGURE_BUILDERS_BY_DHT } from './composeFigure.tsx'
 import { getOverlayNodeActions } from './nodeMenuItems.ts'
@@ -41,16 +41,16 @@ const TOP = 8
 function Stage({ picture }: { picture: OverlayViewModel }) {
   const { frame, ids, focusedNode } = picture
   const { overlay } = picture.rules
-  const stage = useStage(LAYER_SWITCHES_BY_DHT[overlay])
-  const { size, layers } = stage
+  const stage = useStage(TOGGLES_BY_DHT[overlay])
+  const { size, toggles } = stage
   const { zoom, origin, width, height } = useFigureSpace(stage, SIZING)
   const drawn = useMemo(() => {
-    if (size === undefined || layers.table) return undefined
+    if (size === undefined || toggles.table) return undefined
     const bounds = { x: origin.x / zoom, y: TOP, width, height: height - TOP }
-    const figure = FIGURE_BUILDERS_BY_DHT[picture.rules.overlay](picture, bounds, layers)
-    const hops = layers.route ? layOutOverlayHops(picture, figure.plan) : []
+    const figure = FIGURE_BUILDERS_BY_DHT[picture.rules.overlay](picture, bounds, toggles)
+    const hops = toggles.route ? layOutOverlayHops(picture, figure.plan) : []
     return { ...figure, hops, messages: layOutOverlayMessages(picture, figure.plan, hops, zoom) }
-  }, [picture, size, zoom, origin, width, height, layers])
+  }, [picture, size, zoom, origin, width, height, toggles])
   return (
     <StageFigure
       stage={{ ...stage, selected: focusedNode }}
@@ -64,12 +64,12 @@ function Stage({ picture }: { picture: OverlayViewModel }) {
           return ids.find((item) => item === id)
         })
       }
-      staticLayer={
+      staticShapes={
         drawn && (
           <g transform={`scale(${zoom})`} data-key-object>
             {drawn.background}
             <OverlayHopArrows hops={drawn.hops} />
-            <OverlayNodes picture={picture} plan={drawn.plan} badges={layers.keys && overlay !== 'can'} />
+            <OverlayNodes picture={picture} plan={drawn.plan} badges={toggles.keys && overlay !== 'can'} />
             {drawn.foreground?.(getBoxesCoveredByMessages(drawn.hops, drawn.messages, zoom))}
           </g>
         )

@@ -7,8 +7,8 @@ import { getKademliaColumns, layOutKademlia } from '../layout/kademliaLayout.ts'
 import type { CenterAndSize, DhtFigureLayout } from '../layout/overlayLayout.ts'
 import { DHT_FIGURE_FONT_SIZE } from '../layout/overlayLayout.ts'
 import { getPrefixRoutingFigureAreas, layOutPrefixRoutingRing } from '../layout/prefixLayout.ts'
-import type { DhtLayerVisibility } from '../model/layers.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import type { DhtToggleVisibility } from '../model/toggles.ts'
 import { CanDistanceChart } from './can/CanDistanceChart.tsx'
 import { CanKeyMarkers } from './can/CanKeyMarkers.tsx'
 import { CanFigureSideNote, CanSpaceBorder } from './can/CanSpaceBorder.tsx'
@@ -28,9 +28,9 @@ export interface OverlayFigureParts {
   foreground?(covered: readonly CenterAndSize[]): ReactNode
 }
 
-type FigureComposer = (picture: OverlayViewModel, bounds: PixelRect, layers: DhtLayerVisibility) => OverlayFigureParts
+type FigureComposer = (picture: OverlayViewModel, bounds: PixelRect, toggles: DhtToggleVisibility) => OverlayFigureParts
 
-const composeCanFigure: FigureComposer = (picture, bounds, layers) => {
+const composeCanFigure: FigureComposer = (picture, bounds, toggles) => {
   const { rules, request } = picture
   const regions = getCanFigureAreas(bounds, rules.dimensions)
   const plan = layOutCanFigure(picture, regions.square, regions.margin)
@@ -39,22 +39,22 @@ const composeCanFigure: FigureComposer = (picture, bounds, layers) => {
     background: (
       <>
         <CanSpaceBorder plan={plan} dimensions={rules.dimensions} />
-        <CanZones picture={picture} plan={plan} neighbours={layers.contacts} />
+        <CanZones picture={picture} plan={plan} neighbours={toggles.contacts} />
         <CanExtraZoneLabels plan={plan} />
         <CanFigureSideNote plan={plan} box={regions.margin} />
-        {request && regions.panel && layers.route && (
+        {request && regions.panel && toggles.route && (
           <CanDistanceChart request={request} rules={rules} box={regions.panel} />
         )}
       </>
     ),
-    foreground: (covered) => <CanKeyMarkers covered={covered} picture={picture} plan={plan} stored={layers.keys} />,
+    foreground: (covered) => <CanKeyMarkers covered={covered} picture={picture} plan={plan} stored={toggles.keys} />,
   }
 }
 
 /** The height of the heading above the tree. */
 const HEADER_HEIGHT = 28
 
-const composeKademliaFigure: FigureComposer = (picture, bounds, layers) => {
+const composeKademliaFigure: FigureComposer = (picture, bounds, toggles) => {
   const { rules, request, focusedNode, allIds } = picture
   const columns = getKademliaColumns(bounds)
   const [root, , end] = columns
@@ -78,11 +78,11 @@ const composeKademliaFigure: FigureComposer = (picture, bounds, layers) => {
             ...alternatives,
           )}
         </DhtFigureText>
-        {layers.contacts && (
+        {toggles.contacts && (
           <KademliaBucketAreas bands={plan.bands} bits={rules.bits} labelWidth={root - bounds.x - 10} />
         )}
         <KademliaTree tree={plan.tree} request={request} />
-        {request && layers.route && (
+        {request && toggles.route && (
           <KademliaDistances
             request={request}
             rules={rules}
@@ -95,19 +95,19 @@ const composeKademliaFigure: FigureComposer = (picture, bounds, layers) => {
   }
 }
 
-const composePrefixFigure: FigureComposer = (picture, bounds, layers) => {
+const composePrefixFigure: FigureComposer = (picture, bounds, toggles) => {
   const { rules, request, chosen, focus } = picture
   const regions = getPrefixRoutingFigureAreas(bounds)
   const plan = layOutPrefixRoutingRing(picture, regions.ring)
   const hasBoth = regions.table !== regions.way
   const isAboutTable =
     chosen !== undefined || focus.changes.some(({ field }) => field === 'table' || field === 'leaves')
-  const showsPath = request !== undefined && layers.route && (hasBoth || !isAboutTable)
+  const showsPath = request !== undefined && toggles.route && (hasBoth || !isAboutTable)
   return {
     plan,
     background: (
       <>
-        <PrefixRoutingRing picture={picture} plan={plan} leaves={layers.contacts} />
+        <PrefixRoutingRing picture={picture} plan={plan} leaves={toggles.contacts} />
         {(hasBoth || !showsPath) && <PrefixRoutingTableGrid picture={picture} box={regions.table} />}
         {showsPath && <PrefixRoutingPath request={request} rules={rules} box={regions.way} />}
       </>

@@ -38,7 +38,7 @@ export interface DhtFigureLayout {
 }
 
 /** The props of a component that draws one layer of a figure. */
-export interface OverlayLayerProps<Layout = DhtFigureLayout> {
+export interface OverlayShapesProps<Layout = DhtFigureLayout> {
   picture: OverlayViewModel
   plan: Layout
 }

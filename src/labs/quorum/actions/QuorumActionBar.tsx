@@ -11,10 +11,10 @@ import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { type ActionFormField, checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
 import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
 import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
-import { QUORUM_LAYERS } from '../layers.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriterClients, initialDisplayedKey } from '../model/participants.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
+import { QUORUM_TOGGLES } from '../toggles.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { parseQuorumLevelField, quorumLevelFields } from './levelField.ts'
 import styles from './QuorumActionBar.module.css'
@@ -68,7 +68,7 @@ export function QuorumActionBar() {
   }
   const puts = frame.operations.filter(({ description }) => (description as { do: string }).do === 'put').length
   return (
-    <ActionBar className={styles.bar} layers={QUORUM_LAYERS}>
+    <ActionBar className={styles.bar} toggles={QUORUM_TOGGLES}>
       <ActionForm
         label="Write a value"
         submitLabel={() => 'Write'}

@@ -16,7 +16,6 @@ import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { quorumNodeActions } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
-import { QUORUM_LAYERS } from '../layers.ts'
 import { layOutQuorumForPresenterMode, merkleTreesSizeInPresenterMode } from '../layout/presenterLayout.ts'
 import { layOutQuorumShapes } from '../layout/quorumShapes.ts'
 import { layOutQuorumStage, type QuorumStageLayout, SHORT_SCREEN_MEDIA_QUERY } from '../layout/stageLayout.ts'
@@ -27,6 +26,7 @@ import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { initialDisplayedKey, quorumParticipantsOf } from '../model/participants.ts'
 import { QuorumCodePane } from '../panes/QuorumCodePane.tsx'
+import { QUORUM_TOGGLES } from '../toggles.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { PartitionDrawingOverlay } from './PartitionGesture.tsx'
@@ -45,10 +45,10 @@ export function QuorumStage() {
 function Stage({ opened }: { opened: QuorumRun }) {
   const { frame, scenario, recording, length, protocol } = opened
   const { config } = scenario
-  const stage = useStage(QUORUM_LAYERS)
+  const stage = useStage(QUORUM_TOGGLES)
   // `chosen` is the node that the user has clicked, and only this node gets a double ring. If the user has clicked
   // none, `selected` is the node of the current event.
-  const { size, zoom, presenting, selected, chosen, layers } = stage
+  const { size, zoom, presenting, selected, chosen, toggles } = stage
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const asTabs = useMediaQuery(TABBED_SIDEBAR_QUERY)
   const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
@@ -122,9 +122,9 @@ function Stage({ opened }: { opened: QuorumRun }) {
         votes,
         labelled: hasPartition,
       },
-      hasTrees ? { ...layers, sets: false, ways: false } : layers,
+      hasTrees ? { ...toggles, sets: false, ways: false } : toggles,
     )
-  }, [frame, focus, shown, participants, layout, chosen, layers, hasTrees, config, hasPartition])
+  }, [frame, focus, shown, participants, layout, chosen, toggles, hasTrees, config, hasPartition])
 
   const ids = frame.addresses
   const hasCorner = !participants.isPartitioned && shapes && size && isCornerFree(shapes.layout, size, shown.key)
@@ -137,12 +137,12 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const isExplainedByHeadline = presenting && isKeyStepMode && currentKeyStepHeadline(opened) !== undefined
   const anomaly = hasReason && !isExplainedByHeadline ? consistencyAnomalyAt(opened, shown) : undefined
   const placed = shown.key === undefined ? undefined : participants.replicas
-  const subject = shown.key !== undefined && (hasCorner || presenterLayout) && !layers.table && (
+  const subject = shown.key !== undefined && (hasCorner || presenterLayout) && !toggles.table && (
     <p className={styles.subject}>
       Replicas of <b title={shown.key}>{truncateLabel(shown.key, MAX_KEY_LENGTH)}</b>
     </p>
   )
-  const reason = anomaly && !layers.table && (
+  const reason = anomaly && !toggles.table && (
     <p
       className={hasStrip ? styles.strip : styles.problem}
       style={hasStrip && size ? { top: drawnHeight - strip } : undefined}
@@ -152,7 +152,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
     </p>
   )
   const drag =
-    shapes && placed && config.scheme !== 'leader' && !layers.table && !use(WholeStackLayerContext)
+    shapes && placed && config.scheme !== 'leader' && !toggles.table && !use(WholeStackLayerContext)
       ? createReadQuorumDragBehavior(shown, placed, shapes.layout)
       : undefined
   const answers = (
@@ -171,7 +171,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
         ...(drag && id === shown.get?.client ? [MOVE_READ_QUORUM_MENU_ITEM] : []),
       ]}
       getDragBehavior={(thing) => ('grip' in thing ? drag : undefined)}
-      staticLayer={shapes && <QuorumFigure marks={shapes} zoom={zoom} hasGrips={drag !== undefined && !isEmbedded} />}
+      staticShapes={shapes && <QuorumFigure marks={shapes} zoom={zoom} hasGrips={drag !== undefined && !isEmbedded} />}
       messages={shapes?.messages}
       tableView={<QuorumTable frame={frame} shown={shown} config={config} placed={placed} comparison={comparison} />}
       actions={<QuorumActionBar />}
@@ -210,12 +210,12 @@ function Stage({ opened }: { opened: QuorumRun }) {
         </div>
       )}
       {!presenterLayout && !fills && trees === undefined && answers}
-      {trees !== undefined && !layers.table && (
+      {trees !== undefined && !toggles.table && (
         <div className={styles.comparison} style={{ left: trees.left, bottom: trees.bottom }}>
           <MerkleTrees shown={trees.shown} zoom={zoom} width={trees.width} height={trees.height} />
         </div>
       )}
-      {shapes && !layers.table && <PartitionDrawingOverlay layout={shapes.layout} />}
+      {shapes && !toggles.table && <PartitionDrawingOverlay layout={shapes.layout} />}
     </StageFigure>
   )
 }

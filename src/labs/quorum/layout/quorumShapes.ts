@@ -13,7 +13,7 @@ import { layOutQuorumReplica, type QuorumDrawingContext, type QuorumReplicaShape
 
 export type QuorumShapes = ReturnType<typeof layOutQuorumShapes>
 
-export interface QuorumFigureLayers {
+export interface QuorumFigureToggles {
   readonly sets: boolean
   readonly ways: boolean
 }
@@ -22,11 +22,11 @@ export interface QuorumFigureLayers {
 const BORDER = 4
 
 /** Returns all shapes on the stage for one frame. */
-export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFigureLayers) {
+export function layOutQuorumShapes(scene: QuorumDrawingContext, toggles: QuorumFigureToggles) {
   const { frame, shown, cast, layout, read = 'none', scheme = 'quorum' } = scene
   const inWrite = new Set(writeQuorumOf(shown.put))
   const inRead = new Set(readQuorumOf(shown.get))
-  const sets = layers.sets && !layout.dense ? layOutWriteAndReadQuorums(shown, inWrite, inRead, layout) : []
+  const sets = toggles.sets && !layout.dense ? layOutWriteAndReadQuorums(shown, inWrite, inRead, layout) : []
   // Messages and their labels must avoid the quorum labels and the client boxes.
   const taken = [
     ...sets.map(({ labelAt }) => rectAround(labelAt, labelAt.width, labelAt.height)),
@@ -37,7 +37,7 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFi
   const missed = findWriteMissedByRead(frame, shown.get)
   const notes = buildReplicaCaptions(frame, scheme, cast.replicas, shown.key, scene.votes)
   const ringsOf = (name: QuorumNodeName): QuorumReplicaShape['rings'] => {
-    if (!layers.sets || !layout.dense) return []
+    if (!toggles.sets || !layout.dense) return []
     return [...(inWrite.has(name) ? (['write'] as const) : []), ...(inRead.has(name) ? (['read'] as const) : [])]
   }
   const replicas = [...cast.replicas, ...cast.others].map((name) => ({
@@ -54,7 +54,7 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFi
     boxes: [...layout.boxes].map(([name, place]) => layOutQuorumClient(name, place, scene)),
     sets,
     overlaps: layOutQuorumOverlaps(sets, inWrite, effectiveReadQuorum, layout),
-    pastMessages: layers.ways
+    pastMessages: toggles.ways
       ? layOutPastMessages(frame, shown, layout, read, [
           ...taken,
           ...messages.map((message) => stationaryMessageRect(message, layout.zoom)),

@@ -5,8 +5,8 @@ import { checkboxesField, choiceField, textField } from '../../../ui/controls/ac
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
-import { RAFT_LAYERS } from '../model/layers.ts'
 import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
+import { RAFT_TOGGLES } from '../model/toggles.ts'
 import styles from '../panes/panes.module.css'
 import { getRaftPauseAction, getRaftRecoverAction, getRaftTimerActions, suggestValueToWrite } from './menuItems.ts'
 
@@ -31,7 +31,7 @@ export function RaftActions({ model }: { model: RaftViewModel }) {
   const membersLabel = `Voting members (currently ${members.length} of ${servers.length} servers)`
   const minority = [config.clients[0], ...config.servers.slice(0, Math.floor(servers.length / 2))]
   return (
-    <ActionBar className={styles.actions} layers={RAFT_LAYERS}>
+    <ActionBar className={styles.actions} toggles={RAFT_TOGGLES}>
       <ActionForm
         label="Write a value"
         fields={[...requestFields, textField('value', 'Value', suggestValueToWrite(model))]}

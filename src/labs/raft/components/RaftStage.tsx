@@ -9,8 +9,8 @@ import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutRaftMessages } from '../layout/messageLayout.ts'
 import { layOutRaftStage, type MaxLogLengthAndTerm } from '../layout/raftLayout.ts'
-import { RAFT_LAYERS } from '../model/layers.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
+import { RAFT_TOGGLES } from '../model/toggles.ts'
 import { useRaftViewModel } from '../model/useRaftViewModel.ts'
 import { useRaftRun } from '../typedRun.ts'
 import styles from './figure.module.css'
@@ -58,14 +58,14 @@ const SIZING: FigureSizingRule = ({ width, presenting, pageZoom, isPhone, margin
 
 function Stage({ model }: { model: RaftViewModel }) {
   const { config, frame } = model
-  const stage = useStage(RAFT_LAYERS)
-  const { selected, chosen, layers } = stage
+  const stage = useStage(RAFT_TOGGLES)
+  const { selected, chosen, toggles } = stage
   const space = useFigureSpace({ ...stage, zoom: usePresenterZoom() }, SIZING)
   const extent = useRunExtent()
   const layout = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
   const messages = useMemo(
-    () => scaleMessages(layOutRaftMessages(model, layout, layers.heartbeats), space.zoom, space.origin),
-    [model, layout, layers, space],
+    () => scaleMessages(layOutRaftMessages(model, layout, toggles.heartbeats), space.zoom, space.origin),
+    [model, layout, toggles, space],
   )
   return (
     <StageFigure
@@ -73,7 +73,7 @@ function Stage({ model }: { model: RaftViewModel }) {
       label={`Servers ${config.servers.join(', ')} with their logs`}
       ids={frame.addresses}
       menuOf={(name) => getRaftNodeActions(name, model)}
-      staticLayer={
+      staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>
           <RaftLogs model={model} layout={layout} focusedServer={selected} />
           <RaftNodes model={model} layout={layout} chosen={chosen} />

@@ -17,7 +17,7 @@ import { FoldButtons } from './FoldButtons.tsx'
 import { LineageGraph } from './LineageGraph.tsx'
 import { LineageTables } from './LineageTables.tsx'
 import styles from './lineage.module.css'
-import { LINEAGE_LAYERS } from './lineageLayers.ts'
+import { LINEAGE_TOGGLES } from './lineageToggles.ts'
 import { SparkNodeRow } from './SparkNodeRow.tsx'
 import { useProgramWarningNotice } from './useProgramWarningNotice.ts'
 
@@ -43,7 +43,7 @@ export function LineageStage() {
 }
 
 function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
-  const stage = useStage(LINEAGE_LAYERS)
+  const stage = useStage(LINEAGE_TOGGLES)
   const space = useFigureSpace(stage, SIZING)
   const model = useMemo(() => buildLineageModel(frame), [frame])
   const lastOutline = useMemo(() => buildLineageOutline(recording.frame(length)), [recording, length])
@@ -52,7 +52,7 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
   // An opened fold stays open until the user moves to another step.
   const [opened, setOpened] = useState<{ frame: unknown; rdd: number }>()
   const focusRdd = opened?.frame === frame ? opened.rdd : model.focus.rdd
-  const showsEveryRdd = stage.layers.everyRdd
+  const showsEveryRdd = stage.toggles.everyRdd
   const layout = useMemo(
     () => layOutLineage(outline, model, { ...space, focusRdd, showsEveryRdd }),
     [outline, model, space, focusRdd, showsEveryRdd],
@@ -70,7 +70,7 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
       ids={frame.addresses}
       menuTitle={(node) => (node === SPARK_DRIVER ? 'Driver' : `Executor ${node}`)}
       menuOf={(node) => buildSparkNodeMenu(frame, node)}
-      staticLayer={
+      staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>
           {!isEmpty && <LineageGraph outline={outline} model={model} layout={layout} chosen={stage.chosen} />}
           <SparkNodeRow frame={frame} nodes={nodes} chosen={stage.chosen} />
@@ -80,11 +80,11 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
       zoom={space.zoom}
       tableView={<LineageTables model={model} />}
       emptyText={
-        isEmpty && !stage.layers.table ? 'The lineage graph appears when the program creates an RDD.' : undefined
+        isEmpty && !stage.toggles.table ? 'The lineage graph appears when the program creates an RDD.' : undefined
       }
-      actions={<SparkActionBar layers={LINEAGE_LAYERS} />}
+      actions={<SparkActionBar toggles={LINEAGE_TOGGLES} />}
     >
-      {stage.size && !stage.layers.table && (
+      {stage.size && !stage.toggles.table && (
         <FoldButtons layout={layout} space={space} focusRdd={focusRdd} onFocus={(rdd) => setOpened({ frame, rdd })} />
       )}
     </StageFigure>

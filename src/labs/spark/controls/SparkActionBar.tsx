@@ -7,14 +7,14 @@ import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
-import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
 import styles from '../panes/panes.module.css'
 import { useSparkRun } from '../typedRun.ts'
 import { planCacheSwitch } from './cacheSwitch.ts'
 
 /** The buttons under the figure. They inject a fault at the current step, or change the program. */
-export function SparkActionBar({ layers = [] }: { layers?: readonly ToggleableFigureLayer[] }) {
+export function SparkActionBar({ toggles = [] }: { toggles?: readonly FigureToggle[] }) {
   const run = useSparkRun()
   const selected = useView((view) => view.selected)
   if (run === undefined) return null
@@ -31,7 +31,7 @@ export function SparkActionBar({ layers = [] }: { layers?: readonly ToggleableFi
   const cacheSwitch = isEditable ? planCacheSwitch(run) : undefined
   const { status } = sparkDriverOf(frame)
   return (
-    <ActionBar className={styles.actions} layers={layers}>
+    <ActionBar className={styles.actions} toggles={toggles}>
       {renderExecutorForm('Crash an executor', 'crash', 'up')}
       {isEditable && (
         <span className={styles.editAction}>

@@ -29,7 +29,7 @@ export function StackActions({ model }: { model: WholeStackViewModel }) {
   }
   const [word = ''] = wordCountsWrittenToStore(frame).keys()
   return (
-    <ActionBar className={styles.actions} layers={STACK_VIEW_OPTIONS}>
+    <ActionBar className={styles.actions} toggles={STACK_VIEW_OPTIONS}>
       {machineAction('Crash a machine', 'crash')}
       <MoreActionsMenu>
         <ActionForm label="Read a word count" fields={[textField('key', 'Word', word)]} onSubmit={{ do: 'get' }} />

@@ -46,7 +46,7 @@ export function StackStage() {
   const { recording, length } = useWholeStackRun() ?? {}
   const capacity = useMemo(() => findMaxItemsPerMachine(recording?.steps.slice(0, length) ?? []), [recording, length])
   const stage = useStage(STACK_VIEW_OPTIONS)
-  const { chosen, layers } = stage
+  const { chosen, toggles } = stage
   const { zoom, origin: corner, width, height, transform } = useFigureSpace(stage, SIZING)
   if (model === undefined) return null
   const { config, frame, machines } = model
@@ -58,18 +58,18 @@ export function StackStage() {
       ids={[...new Set([...machines.flatMap(({ name }) => nodesOnMachine(name).reverse()), ...frame.addresses])]}
       menuTitle={(node) => machineHostingNode(node, config) ?? String(node)}
       menuOf={(node) => stackNodeActions(node, model)}
-      staticLayer={
+      staticShapes={
         <g className={styles.figure} transform={transform} data-key-object>
           <StackMachineColumns picture={model} plan={layout} extent={capacity} chosen={chosen} />
           <StackSideItems picture={model} plan={layout} chosen={chosen} />
         </g>
       }
-      messages={scaleMessages(layOutWholeStackMessages(model, layout, layers.upkeep), zoom, corner)}
+      messages={scaleMessages(layOutWholeStackMessages(model, layout, toggles.upkeep), zoom, corner)}
       zoom={zoom * MESSAGE_LABEL_SCALE}
       tableView={<StackTables model={model} />}
       actions={<StackActions model={model} />}
     >
-      {!layers.table && <StackLayerTitles plan={layout} corner={corner} zoom={zoom} />}
+      {!toggles.table && <StackLayerTitles plan={layout} corner={corner} zoom={zoom} />}
     </StageFigure>
   )
 }

@@ -32,7 +32,7 @@ import styles from './ThreadsStage.module.css'
  * Returns the switches for the side panel. The list of all interleavings gives away the result, so it is off unless
  * `showsInterleavings` is true. When it is on, it replaces the list of lines run so far.
  */
-export const threadsViewLayers = (showsInterleavings: boolean) =>
+export const listThreadsToggles = (showsInterleavings: boolean) =>
   [
     { name: 'trace', label: 'Lines run so far', on: true },
     { name: 'orders', label: 'All interleavings', on: showsInterleavings },
@@ -72,7 +72,7 @@ function divideSpace(
 }
 
 function Stage({ picture }: { picture: ThreadsViewModel }) {
-  const setLayer = useView((view) => view.setLayer)
+  const setToggle = useView((view) => view.setToggle)
   const { survey } = picture
   const presenting = useView((view) => view.presenting)
   // In a challenge, the list of all interleavings would reveal the solution.
@@ -80,19 +80,19 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
   const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
   // Presenter mode has no buttons, so the list appears automatically when the run ends.
   const switches = useMemo(
-    () => threadsViewLayers(presenting && isAtEnd).filter(({ name }) => !isChallenge || name !== 'orders'),
+    () => listThreadsToggles(presenting && isAtEnd).filter(({ name }) => !isChallenge || name !== 'orders'),
     [presenting, isAtEnd, isChallenge],
   )
   const stage = useStage(switches)
-  const { size, chosen, layers } = stage
+  const { size, chosen, toggles } = stage
   const space = useFigureSpace(stage, SIZING)
-  const showsInterleavings = !isChallenge && layers.orders
+  const showsInterleavings = !isChallenge && toggles.orders
   const drawn = useMemo(() => {
-    if (size === undefined || layers.table) return undefined
-    const areas = divideSpace(space, size.width, presenting, showsInterleavings || layers.trace)
+    if (size === undefined || toggles.table) return undefined
+    const areas = divideSpace(space, size.width, presenting, showsInterleavings || toggles.trace)
     const layout = layOutThreads(picture.survey, areas.room)
     return { ...areas, plan: layout, messages: layOutThreadMessages(picture, layout, areas.zoom) }
-  }, [picture, size, space, presenting, layers, showsInterleavings])
+  }, [picture, size, space, presenting, toggles, showsInterleavings])
   const { ready, code } = survey
   return (
     <StageFigure
@@ -101,7 +101,7 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
       ids={code.threads}
       menuTitle={(name) => `Thread ${name}`}
       menuOf={(name) => threadMenuItems(survey, name as string)}
-      staticLayer={
+      staticShapes={
         drawn && (
           <g transform={`scale(${drawn.zoom})`} data-key-object>
             {drawn.plan.table ? (
@@ -140,11 +140,11 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
             </Button>
           )}
           {drawn?.side && !isChallenge && (
-            <Button onClick={() => setLayer('orders', !showsInterleavings)}>
+            <Button onClick={() => setToggle('orders', !showsInterleavings)}>
               {showsInterleavings ? 'Show this interleaving' : 'Show all interleavings'}
             </Button>
           )}
-          <PhoneViewMenu layers={switches} />
+          <PhoneViewMenu toggles={switches} />
         </div>
       }
     >

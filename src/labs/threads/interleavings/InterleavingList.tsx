@@ -30,7 +30,7 @@ export function InterleavingList() {
 
 function InterleavingCounts({ opened }: { opened: ThreadsRun }) {
   const { all, states } = useInterleavings(opened.scenario)
-  const setLayer = useView((view) => view.setLayer)
+  const setToggle = useView((view) => view.setToggle)
   const isTooLarge = states > MAX_THREAD_STATES_TO_EXPLORE
   return (
     <section className={styles.orders} aria-label="All interleavings" aria-busy={all === undefined && !isTooLarge}>
@@ -44,7 +44,7 @@ function InterleavingCounts({ opened }: { opened: ThreadsRun }) {
       ) : (
         <p className={styles.head}>
           Counting interleavings: {states.toLocaleString('en')} states
-          <Button onClick={() => setLayer('orders', false)}>Stop</Button>
+          <Button onClick={() => setToggle('orders', false)}>Stop</Button>
         </p>
       )}
     </section>

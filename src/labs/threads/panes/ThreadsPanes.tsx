@@ -34,10 +34,10 @@ export function ThreadsInvariantsPane() {
 }
 
 export function InterleavingsPane() {
-  const isStopped = useView((view) => view.layers.orders === false)
-  const setLayer = useView((view) => view.setLayer)
+  const isStopped = useView((view) => view.toggles.orders === false)
+  const setToggle = useView((view) => view.setToggle)
   return isStopped ? (
-    <Button onClick={() => setLayer('orders', true)}>Count all interleavings</Button>
+    <Button onClick={() => setToggle('orders', true)}>Count all interleavings</Button>
   ) : (
     <InterleavingList />
   )

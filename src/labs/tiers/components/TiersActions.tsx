@@ -4,8 +4,8 @@ import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import { TIERS_VIEW_LAYERS } from '../layers.ts'
 import styles from '../panes/panes.module.css'
+import { TIERS_TOGGLES } from '../toggles.ts'
 
 /** The actions that the user can perform at any step: request or update a page, and stall, clear or crash a replica. */
 export function TiersActions({ config }: { config: TiersConfig }) {
@@ -15,7 +15,7 @@ export function TiersActions({ config }: { config: TiersConfig }) {
   ]
   const replicaFields = [choiceField('node', 'Replica', getAllCacheReplicas(config), '1a')]
   return (
-    <ActionBar className={styles.actions} layers={TIERS_VIEW_LAYERS}>
+    <ActionBar className={styles.actions} toggles={TIERS_TOGGLES}>
       <ActionForm label="Request a page" fields={requestFields} onSubmit={{ do: 'request' }} />
       <ActionForm label="Slow down a replica" fields={replicaFields} onSubmit={{ do: 'stall' }} />
       <MoreActionsMenu>

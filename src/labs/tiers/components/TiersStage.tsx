@@ -5,7 +5,6 @@ import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
-import { TIERS_VIEW_LAYERS } from '../layers.ts'
 import { layOutTiersMessages } from '../layout/messages.ts'
 import type { TiersLayout } from '../layout/tiersLayout.ts'
 import { layOutTiers } from '../layout/tiersLayout.ts'
@@ -13,6 +12,7 @@ import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
 import { startLoadTests, stopLoadTests, useLoadTestGroupId } from '../load-test/loadTestStore.ts'
 import { buildTiersViewModel } from '../model/tiersViewModel.ts'
 import { tiersNodeActions } from '../nodeActions.ts'
+import { TIERS_TOGGLES } from '../toggles.ts'
 import type { TiersRun } from '../typedRun.ts'
 import { useTiersRun } from '../typedRun.ts'
 import styles from './figure.module.css'
@@ -51,8 +51,8 @@ function getTimeAxisEnd(operations: TiersRun['frame']['operations']): number {
 
 function Stage({ scenario, frame, recording, length }: TiersRun) {
   const { config } = scenario
-  const stage = useStage(TIERS_VIEW_LAYERS)
-  const { chosen, layers } = stage
+  const stage = useStage(TIERS_TOGGLES)
+  const { chosen, toggles } = stage
   const { zoom, origin, width, height, transform } = useFigureSpace(stage, SIZING)
   const model = useMemo(() => buildTiersViewModel(frame, config), [frame, config])
   const layout = useMemo(() => layOutTiers(config, width, height), [config, width, height])
@@ -75,7 +75,7 @@ function Stage({ scenario, frame, recording, length }: TiersRun) {
       label={`The first and second tier of a cloud service, with ${frame.addresses.length} nodes`}
       ids={frame.addresses}
       menuOf={(name) => tiersNodeActions(name, frame)}
-      staticLayer={
+      staticShapes={
         <g className={styles.figure} transform={transform} data-key-object>
           <TiersHeadings plan={layout} shards={config.shards} />
           {!layout.isTiny && <ShardCacheIndicators picture={model} plan={layout} />}
@@ -86,7 +86,7 @@ function Stage({ scenario, frame, recording, length }: TiersRun) {
             plan={layout}
             xOf={xOf}
             span_ms={span_ms}
-            hasDots={layers.crowd}
+            hasDots={toggles.crowd}
           />
         </g>
       }

@@ -2,7 +2,7 @@ import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { type RefObject, useEffect, useRef } from 'react'
 import { cancelDrag } from '../../../store/dragStore.ts'
 import { Button } from '../../controls/Button.tsx'
-import styles from './DragLayer.module.css'
+import styles from './DragSurface.module.css'
 
 interface MoveItemToolbarProps {
   title: string

@@ -13,7 +13,7 @@ import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
-const LAYERS = { keys: true, ownership: true, pointers: false, route: true, fingers: true } as const
+const TOGGLES = { keys: true, ownership: true, pointers: false, route: true, fingers: true } as const
 
 function opened(name: string) {
   const scenario = publicScenario(name)
@@ -23,7 +23,7 @@ function opened(name: string) {
   const rowsOf = (frame: Frame<ChordState>, id: number) =>
     buildFingerRows(id, frame.state(id) as ChordState, getDisplayedStepDetails(frame), bits)
   const marksOf = (frame: Frame<ChordState>, id: number | undefined) =>
-    layOutChordRing(frame, getDisplayedStepDetails(frame), layout, id, LAYERS)
+    layOutChordRing(frame, getDisplayedStepDetails(frame), layout, id, TOGGLES)
   return { recording, bits, rowsOf, marksOf }
 }
 

@@ -14,14 +14,14 @@ const STAGES = [
   { width: 966, height: 456, zoom: 1, presenting: false },
   { width: 1871, height: 740, zoom: 2.078, presenting: true },
 ]
-const LAYERS = { keys: true, ownership: true, pointers: false, route: true, fingers: true }
+const TOGGLES = { keys: true, ownership: true, pointers: false, route: true, fingers: true }
 
 function layOutStep(name: string, step: number | 'end', selected: number | undefined, stage: (typeof STAGES)[number]) {
   const scenario = publicScenario(name)
   const recording = recordedChord(scenario)
   const frame = recording.frame(step === 'end' ? recording.length : step)
   const { ring } = layOutRingWithSidePanel(stage, 2 ** scenario.config.bits, stage.zoom, stage.presenting)
-  return layOutChordRing(frame, getDisplayedStepDetails(frame), ring, selected, LAYERS)
+  return layOutChordRing(frame, getDisplayedStepDetails(frame), ring, selected, TOGGLES)
 }
 
 test.each(STAGES)('the label of a short hop leaves its arrowhead visible, at $width px', (stage) => {

@@ -18,7 +18,7 @@ import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance, type Point } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
-const LAYERS = { keys: true, ownership: true, pointers: false, route: true, fingers: true, table: false }
+const TOGGLES = { keys: true, ownership: true, pointers: false, route: true, fingers: true, table: false }
 const stage = { width: 1000, height: 560 }
 
 function recordingOf(name: string) {
@@ -40,7 +40,7 @@ describe('a ring of 4,096 nodes', () => {
   const marksAt = (step: number, camera = { k: 1, x: 0, y: 0 }, selected?: number) => {
     const frame = recording.frame(step)
     const scene = computeRingViewport(ground(step), layout, camera, stage, true)
-    return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, selected, LAYERS, scene)
+    return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, selected, TOGGLES, scene)
   }
 
   test('a lookup does not change the background layer, but the crash does', () => {
@@ -115,13 +115,13 @@ test('the start of a finger is drawn differently from a key', () => {
   const keysAt = (step: number) => {
     const frame = recording.frame(step)
     const scene = computeRingViewport(ground(step), layout, { k: 1, x: 0, y: 0 }, stage, false)
-    return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS, scene).keys
+    return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, TOGGLES, scene).keys
   }
   expect(keysAt(15)).toMatchObject([{ key: 16, isLookupTarget: true, isIdentifierOnly: true }])
   const lookup = recordingOf('chord-lookup-42')
   const frame = lookup.recording.frame(1)
   const scene = computeRingViewport(lookup.ground(1), lookup.layout, { k: 1, x: 0, y: 0 }, stage, false)
-  const { keys } = layOutChordRing(frame, getDisplayedStepDetails(frame), lookup.layout, undefined, LAYERS, scene)
+  const { keys } = layOutChordRing(frame, getDisplayedStepDetails(frame), lookup.layout, undefined, TOGGLES, scene)
   expect(keys).toMatchObject([{ key: 42, isLookupTarget: true, isIdentifierOnly: false }])
 })
 
@@ -129,7 +129,7 @@ describe('the figure shows the subject of a claim', () => {
   const marksOf = (name: string, step: number, revealsFuture = true) => {
     const { recording, layout } = recordingOf(name)
     const frame = recording.frame(step, revealsFuture)
-    return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS)
+    return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, TOGGLES)
   }
 
   test('the node that joins next is shown, except while the user is predicting', () => {

@@ -26,7 +26,7 @@ const PRESENTER_STAGES = [
 const CARD_WIDTH = 204
 /** The stage in presenter mode at 1920 x 1080, with the code beside the figure. */
 const WITH_CODE = { width: 1229, height: 781, zoom: 1.45 }
-const LAYERS = { keys: true, ownership: true, pointers: false, route: true, fingers: false } as const
+const TOGGLES = { keys: true, ownership: true, pointers: false, route: true, fingers: false } as const
 
 const names = publicScenarioNames.filter((name) => /^chord-(?!4096|half|64)/.test(name))
 
@@ -44,7 +44,7 @@ describe.each(names)('%s', (name) => {
       const covered = []
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const frame = recording.frame(cursor)
-        const { messages, nodes } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS)
+        const { messages, nodes } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, TOGGLES)
         const boxes = messages
           .filter(({ small }) => !small)
           .map(({ curve, rest, width, label }) => ({
@@ -75,7 +75,7 @@ describe.each(names)('%s', (name) => {
     Array.from({ length: recording.length + 1 }, (_, cursor) => {
       const frame = recording.frame(cursor)
       const { pointers, nodes } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, {
-        ...LAYERS,
+        ...TOGGLES,
         pointers: true,
       })
       const xs = pointers.flatMap(({ path }) =>
@@ -107,7 +107,7 @@ test('in presenter mode, a shortened message label drops its arguments but keeps
   const frame = recording.frame(13)
   for (const stage of PRESENTER_STAGES) {
     const layout = layOutRingWithCards(stage, 128, stage.zoom, true)
-    const { messages } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS)
+    const { messages } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, TOGGLES)
     expect(messages).toHaveLength(1)
     const { message } = recording.message(messages[0].id)
     expect([chordMessageLabel(message), shortChordMessageLabel(message)]).toContain(messages[0].label)

@@ -92,10 +92,10 @@ test('a replaced finger’s old line is still drawn during the step that replace
       { config: { routing: 'finger' } },
     ),
   )
-  const layers = { keys: false, ownership: false, pointers: false, route: false, fingers: true }
+  const toggles = { keys: false, ownership: false, pointers: false, route: false, fingers: true }
   const replaced = recording.steps.flatMap(({ node }, i) => {
     const frame = recording.frame(i + 1)
-    const { fingers } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, node as number, layers)
+    const { fingers } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, node as number, toggles)
     return fingers.filter(({ tone }) => tone === 'old').map(({ from, to, label }) => [from, to, label])
   })
   // The fingers 44 + 1 to 44 + 8 pointed to node 58 until node 53 joined. The finger 44 + 16 points to node 4.

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { traceLatestBlockRead } from '../../../../src/labs/hdfs/diagrams/readPath.ts'
 import { listWorkerMachines } from '../../../../src/labs/hdfs/diagrams/workerMachines.ts'
-import { listMapReduceLayers } from '../../../../src/labs/mapreduce/controls/useMapReduceLayers.ts'
+import { listMapReduceToggles } from '../../../../src/labs/mapreduce/controls/useMapReduceToggles.ts'
 import { EXECUTION_STEPS, findLatestExecutionStep } from '../../../../src/labs/mapreduce/diagrams/executionSteps.ts'
 import { buildShuffleDiagramModel } from '../../../../src/labs/mapreduce/diagrams/shuffleModel.ts'
 import { simulateStoredFile } from '../../../../src/page-models/mapreduce/blocks/storedFile.ts'
@@ -91,7 +91,7 @@ test.each([
   ['mapreduce-hdfs-read', 'readPath', 'mapreduce-hdfs-silent'],
   ['mapreduce-hdfs-rebalance', 'disks', 'mapreduce-hdfs-read'],
 ])('%s offers the diagram %s, but %s does not', (suitable, diagram, unsuitable) => {
-  const layersOf = (name) => listMapReduceLayers(runOf(name).scenario).map((layer) => layer.name)
-  expect(layersOf(suitable)).toContain(diagram)
-  expect(layersOf(unsuitable)).not.toContain(diagram)
+  const togglesOf = (name) => listMapReduceToggles(runOf(name).scenario).map((toggle) => toggle.name)
+  expect(togglesOf(suitable)).toContain(diagram)
+  expect(togglesOf(unsuitable)).not.toContain(diagram)
 })

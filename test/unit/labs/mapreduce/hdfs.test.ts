@@ -38,13 +38,13 @@ const viewModelAt = ({ recording, config }: RecordedJob, cursor: number) =>
 
 function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFigureAtStep {
   const picture = viewModelAt(recorded, cursor)
-  const layers = { heartbeats: true, daemons: false }
+  const toggles = { heartbeats: true, daemons: false }
   const layout = layOutHdfs(size, 1, picture.racks)
   return layOutHdfsFigureAtStep(
     recorded.recording.frame(cursor) as Frame<unknown>,
     picture,
     layout,
-    layers,
+    toggles,
     picture.block,
   )
 }
@@ -61,12 +61,12 @@ for (const name of ['silent', 'rebalance', 'append'])
     const seating = assignFixedBlockPositions(recording, config)
     const positions = new Map<string, string>()
     for (let cursor = 0; cursor <= recording.length; cursor++) {
-      const { viewModel, layout, layers } = drawingAt(recorded, cursor)
+      const { viewModel, layout, toggles } = drawingAt(recorded, cursor)
       const { map, datanodes } = layOutHdfsFigureAtStep(
         recording.frame(cursor),
         viewModel,
         layout,
-        layers,
+        toggles,
         undefined,
         seating,
       )

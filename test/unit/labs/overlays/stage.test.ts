@@ -19,7 +19,7 @@ import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const AREA = { x: 0, y: 0, width: 900, height: 450 }
-const LAYERS = { contacts: true, keys: true, route: true, table: false }
+const TOGGLES = { contacts: true, keys: true, route: true, table: false }
 
 const builtIn = (name) => publicScenario(`overlays-${name}`)
 const viewModelAt = (name, step) => buildOverlayViewModel(recorded(narratedOverlayProtocol, builtIn(name)).frame(step))
@@ -141,7 +141,7 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
       const recording = recorded(narratedOverlayProtocol, overlayScenario(config, actions))
       for (let step = 0; step <= recording.length; step += Math.ceil(recording.length / 12)) {
         const picture = buildOverlayViewModel(recording.frame(step))
-        const { plan, background } = FIGURE_BUILDERS_BY_DHT[variant.overlay](picture, AREA, LAYERS)
+        const { plan, background } = FIGURE_BUILDERS_BY_DHT[variant.overlay](picture, AREA, TOGGLES)
         const messages = layOutOverlayMessages(picture, plan, layOutOverlayHops(picture, plan), 1)
         expect(
           renderToStaticMarkup(background) + messages.map(({ curve }) => travelPathToSvg(curve)).join(),

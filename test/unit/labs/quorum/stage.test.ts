@@ -20,7 +20,7 @@ import { slowUnless } from './support.ts'
 
 const quorumNames = publicScenarioNames.filter((name) => name.startsWith('quorum-'))
 
-const LAYERS = { sets: true, ways: true }
+const TOGGLES = { sets: true, ways: true }
 
 /** Returns the layout and shapes of a frame on a stage of the given size. */
 function layOutFrame(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
@@ -32,7 +32,7 @@ function layOutFrame(scenario: Scenario, frame: Frame<unknown>, width = 1008, he
   return {
     marks: layOutQuorumShapes(
       { frame, focus: getDisplayedStepDetails(frame), shown, cast, layout, selected: undefined },
-      LAYERS,
+      TOGGLES,
     ),
     layout,
     shown,

@@ -1,7 +1,7 @@
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
-import { TABLE_VIEW_LAYER, type ToggleableFigureLayer } from '../../../../ui/stage/ViewMenu.tsx'
+import { type FigureToggle, TABLE_VIEW_TOGGLE } from '../../../../ui/stage/ViewMenu.tsx'
 import { editDraft } from '../editorStore.ts'
 import { updateDraftKeyStep, updateDraftStop } from '../model/draftEdits.ts'
 import { MAX_HEADLINE_LENGTH } from '../model/headlineMarkup.ts'
@@ -12,7 +12,7 @@ import { DraftSwitch, DraftTextField, ItemButtons } from './FormControls.tsx'
 import { HeadlineChecks } from './HeadlineChecks.tsx'
 import { HeadlineField } from './HeadlineField.tsx'
 
-const PSEUDOCODE_SWITCH: ToggleableFigureLayer = { name: 'pseudocode', label: 'Pseudocode', on: false }
+const PSEUDOCODE_SWITCH: FigureToggle = { name: 'pseudocode', label: 'Pseudocode', on: false }
 
 interface Props extends StopAnalysisState {
   readonly stop: DraftStop
@@ -22,7 +22,7 @@ interface Props extends StopAnalysisState {
 export function KeyStepForm({ stop, keyStep, analysis, error }: Props) {
   const { id, show, in_flight } = keyStep
   const update = (fields: Partial<ScenarioKeyStep>) => editDraft((draft) => updateDraftKeyStep(draft, id, fields))
-  const switches = stop.page === undefined ? [PSEUDOCODE_SWITCH, ...(analysis?.layers ?? []), TABLE_VIEW_LAYER] : []
+  const switches = stop.page === undefined ? [PSEUDOCODE_SWITCH, ...(analysis?.toggles ?? []), TABLE_VIEW_TOGGLE] : []
   return (
     <>
       <div className={styles.heading}>

@@ -2,18 +2,18 @@ import { memo, useLayoutEffect, useRef } from 'react'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
-import type { ChordLayerVisibility } from '../../model/ringLayers.ts'
+import type { ChordToggleVisibility } from '../../model/ringToggles.ts'
 import { paintRingOnCanvas, RING_COLOR_TOKENS } from './paintRing.ts'
 
 /** Draws the static parts of a large ring. It repaints when the viewport or the theme changes, not at every step. */
 export const RingCanvas = memo(function RingCanvas({
   scene,
   size: { width, height },
-  layers: { keys, ownership, pointers },
+  toggles: { keys, ownership, pointers },
 }: {
   scene: RingViewport
   size: ElementSize
-  layers: Pick<ChordLayerVisibility, 'keys' | 'ownership' | 'pointers'>
+  toggles: Pick<ChordToggleVisibility, 'keys' | 'ownership' | 'pointers'>
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const look = useCanvasRepaintKey()

@@ -2,8 +2,8 @@ import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringDirectionOf, ringPointOf } f
 import { meanNodeSpacing, ringNodeRadius } from '../../../dht/ring/ringNodes.ts'
 import { successorPointerPath } from '../../../dht/ring/ringPointers.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
-import type { ChordLayerVisibility } from '../../model/ringLayers.ts'
 import { getKeyRangeStart, listStoredRingKeys, type RingNodeStatus } from '../../model/ringSnapshot.ts'
+import type { ChordToggleVisibility } from '../../model/ringToggles.ts'
 
 /** The CSS custom properties that the canvas uses for its colors. */
 export const RING_COLOR_TOKENS = [
@@ -39,16 +39,16 @@ const MIN_POINTER_LENGTH = 6
 export function paintRingOnCanvas(
   context: CanvasRenderingContext2D,
   scene: RingViewport,
-  layers: Pick<ChordLayerVisibility, 'keys' | 'ownership' | 'pointers'>,
+  toggles: Pick<ChordToggleVisibility, 'keys' | 'ownership' | 'pointers'>,
   colors: RingColors,
 ): void {
   const { layout, snapshot } = scene
   const spacing = meanNodeSpacing(layout, snapshot.ids.length)
   paintTrack(context, layout, colors)
-  if (layers.ownership && spacing >= MIN_ARC_WIDTH) paintArcs(context, scene, colors)
-  if (layers.pointers) paintPointers(context, scene, colors)
+  if (toggles.ownership && spacing >= MIN_ARC_WIDTH) paintArcs(context, scene, colors)
+  if (toggles.pointers) paintPointers(context, scene, colors)
   if (spacing < MIN_DOT_SPACING) paintNodeStrokes(context, scene, colors)
-  if (layers.keys) paintKeys(context, scene, colors)
+  if (toggles.keys) paintKeys(context, scene, colors)
   if (spacing >= MIN_DOT_SPACING) paintNodeDots(context, scene, colors)
 }
 

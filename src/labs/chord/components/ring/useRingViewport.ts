@@ -25,7 +25,7 @@ interface ViewportInput {
   readonly layout: RingLayout | undefined
   readonly size: ElementSize | undefined
   /** Whether keys are shown, and whether the table view replaces the figure. */
-  readonly layers: { readonly keys: boolean; readonly table: boolean }
+  readonly toggles: { readonly keys: boolean; readonly table: boolean }
 }
 
 /**
@@ -34,7 +34,7 @@ interface ViewportInput {
  */
 export function useRingViewport(
   box: RefObject<HTMLDivElement | null>,
-  { frame, focus, selected, layout, size, layers: { keys, table } }: ViewportInput,
+  { frame, focus, selected, layout, size, toggles: { keys, table } }: ViewportInput,
 ) {
   const subject = useSession((session) => session.opened?.source.builtIn ?? session.opened?.scenario.title)
   const now = useMemo(() => buildRingSnapshot(frame, focus), [frame, focus])

@@ -3,7 +3,7 @@ import type { Frame } from '../../../../engine/record/frame.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { type ElementSize, useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { AnimatedMessagesLayer } from '../../../../ui/stage/AnimatedMessagesLayer.tsx'
+import { AnimatedMessages } from '../../../../ui/stage/AnimatedMessages.tsx'
 import type { RingLayout } from '../../../dht/ring/ringGeometry.ts'
 import { RingFigure } from '../../components/ring/RingFigure.tsx'
 import { withFirstLiveSuccessorArrows } from '../../layout/bestSuccessors.ts'
@@ -11,7 +11,7 @@ import { layOutChordRing } from '../../layout/ringShapes.ts'
 import styles from './VariantRing.module.css'
 
 /** Show all successor pointers, because the page compares the rings that they form. */
-const LAYERS = { keys: true, ownership: true, pointers: true, route: true } as const
+const TOGGLES = { keys: true, ownership: true, pointers: true, route: true } as const
 
 /** The figure size, in pixels, at which the zoom is 1. */
 const NORMAL_SIZE = 400
@@ -33,7 +33,7 @@ export function VariantRing({ frame, bits, label, faint }: VariantRingProps) {
   const size = useElementSize(box)
   const shapes = useMemo(() => {
     if (size === undefined) return undefined
-    const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layoutFor(size, 2 ** bits), undefined, LAYERS)
+    const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layoutFor(size, 2 ** bits), undefined, TOGGLES)
     return withFirstLiveSuccessorArrows(all, frame)
   }, [frame, size, bits])
   return (
@@ -47,7 +47,7 @@ export function VariantRing({ frame, bits, label, faint }: VariantRingProps) {
           aria-label={label}
         >
           <RingFigure marks={shapes} />
-          <AnimatedMessagesLayer messages={shapes.messages} zoom={shapes.scene.layout.zoom} onOpen={noop} />
+          <AnimatedMessages messages={shapes.messages} zoom={shapes.scene.layout.zoom} onOpen={noop} />
         </svg>
       )}
     </div>

@@ -1,13 +1,13 @@
 import { layOutCanKeyLabels } from '../../layout/canKeys.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { svgDiamondPath } from '../../layout/curves.ts'
-import type { CenterAndSize, OverlayLayerProps } from '../../layout/overlayLayout.ts'
+import type { CenterAndSize, OverlayShapesProps } from '../../layout/overlayLayout.ts'
 import { requestTargetsKey } from '../../model/requestProgress.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
 
-interface CanKeyMarkersProps extends OverlayLayerProps<CanLayout> {
+interface CanKeyMarkersProps extends OverlayShapesProps<CanLayout> {
   stored: boolean
   covered: readonly CenterAndSize[]
 }

@@ -6,7 +6,7 @@ import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { rectContains } from '../../../../scene/graphics/geometry.ts'
 import { type CanLayout, type CanZoneTile, getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
-import { DHT_FIGURE_FONT_SIZE, type OverlayLayerProps } from '../../layout/overlayLayout.ts'
+import { DHT_FIGURE_FONT_SIZE, type OverlayShapesProps } from '../../layout/overlayLayout.ts'
 import { canZoneToPixelRect } from '../../layout/torus.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
@@ -18,7 +18,7 @@ const outlines = (tiles: readonly Pick<CanZoneTile, 'box'>[]): string =>
  * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
  * that are changing owner.
  */
-export function CanZones({ picture, plan, neighbours }: OverlayLayerProps<CanLayout> & { neighbours: boolean }) {
+export function CanZones({ picture, plan, neighbours }: OverlayShapesProps<CanLayout> & { neighbours: boolean }) {
   const { square, slice, tiles } = plan
   const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)

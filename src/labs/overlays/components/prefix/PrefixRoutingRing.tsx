@@ -2,7 +2,7 @@ import { getLeafSetRange, type PastryNodeState } from '../../../../protocols/ove
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { distance, formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath, ringAngleOf, ringPointAtAngle } from '../../../dht/ring/ringGeometry.ts'
-import type { OverlayLayerProps } from '../../layout/overlayLayout.ts'
+import type { OverlayShapesProps } from '../../layout/overlayLayout.ts'
 import type { PrefixRoutingRingLayout } from '../../layout/prefixLayout.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
@@ -15,7 +15,7 @@ export function PrefixRoutingRing({
   picture,
   plan,
   leaves,
-}: OverlayLayerProps<PrefixRoutingRingLayout> & { leaves: boolean }) {
+}: OverlayShapesProps<PrefixRoutingRingLayout> & { leaves: boolean }) {
   const { rules, request, after, frame } = picture
   const { ring, spread, crowd, marks } = plan
   const spotOf = (id: number, offset = 0) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)), offset)

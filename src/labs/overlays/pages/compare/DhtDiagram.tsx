@@ -71,14 +71,14 @@ export function DhtDiagram({
   isNamed = lookup.workload.nodes <= MAX_LABELED_NODES,
 }: DhtDiagramProps) {
   const { shapes, arrows, words, pills } = LAYOUT_BY_DHT[lookup.name](lookup, step, size, isNamed)
-  const layer = ({ leg }: DhtDiagramArrow) => (leg.step === step ? 2 : Number(leg.step < step))
+  const drawingOrder = ({ leg }: DhtDiagramArrow) => (leg.step === step ? 2 : Number(leg.step < step))
   return (
     <g fill="none" fontSize={13} textAnchor="middle" strokeLinejoin="round">
       {shapes.map(({ kind, path }, i) => (
         <path key={i} d={path} {...SHAPE_STYLES[kind]} />
       ))}
       {arrows
-        .toSorted((a, b) => layer(a) - layer(b))
+        .toSorted((a, b) => drawingOrder(a) - drawingOrder(b))
         .map((arrow) => (
           <HopArrow key={`${arrow.leg.step} ${arrow.leg.to}`} arrow={arrow} step={step} />
         ))}

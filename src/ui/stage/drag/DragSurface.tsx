@@ -10,7 +10,7 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { useStableValue } from '../../hooks/useStableValue.ts'
-import styles from './DragLayer.module.css'
+import styles from './DragSurface.module.css'
 import type { DragBehavior, DragBehaviorFactory, DropPreview } from './dragBehavior.ts'
 import { MoveItemToolbar } from './MoveItemToolbar.tsx'
 import { createMessageDragBehavior } from './messageDragBehavior.tsx'
@@ -40,7 +40,7 @@ function useDragKeys(move: (side: -1 | 1) => void, drop: () => void): void {
   }, [])
 }
 
-interface DragLayerProps {
+interface DragSurfaceProps {
   box: RefObject<HTMLElement | null>
   messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
@@ -50,7 +50,7 @@ interface DragLayerProps {
 }
 
 /** Lets the user drag the messages of a figure and any other items that the lab makes draggable. */
-export function DragLayer({ box, messages, zoom, getDragBehavior, nodeAt, onDragStart }: DragLayerProps) {
+export function DragSurface({ box, messages, zoom, getDragBehavior, nodeAt, onDragStart }: DragSurfaceProps) {
   const dragged = useDragStore((drag) => drag.item)
   const findBehavior: DragBehaviorFactory = (item) => {
     const opened = getVisibleRun()

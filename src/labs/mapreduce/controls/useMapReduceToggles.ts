@@ -2,15 +2,15 @@ import { useMemo } from 'react'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
-import { type DiagramLayerName, listDiagramLayers } from '../diagrams/diagramLayers.ts'
+import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
+import { type DiagramToggleName, listDiagramToggles } from '../diagrams/diagramToggles.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
 
-type StageLayer = ToggleableFigureLayer<'nodes' | 'machines' | 'heartbeats' | 'daemons' | DiagramLayerName>
+type StageToggle = FigureToggle<'nodes' | 'machines' | 'heartbeats' | 'daemons' | DiagramToggleName>
 
-interface ShownLayers {
-  readonly layers: readonly StageLayer[]
+interface ShownToggles {
+  readonly toggles: readonly StageToggle[]
   readonly showsMachines: boolean
 }
 
@@ -18,48 +18,51 @@ interface ShownLayers {
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 
 /** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */
-export function useMapReduceLayers(): ShownLayers {
+export function useMapReduceToggles(): ShownToggles {
   const scenario = useMapReduceScenario()
   const builtIn = useSession((session) => session.opened?.source.builtIn)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'keySteps')
-  const chosen = useView((view) => view.layers.machines)
-  return useMemo(() => selectLayers(scenario, builtIn, isInKeySteps, chosen), [scenario, builtIn, isInKeySteps, chosen])
+  const chosen = useView((view) => view.toggles.machines)
+  return useMemo(
+    () => selectToggles(scenario, builtIn, isInKeySteps, chosen),
+    [scenario, builtIn, isInKeySteps, chosen],
+  )
 }
 
 /** Lists the layers of both figures, because a key step can switch from one figure to the other. */
-export function listMapReduceLayers(scenario: MapReduceScenario): readonly StageLayer[] {
-  const all = [false, true].flatMap((machines) => selectLayers(scenario, undefined, true, machines).layers)
-  return [...new Map(all.map((layer) => [layer.name, layer])).values()]
+export function listMapReduceToggles(scenario: MapReduceScenario): readonly StageToggle[] {
+  const all = [false, true].flatMap((machines) => selectToggles(scenario, undefined, true, machines).toggles)
+  return [...new Map(all.map((toggle) => [toggle.name, toggle])).values()]
 }
 
 /** @param chosen whether the user has switched the machines view on or off. */
-function selectLayers(
+function selectToggles(
   scenario: MapReduceScenario | undefined,
   builtIn: string | undefined,
   isInKeySteps: boolean,
   chosen: boolean | undefined,
-): ShownLayers {
+): ShownToggles {
   const hasJob = scenario?.config?.input !== undefined
-  const diagrams = (showsMachines: boolean) => (scenario ? listDiagramLayers(scenario, showsMachines) : [])
-  const machines: StageLayer = {
+  const diagrams = (showsMachines: boolean) => (scenario ? listDiagramToggles(scenario, showsMachines) : [])
+  const machines: StageToggle = {
     name: 'machines',
     label: 'Machines and racks',
     on: (builtIn ?? scenario?.basedOn) === CLUSTER_SCENARIO,
   }
   if (!hasJob || (chosen ?? machines.on)) {
-    const layers: StageLayer[] = [
+    const toggles: StageToggle[] = [
       ...(hasJob ? [machines] : []),
       { name: 'heartbeats', label: 'Heartbeats', on: !hasJob },
       { name: 'daemons', label: 'Daemons', on: hasJob },
       ...diagrams(true),
     ]
-    return { layers, showsMachines: true }
+    return { toggles, showsMachines: true }
   }
   // In Key steps mode, the row of nodes is hidden by default, because the headlines are about the data. It is shown
   // if any headline mentions the master.
   const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
   return {
-    layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines, ...diagrams(false)],
+    toggles: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines, ...diagrams(false)],
     showsMachines: false,
   }
 }

@@ -16,20 +16,20 @@ import { describeAgentCell, describeAgentMap } from './summary.ts'
 // The props of the agent map in the lab's main figure. That figure handles clicks and keys itself, so the map needs no
 // handlers.
 
-interface AgentMapLayerProps {
+interface AgentMapToggleProps {
   world: World<MesosNodeState>
   squares: AgentMapLayout
 }
 
 /** The canvas with the squares, behind all other layers. */
-export function AgentMapBackground({ world, squares, size }: AgentMapLayerProps & { size: ElementSize }) {
+export function AgentMapBackground({ world, squares, size }: AgentMapToggleProps & { size: ElementSize }) {
   const { grid, names } = squares
   const cells = useMemo(() => buildAgentMapCells(world, names), [world, names])
   const identities = useMemo(() => getAllFrameworkStyles(world), [world])
   return <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
 }
 
-interface AgentMapSummaryProps extends AgentMapLayerProps {
+interface AgentMapSummaryProps extends AgentMapToggleProps {
   zoom: number
   /** The number of messages that are not drawn. */
   undrawn: number
@@ -52,7 +52,7 @@ export function AgentMapSummary({ world, squares: { grid, names }, zoom, undrawn
  */
 const MAX_OUTLINES = 12
 
-interface AgentMapOutlinesProps extends AgentMapLayerProps {
+interface AgentMapOutlinesProps extends AgentMapToggleProps {
   active: readonly Address[]
   selected: Address | undefined
 }

@@ -1,5 +1,5 @@
 import { workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
-import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { fitsExecutionOverview } from './executionSteps.ts'
 import { fitsShuffleDiagram } from './shuffleModel.ts'
@@ -12,27 +12,27 @@ const DIAGRAM_LABELS = {
   readPath: 'Read path diagram',
   disks: 'Disk usage diagram',
 } as const
-export type DiagramLayerName = keyof typeof DIAGRAM_LABELS
+export type DiagramToggleName = keyof typeof DIAGRAM_LABELS
 
 const MAX_MACHINES = 6
 
 /** Returns the View menu's entries for the diagrams that suit a scenario and have enough space for it. */
-export function listDiagramLayers(
+export function listDiagramToggles(
   scenario: MapReduceScenario,
   showsMachines: boolean,
-): ToggleableFigureLayer<DiagramLayerName>[] {
+): FigureToggle<DiagramToggleName>[] {
   const { config } = scenario
   const workers = workerConfigsOf(config)
   const hasJob = config.input !== undefined
   const hasFewMachines = workers.length <= MAX_MACHINES
-  const isOffered: Record<DiagramLayerName, boolean> = {
+  const isOffered: Record<DiagramToggleName, boolean> = {
     shuffle: !showsMachines && fitsShuffleDiagram(config),
     overview: !showsMachines && fitsExecutionOverview(config),
     cluster: showsMachines && hasJob && hasFewMachines,
     readPath: !hasJob && scenario.actions.some((action) => action.do === 'read'),
     disks: !hasJob && hasFewMachines && workers.every(({ disk_mb }) => disk_mb !== undefined),
   }
-  return (Object.keys(DIAGRAM_LABELS) as DiagramLayerName[])
+  return (Object.keys(DIAGRAM_LABELS) as DiagramToggleName[])
     .filter((name) => isOffered[name])
     .map((name) => ({ name, label: DIAGRAM_LABELS[name], on: false }))
 }

@@ -11,9 +11,9 @@ import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene
 import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../store/player/stepAnimation.ts'
 import { useView } from '../../store/view.ts'
 import { FeatureSlot } from '../slots.tsx'
-import styles from './AnimatedMessagesLayer.module.css'
+import styles from './AnimatedMessages.module.css'
 
-interface AnimatedMessagesLayerProps {
+interface AnimatedMessagesProps {
   messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
   /** Called when the user opens a message's menu. */
@@ -24,7 +24,7 @@ interface AnimatedMessagesLayerProps {
  * Draws and animates the messages in flight. On every animation frame, each message's position is computed from the
  * animation's progress and written directly to the DOM, without a React render.
  */
-export function AnimatedMessagesLayer({ messages, zoom, onOpen }: AnimatedMessagesLayerProps) {
+export function AnimatedMessages({ messages, zoom, onOpen }: AnimatedMessagesProps) {
   return (
     <g>
       {/* Draw all paths first, so that no path crosses the label of another message. */}

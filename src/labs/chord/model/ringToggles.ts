@@ -1,7 +1,7 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 
 /** The optional parts of the ring figure that are switched on. */
-export interface ChordLayerVisibility {
+export interface ChordToggleVisibility {
   readonly keys: boolean
   readonly ownership: boolean
   /** Show the successor pointers of all nodes, not only of the nodes in the current event. */
@@ -12,25 +12,25 @@ export interface ChordLayerVisibility {
   readonly fingers?: boolean
 }
 
-const KEYS_LAYER = { name: 'keys', label: 'Keys', on: true } as const
-const COMMON_LAYERS = [
+const KEYS_TOGGLE = { name: 'keys', label: 'Keys', on: true } as const
+const COMMON_TOGGLES = [
   { name: 'ownership', label: 'Key ranges', on: true },
   { name: 'route', label: 'Lookup path', on: true },
   { name: 'pointers', label: 'All successors', on: false },
 ] as const
 
-const FINGERS_LAYER = { name: 'fingers', label: 'Finger table', on: true } as const
-const LISTS_LAYER = { name: 'lists', label: 'Successor lists', on: false } as const
+const FINGERS_TOGGLE = { name: 'fingers', label: 'Finger table', on: true } as const
+const LISTS_TOGGLE = { name: 'lists', label: 'Successor lists', on: false } as const
 
 /**
  * Returns the layer switches in menu order. The finger table is offered only if lookups use fingers, and the successor
  * lists only if a node keeps several successors.
  */
-export function getChordLayerOptions({ routing, successors }: Pick<ChordConfig, 'routing' | 'successors'>) {
+export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'routing' | 'successors'>) {
   return [
-    KEYS_LAYER,
-    ...(routing === 'finger' ? [FINGERS_LAYER] : []),
-    ...COMMON_LAYERS,
-    ...(successors > 1 ? [LISTS_LAYER] : []),
+    KEYS_TOGGLE,
+    ...(routing === 'finger' ? [FINGERS_TOGGLE] : []),
+    ...COMMON_TOGGLES,
+    ...(successors > 1 ? [LISTS_TOGGLE] : []),
   ]
 }

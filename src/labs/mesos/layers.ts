@@ -1,2 +1,0 @@
-/** The optional layers of the figure, in the order of the View menu. */
-export const MESOS_LAYERS = [{ name: 'files', label: 'Input files', on: true }] as const

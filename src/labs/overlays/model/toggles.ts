@@ -1,0 +1,20 @@
+import type { OverlayName } from '../../../protocols/overlays/config.ts'
+import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
+
+/** The visibility of each optional layer of the figure. `contacts` shows the nodes that the focused node knows. */
+export type DhtToggleVisibility = Readonly<Record<'contacts' | 'keys' | 'route', boolean>>
+
+type DhtToggle = FigureToggle<keyof DhtToggleVisibility>
+
+const createToggles = (route: string, contacts?: string): readonly DhtToggle[] => [
+  ...(contacts === undefined ? [] : [{ name: 'contacts', label: contacts, on: true } as const]),
+  { name: 'keys', label: 'Keys', on: true },
+  { name: 'route', label: route, on: true },
+]
+
+export const TOGGLES_BY_DHT: Readonly<Record<OverlayName, readonly DhtToggle[]>> = {
+  can: createToggles('Route', 'Neighbors'),
+  pastry: createToggles('Route', 'Leaf set'),
+  tapestry: createToggles('Route'),
+  kademlia: createToggles('XOR distance', 'k-buckets'),
+}

@@ -1,1 +1,0 @@
-export const RAFT_LAYERS = [{ name: 'heartbeats', label: 'Heartbeats', on: true }] as const

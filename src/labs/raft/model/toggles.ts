@@ -1,0 +1,1 @@
+export const RAFT_TOGGLES = [{ name: 'heartbeats', label: 'Heartbeats', on: true }] as const

@@ -1,2 +1,0 @@
-/** The entries of the View menu. */
-export const LINEAGE_LAYERS = [{ name: 'everyRdd', label: 'A column for every unnamed RDD', on: false }] as const
