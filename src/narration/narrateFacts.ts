@@ -48,7 +48,7 @@ export function withNarration<S, M, T, C>(
 ): LabProtocol<S, M, T, C> {
   return {
     ...protocol,
-    narration: { ...protocol.narration, ...narration },
+    narration,
     progress: { ...protocol.progress, ...(stuck && { stuck }), ...(userCodeFailure && { userCodeFailure }) },
   }
 }

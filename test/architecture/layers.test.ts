@@ -4,6 +4,7 @@ import {
   findImportCycles,
   findRuleViolations,
   importsNoImperativeD3,
+  importsNoNarrationTypes,
   importsNoTestCode,
   importsNoUiLibrary,
   importsOnlyLayersBelow,
@@ -32,6 +33,7 @@ const rules: [title: string, rule: Rule][] = [
     importsOnlyLayersBelow(layer),
   ]),
   ['no protocol imports another protocol', keepsProtocolsApart],
+  ['protocols import no type of a sentence or a milestone', importsNoNarrationTypes],
   ['no lab’s narration imports that of another lab, or the registry', keepsNarrationsApart],
   ['no lab imports another lab or the registry', keepsLabsApart],
   ['scene imports only types from protocols', importsOnlyProtocolTypes],
@@ -69,6 +71,15 @@ describe('the files in src', () => {
       .filter(({ path }) => layerOf(path) === 'engine' || layerOf(path) === 'protocols')
       .flatMap(({ path, impurities }) => impurities.map((impurity) => `${path}: ${impurity}`))
     expect(found).toEqual([])
+  })
+
+  test('engine and protocols write no narration', () => {
+    const found = sources
+      .filter(({ path }) => layerOf(path) === 'engine' || layerOf(path) === 'protocols')
+      .flatMap(({ path, narrationFields }) => narrationFields.map((field) => `${path}: ${field}`))
+    expect(found).toEqual([])
+    const narrated = "ctx.note?.({ kind: 'crashed', says: [`Node ` + id] }); ctx.note?.({ sends: messages })"
+    expect(readSource('src/protocols/a.ts', narrated).narrationFields).toEqual(['says'])
   })
 
   test('no file bypasses the type checker', () => {
@@ -110,6 +121,8 @@ describe('the rules themselves', () => {
   const forbidden: [from: string, to: string, rule: Rule][] = [
     ['src/engine/kernel/a.ts', 'src/protocols/protocol.ts', importsOnlyLayersBelow('engine')],
     ['src/protocols/chord/a.ts', 'src/scene/a.ts', importsOnlyLayersBelow('protocols')],
+    ['src/protocols/chord/a.ts', 'src/engine/record/stepNote.ts', importsNoNarrationTypes],
+    ['src/engine/a.ts', 'src/narration/sentence.ts', importsOnlyLayersBelow('engine')],
     ['src/experiments/a.ts', 'src/store/a.ts', importsOnlyLayersBelow('experiments')],
     ['src/scene/a.ts', 'src/store/a.ts', importsOnlyLayersBelow('scene')],
     ['src/store/a.ts', 'src/ui/a.tsx', importsOnlyLayersBelow('store')],

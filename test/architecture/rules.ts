@@ -100,6 +100,14 @@ export const keepsProtocolsApart = keepsFoldersApart('protocols')
 export const keepsNarrationsApart = keepsFoldersApart('narration')
 export const keepsLabsApart = keepsFoldersApart('labs')
 
+/** The engine stores the notes and milestones that the narration creates, so it declares their types. */
+const NARRATION_TYPES = ['src/engine/record/stepNote.ts', 'src/engine/kernel/milestone.ts']
+
+export const importsNoNarrationTypes: Rule = (edge) =>
+  layerOf(edge.from) === 'protocols' && NARRATION_TYPES.includes(edge.to)
+    ? 'a protocol reports facts, and only the narration writes sentences'
+    : undefined
+
 export const importsOnlyProtocolTypes: Rule = (edge) =>
   layerOf(edge.from) === 'scene' && layerOf(edge.to) === 'protocols' && !edge.typeOnly
     ? 'scene may only `import type` from protocols'

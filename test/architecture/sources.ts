@@ -22,6 +22,8 @@ export interface Source {
   impurities: string[]
   /** Bypasses of the type checker, such as `any` and ignore directives. */
   escapes: string[]
+  /** The fields that hold narration, such as `says` in `{ says: ['Node 58 crashes'] }`. */
+  narrationFields: string[]
   /** The variables and fields that are cast with `as`, such as `config` in `scenario.config as ChordConfig`. */
   castNames: string[]
   onlyReExports: boolean
@@ -109,6 +111,16 @@ function impurityIn(node: Node): string | undefined {
   return undefined
 }
 
+const isText = (node: Node) => node.type === 'TemplateLiteral' || literalOf(node) !== undefined
+
+/** Returns the name of a field of an object literal if the field gives a protocol narration, or holds a sentence. */
+function narrationFieldIn(node: Node): string | undefined {
+  if (node.type !== 'ObjectExpression') return undefined
+  const isNarration = ({ key, value }: Node) =>
+    /^(narration|says|sends|milestone)$/.test(nameOf(key) ?? '') && [...nodesIn(value)].some(isText)
+  return nameOf((node.properties as Node[]).find(isNarration)?.key)
+}
+
 const isFunction = ({ type }: Node) => /^(Arrow)?Function(Declaration|Expression)$/.test(type)
 
 const isSubscription = ({ type, callee }: Node) =>
@@ -145,6 +157,7 @@ export function readSource(path: string, text: string): Source {
     imports: [],
     impurities: [],
     escapes: [],
+    narrationFields: [],
     castNames: [],
     onlyReExports: false,
     exportedNames: exportedNamesIn(body),
@@ -161,6 +174,8 @@ export function readSource(path: string, text: string): Source {
     }
     const impurity = impurityIn(node)
     if (impurity) source.impurities.push(impurity)
+    const narrationField = narrationFieldIn(node)
+    if (narrationField) source.narrationFields.push(narrationField)
     if (node.type === 'TSAnyKeyword') source.escapes.push('any')
     const castName = node.type === 'TSAsExpression' && lastNameIn(node.expression)
     if (castName) source.castNames.push(castName)

@@ -1,6 +1,7 @@
 import { createPropertySuite, verdictFromOffenders } from '../../src/engine/checker/property.ts'
 import { createScenarioMilestone } from '../../src/engine/kernel/milestone.ts'
 import { type Address, messageInSentence, nodeInSentence, say, type TimerId } from '../../src/engine/kernel/role.ts'
+import { narrateFacts } from '../../src/narration/narrateFacts.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 
@@ -52,7 +53,6 @@ export const relay: RelayProtocol = {
         label: 'Evenly heard',
         meaning: 'Every live node has heard an even number of words.',
         kind: 'eventually',
-        restored: createScenarioMilestone('even again'),
         check: (world) =>
           verdictFromOffenders(
             world.addresses.filter((at) => world.status(at) === 'up' && (world.state(at)?.heard.length ?? 0) % 2 === 1),
@@ -95,6 +95,20 @@ export const relay: RelayProtocol = {
     hasUnfinishedWork: (world) =>
       world.addresses.some((at) => world.status(at) === 'up' && (world.state(at)?.work ?? 0) > 0),
   },
+  narration: {
+    facts: narrateFacts(
+      {
+        said: ({ word, to }) => ({ sends: say`says ${messageInSentence(word)} to ${nodeInSentence(to)}` }),
+        heard: ({ word }, self) => ({
+          line: 'hear.note',
+          says: say`${nodeInSentence(self)} hears ${messageInSentence(word)}`,
+        }),
+        ticked: () => [],
+      },
+      { heard: ({ word }, self) => createScenarioMilestone(`${self} hears ${word}`), ticked: () => 'routine' },
+    ),
+    milestonesOfProperty: () => ({ restored: createScenarioMilestone('even again') }),
+  },
   checking: {
     evaluateResult: (operation, world) => ({ heardThen: world.state(operation.node)?.heard.length ?? null }),
   },
@@ -105,7 +119,7 @@ const relayNode: ReturnType<ReturnType<RelayProtocol['behavior']>['role']> = {
     switch (command.do) {
       case 'say':
         ctx.send(command.to, { kind: 'word', word: command.word, hops: command.hops, trail: [ctx.self] })
-        ctx.explain?.({ sends: say`says ${messageInSentence(command.word)} to ${nodeInSentence(command.to)}` })
+        ctx.note?.({ kind: 'said', word: command.word, to: command.to })
         return
       case 'wait':
         ctx.setTimer('alarm', command.ms * 1000, command.kind)
@@ -130,11 +144,7 @@ const relayNode: ReturnType<ReturnType<RelayProtocol['behavior']>['role']> = {
     switch (message.kind) {
       case 'word': {
         state.heard.push(message.word)
-        ctx.announce?.({
-          line: 'hear.note',
-          says: say`${nodeInSentence(ctx.self)} hears ${messageInSentence(message.word)}`,
-          milestone: createScenarioMilestone(`${ctx.self} hears ${message.word}`),
-        })
+        ctx.note?.({ kind: 'heard', word: message.word })
         if (message.hops === 0) return
         const to = state.peers[ctx.choose(state.peers.length)] as Address
         ctx.send(to, { ...message, hops: message.hops - 1, trail: [...message.trail, ctx.self] })

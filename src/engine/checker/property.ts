@@ -81,13 +81,7 @@ export interface Property {
    * of earlier steps.
    */
   readonly isViolationPermanent?: true
-  /** The milestone (timeline marker) to show when the property was false and becomes true again. */
-  readonly restored?: Milestone | MilestoneRule
-  /**
-   * The milestone (timeline marker) to show when the property becomes false. It is not used if the step already has
-   * another milestone.
-   */
-  readonly lost?: MilestoneRule
+  
 }
 
 /** A step that has changed the verdict of a property. */

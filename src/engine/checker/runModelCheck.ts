@@ -4,7 +4,7 @@ import { type Scenario, toScenarioDocument } from '../scenario/scenario.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
 import { formatCountWithSeparators } from '../text/plural.ts'
 import { describeModelCheckAssumptions } from './assumptions.ts'
-import { describeTransition, ReplayableCodeError, SearchCodeError } from './codeError.ts'
+import { ReplayableCodeError, SearchCodeError } from './codeError.ts'
 import { formatNoViolationMessage, MAY_NOT_BE_SHORTEST_TEXT } from './formatResult.ts'
 import { MemoryLimitError } from './memoryBudget.ts'
 import { ModelChecker } from './modelChecker.ts'
@@ -83,7 +83,7 @@ function makeReplayable<S, M, T, C>(query: ModelCheckQuery<S, M, T, C>, error: S
   const { may: _may, beats: _beats, ...scenario } = convertTraceToScenario(query, error.trace).scenario
   const steps = error.trace.transitions
     .filter((transition) => transition.do !== 'start')
-    .map((transition) => describeTransition(transition, query.protocol.label))
+    .flatMap((transition) => query.protocol.narration?.describeTransition?.(transition, query.protocol.label) ?? [])
   const summary = `This run of “${scenario.title}” ends with an error in the code.`
   return new ReplayableCodeError(error, steps, toScenarioDocument({ ...scenario, summary, expect: [] }))
 }

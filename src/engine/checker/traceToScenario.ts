@@ -1,4 +1,5 @@
-import type { Kernel, PendingKernelEvent } from '../kernel/kernel.ts'
+import type { PendingKernelEvent } from '../kernel/eventLoop.ts'
+import type { Kernel } from '../kernel/kernel.ts'
 import { noopObserver } from '../kernel/observer.ts'
 import type { Address, OperationId } from '../kernel/role.ts'
 import { areSeparatedByPartition } from '../network/partition.ts'

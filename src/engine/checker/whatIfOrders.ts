@@ -109,24 +109,24 @@ export class DeliveryOrderEnumerator<S, M, T, C> {
     const milestones: Milestone[] = []
     const finds: string[] = []
     const sentences: string[] = []
-    const announce = ({ says, milestone }: StepNote) => {
+    const collect = ({ says, milestone }: StepNote) => {
       if (says !== undefined) sentences.push(sentenceToText(says))
       if (milestone !== undefined) milestones.push(milestone)
     }
     const narration = this.#protocol.narration?.facts
-    const mark = (fact: Fact, node: Address) => announce(narration?.mark(fact, node) ?? {})
+    const mark = (fact: Fact, node: Address) => collect(narration?.mark(fact, node) ?? {})
     const note = (fact: Fact, node: Address) => {
-      narration?.describe(fact, node).forEach(announce)
+      narration?.describe(fact, node).forEach(collect)
       mark(fact, node)
     }
     const ended = (_: MessageId, lost?: string) => lost !== undefined && sentences.push('the message is lost')
-    kernel.attach({ ...noopObserver<S>(), note, noteDetail: note, explain: announce, announce, ended })
+    kernel.attach({ ...noopObserver<S>(), note, noteDetail: note, ended })
     for (const message of order) {
       run.add({ do: 'deliver', message, at_step: kernel.steps }, this.#scenario.actions.length)
       run.step()
       finds.push(sentences.splice(0).join('. '))
     }
-    kernel.attach({ ...noopObserver<S>(), note: mark, announce })
+    kernel.attach({ ...noopObserver<S>(), note: mark })
     const end = kernel.steps + MAX_STEPS
     while (!run.isSettled && kernel.steps < end && run.step());
     const suite = propertySuiteOf(this.#protocol, kernel)

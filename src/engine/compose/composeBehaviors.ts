@@ -52,7 +52,7 @@ function contextOf(
   part: Subprotocol,
   ctx: HandlerContext<SubprotocolEnvelope, unknown>,
 ): SubprotocolContext<unknown, unknown> {
-  const { note, noteDetail, explain, announce } = ctx
+  const { note, noteDetail } = ctx
   const wrap = (fact: Fact): SubprotocolFact => ({ kind: 'inSubprotocol', part: part.name, fact })
   return {
     self: part.toLocal(ctx.self) as Address,
@@ -68,25 +68,7 @@ function contextOf(
     stop: () => ctx.stop(),
     ...(note && { note: (fact) => note(wrap(fact)) }),
     ...(noteDetail && { noteDetail: (fact) => noteDetail(wrap(fact)) }),
-    ...(explain && { explain: (note) => explain(toGlobalNote(part, note)) }),
-    ...(announce && { announce: (note) => announce(toGlobalNote(part, note)) }),
-  }
-}
-
-export function toGlobalNote<N extends StepNote>(part: Subprotocol, note: N): N {
-  const { line, says, sends } = note
-  const outerNode = (local: Address) => ({
-    node: part.toGlobal(local),
-    ...(part.labelOf && { label: part.labelOf(local) }),
-  })
-  const renamed = (sentence: Sentence) =>
-    sentence.map((item) => (typeof item === 'object' && 'node' in item ? outerNode(item.node) : item))
-  return {
-    ...note,
-    ...(line && { line: `${part.name}/${line}` }),
-    ...(says && { says: renamed(says) }),
-    ...(sends && { sends: renamed(sends) }),
-  }
+    }
 }
 
 /**

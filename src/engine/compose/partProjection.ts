@@ -1,5 +1,6 @@
+import { renameInNote } from '../../narration/stack/renameInNote.ts'
 import type { StepEvent } from '../kernel/observer.ts'
-import { type Address, type Sentence, type StepNote, sentenceToText } from '../kernel/role.ts'
+import { type Address, type StepNote, sentenceToText } from '../kernel/role.ts'
 import { type NarrationLabels, narrateStep } from '../record/narrate.ts'
 import { RecordedStep, type StepExplainer } from '../record/recordedStep.ts'
 import { type OperationRecord, Recording } from '../record/recording.ts'
@@ -202,16 +203,10 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
   }
 }
 
-function toLocalNote(part: Subprotocol, note: StepNote): StepNote {
-  const { line, says, sends } = note
-  const renamed = (sentence: Sentence) =>
-    sentence.map((item) =>
-      typeof item === 'object' && 'node' in item ? { node: part.toLocal(item.node) ?? item.node } : item,
-    )
-  return {
-    ...note,
-    ...(line && { line: line.slice(part.name.length + 1) }),
-    ...(says && { says: renamed(says) }),
-    ...(sends && { sends: renamed(sends) }),
-  }
-}
+/** Converts the node names and the pseudocode line of a note to those of the subprotocol's own lab. */
+const toLocalNote = (part: Subprotocol, note: StepNote): StepNote =>
+  renameInNote(
+    note,
+    (line) => line.slice(part.name.length + 1),
+    (node) => ({ node: part.toLocal(node) ?? node }),
+  )

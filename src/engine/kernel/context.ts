@@ -1,5 +1,5 @@
 import type { Fact } from './fact.ts'
-import type { Address, HandlerContext, OperationId, StepExplanation, StepNote, TimerId } from './role.ts'
+import type { Address, HandlerContext, OperationId, TimerId } from './role.ts'
 import type { Microseconds } from './time.ts'
 
 /** The kernel operations that handlers can trigger. `at` and `from` are node indices in `addresses`. */
@@ -13,15 +13,15 @@ export interface KernelEffects<M, T> {
   reply(id: OperationId, result: unknown): void
 }
 
-/** A kernel's single, reused `HandlerContext`. Before each step, the kernel points it at the node whose handler runs. */
+/**
+ * A kernel's single, reused `HandlerContext`. Before each step, the kernel points it at the node whose handler runs.
+ */
 export class KernelContext<M, T> implements HandlerContext<M, T> {
   self: Address = 0
   index = 0
   stopping = false
   note: ((fact: Fact) => void) | undefined = undefined
   noteDetail: ((fact: Fact) => void) | undefined = undefined
-  explain: ((explanation: StepExplanation) => void) | undefined = undefined
-  announce: ((note: StepNote) => void) | undefined = undefined
   readonly #kernel: KernelEffects<M, T>
 
   constructor(kernel: KernelEffects<M, T>) {

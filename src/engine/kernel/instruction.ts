@@ -1,6 +1,6 @@
 import type { NetworkPartition } from '../network/partition.ts'
 import type { Fact } from './fact.ts'
-import type { Address, StepNote } from './role.ts'
+import type { Address } from './role.ts'
 import type { Microseconds } from './time.ts'
 
 /**
@@ -29,7 +29,6 @@ export type KernelInstruction<C> =
       readonly node: Address
       /** Reports the circumstances of the crash, such as the other nodes that crash at the same time. */
       readonly fact?: Fact
-      readonly note?: StepNote
       /** Whether another node crashes at the same moment, in the next step. Invariants are checked after the last. */
       readonly hasMoreCrashes?: boolean
     }

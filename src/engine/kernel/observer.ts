@@ -1,6 +1,6 @@
 import type { Fact } from './fact.ts'
 import type { KernelInstruction, MessageId } from './instruction.ts'
-import type { Address, StepExplanation, StepNote } from './role.ts'
+import type { Address } from './role.ts'
 import type { Microseconds } from './time.ts'
 import type { NodeStatus, UserOperation } from './world.ts'
 
@@ -46,16 +46,7 @@ export interface KernelObserver<S> {
   note?(fact: Fact, node: Address): void
   /** Receives a fact from `ctx.noteDetail`. */
   noteDetail?(fact: Fact, node: Address): void
-  /**
-   * Receives a handler's narration. Omit this hook for speed: handlers call `ctx.explain?.(…)`, so they then skip
-   * building the text.
-   */
-  explain?(explanation: StepExplanation): void
-  /**
-   * Receives a handler's notes that mark a milestone or a routine step. Omit this hook for speed: handlers call
-   * `ctx.announce?.(…)`, so they then skip building the note.
-   */
-  announce?(note: StepNote): void
+  
   /** Called when a handler makes a random choice. */
   chose?(choice: number): void
   spawned(node: number, address: Address, state: S): void

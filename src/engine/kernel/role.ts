@@ -93,20 +93,12 @@ export interface HandlerContext<M, T, F = Fact> {
    */
   note?(fact: F): void
   /**
-   * Like `note`, but defined only while the step is displayed, and not while the run is recorded. Use it for a fact that
+   * Like `note`, but defined only while the step is displayed, and not while the run is recorded. Use it for a fact
+   * that
    * is expensive to compute. Such a fact cannot mark the timeline.
    */
   noteDetail?(fact: F): void
-  /**
-   * Describes the running code, for the listing and the narration. Undefined while the step is not being displayed.
-   * Call it as `ctx.explain?.({...})`, so that the argument is evaluated only when needed.
-   */
-  explain?(explanation: StepExplanation & { milestone?: never; routine?: never }): void
-  /**
-   * Like `explain`, but for a note that marks a milestone or a routine (uninteresting) step. These notes are collected
-   * for every recorded step, not only the displayed one, because the timeline needs them.
-   */
-  announce?(note: StepNote): void
+  
 }
 
 /**
@@ -118,7 +110,7 @@ export interface Role<S, M, T, C, F = Fact> {
   onTimer(state: S, timer: T, ctx: HandlerContext<M, T, F>): void
   onCommand(state: S, command: C, ctx: HandlerContext<M, T, F>): void
   /** Resets the parts of the state that a crash loses. By default, a crashed node keeps its whole state. */
-  onCrash?(state: S, ctx: Pick<HandlerContext<M, T, F>, 'self' | 'note' | 'explain'>): void
+  onCrash?(state: S, ctx: Pick<HandlerContext<M, T, F>, 'self' | 'note'>): void
   /** Runs when the node recovers from a crash. Its timers were canceled. */
   onRecover?(state: S, ctx: HandlerContext<M, T, F>): void
 }

@@ -4,7 +4,7 @@ import {
   type PropertyVerdict,
   VERDICT_DURING_CRASHES,
 } from '../checker/property.ts'
-import type { Fact } from '../kernel/fact.ts'
+import type { Milestone } from '../kernel/milestone.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
 import type { Address, StepNote } from '../kernel/role.ts'
@@ -28,7 +28,7 @@ import { RecordedStep, type StepExplainer } from './recordedStep.ts'
 import { Recording } from './recording.ts'
 import { HandlerRerunExplainer } from './rerunExplainer.ts'
 import { assertMessageSharesNoState } from './sharedState.ts'
-import { hasRoutineNote, type MessageRecord } from './step.ts'
+import { type MessageRecord } from './step.ts'
 import { defaultCrashNote, StepReporter } from './stepReport.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
@@ -56,8 +56,9 @@ export class Recorder<S, M, T, C> {
   #step: RecordedStep<S> | undefined
   /** The current step's message, if it has one. */
   #message: MessageRecord | undefined
-  /** The marks of the current step's facts: milestones and routine steps. */
-  #notes: StepNote[] = []
+  /** The first milestone among the facts of the current step. */
+  #milestoneOfFacts: Milestone | undefined
+  /** Defined during a crash step. Its facts come from an instruction, so rerunning a handler cannot recompute them. */
   #crashReport: StepReporter | undefined
   #defaultCrashNote: StepNote | undefined
   #sent: MessageId[] | undefined
@@ -154,6 +155,8 @@ export class Recorder<S, M, T, C> {
       stepBegins: (event) => {
         this.#message = event.messageId === null ? undefined : recording.message(event.messageId)
         this.#step = new RecordedStep(event, current(), kernel.now_us, this.#causeOf(event), this.#explainer)
+        if (event.kind !== 'crash') return
+        this.#crashReport = new StepReporter(this.#protocol.narration?.facts)
         this.#defaultCrashNote = defaultCrashNote(this.#protocol.narration, event, kernel)
       },
       handle: (node, state, handler) => {
@@ -163,8 +166,12 @@ export class Recorder<S, M, T, C> {
         step().after = next
         return next
       },
-      note: (fact, node) => this.#note(fact, node),
-      announce: (note) => void this.#notes.push(note),
+      note: (fact, node) => {
+        const mark = this.#protocol.narration?.facts?.mark(fact, node)
+        this.#milestoneOfFacts ??= mark?.milestone
+        if (mark?.routine) step().isRoutine = true
+        this.#crashReport?.add(fact, node)
+      },
       chose: (choice) => step().recordKernelAnswer(choice),
       spawned: (node, address, state) => {
         recording.addNode(address, state, current())
@@ -210,17 +217,6 @@ export class Recorder<S, M, T, C> {
     }
   }
 
-  #note(fact: Fact, node: Address): void {
-    const narration = this.#protocol.narration?.facts
-    const mark = narration?.mark(fact, node)
-    if (mark !== undefined) this.#notes.push(mark)
-    const step = this.#step as RecordedStep<S>
-    if (step.kind !== 'crash') return
-    // The fact of a crash instruction cannot be recomputed by rerunning a handler.
-    this.#crashReport ??= new StepReporter(narration)
-    this.#crashReport.add(fact, node)
-  }
-
   #causeOf(event: StepEvent): number | null {
     if (event.messageId !== null) return this.#message?.sentStep ?? null
     if (event.timerSeq === null) return null
@@ -264,9 +260,7 @@ export class Recorder<S, M, T, C> {
     const { before, after, statusAfter, lost } = step
     const isChanged = this.#touched >= 0 && (before !== after || statusAfter !== undefined)
     if (isChanged) this.recording.changeNode(this.#touched, step)
-    step.isRoutine =
-      hasRoutineNote(this.#notes) ||
-      (step.kind === 'lost' && this.#protocol.narration?.isLossRoutine?.(step.input as M) === true)
+    step.isRoutine ||= step.kind === 'lost' && this.#protocol.narration?.isLossRoutine?.(step.input as M) === true
     // If several nodes crash at once, check the properties only after the last crash. Otherwise, check them if a node
     // changed, a message was lost, or an operation started or returned.
     const verdictsBefore = this.#lastChecked
@@ -284,7 +278,7 @@ export class Recorder<S, M, T, C> {
         config: this.#scenario.config,
         before: verdictsBefore,
         after: this.#lastChecked,
-        announced: this.#notes.find((note) => note.milestone !== undefined)?.milestone,
+        ofFacts: this.#milestoneOfFacts,
       })
     if (milestone !== undefined) step.milestone = milestone
     if (action !== undefined) step.action = action
@@ -294,14 +288,13 @@ export class Recorder<S, M, T, C> {
       if (remark !== undefined) step.remark = remark
     }
     this.recording.endStep(step)
-    if (this.#defaultCrashNote !== undefined && this.#notes.length === 0) this.#notes.push(this.#defaultCrashNote)
-    if (this.#notes.length > 0) {
-      // No handler ran, so the notes came from the instruction and cannot be recomputed.
-      if (before === undefined) step.setReport({ facts: [], notes: this.#notes })
-      this.#notes = []
+    if (this.#crashReport !== undefined && before === undefined) {
+      if (this.#defaultCrashNote && this.#crashReport.facts.length === 0)
+        this.#crashReport.notes.push(this.#defaultCrashNote)
+      step.setReport(this.#crashReport)
     }
-    if (this.#crashReport !== undefined && before === undefined) step.setReport(this.#crashReport)
     this.#crashReport = undefined
+    this.#milestoneOfFacts = undefined
     this.#sent = undefined
     this.#answered = undefined
     this.#hasStartedOperation = false

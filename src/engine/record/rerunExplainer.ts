@@ -70,7 +70,6 @@ function createReportingContext<M, T>(
   const ignore = () => {}
   const given = answers.values()
   const answer = () => given.next().value ?? 0
-  const listen = (note: StepNote) => void reporter.notes.push(note)
   return {
     self,
     send: ignore,
@@ -83,9 +82,7 @@ function createReportingContext<M, T>(
     stop: ignore,
     note,
     noteDetail: note,
-    explain: listen,
-    announce: listen,
-  }
+    }
 }
 
 /** Appends a remark (see `Protocol.narration.remark`) to the last note that has a `says` clause. */

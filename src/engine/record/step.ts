@@ -109,16 +109,12 @@ export function stateChangesOf<S>(step: Step<S>): StateFieldChange[] {
   return changes
 }
 
-export function hasRoutineNote(notes: readonly StepNote[]): boolean {
-  return notes.some((note) => note.routine === true)
-}
-
 /**
  * Whether a step is routine (uninteresting), such as a heartbeat that changes nothing. Stepping forward or back skips
  * routine steps. A step with a milestone is never routine.
  */
 export function isRoutineStep<S>(step: Step<S>): boolean {
-  return step.milestone === undefined && (step.isRoutine ?? hasRoutineNote(step.notes))
+  return step.milestone === undefined && (step.isRoutine ?? step.notes.some(({ routine }) => routine))
 }
 
 /** Returns the id of the last pseudocode line that the step reported. */

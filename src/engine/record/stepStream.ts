@@ -49,8 +49,8 @@ export class StepStream<S, M, T, C> {
   /** The current status of each node whose status has ever changed. */
   readonly #statuses = new Map<number, NodeStatus>()
   /**
-   * Whether any property puts a milestone on the step where its verdict changes (`Property.restored` and `lost`). If
-   * so, the properties must be checked after every change.
+   * Whether the narration puts a milestone on a step in which a property becomes false or true. If so, the properties
+   * must be checked after every change.
    */
   readonly #hasVerdictMilestones: boolean
   readonly #incrementalChecker: IncrementalChecker | undefined
@@ -78,7 +78,7 @@ export class StepStream<S, M, T, C> {
     this.#delays = findDelayedArrivalTimes(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
     this.#hasVerdictMilestones = this.#suite.properties.some(
-      ({ name, restored, lost }) => protocol.narration?.milestonesOfProperty?.(name) ?? restored ?? lost,
+      ({ name }) => protocol.narration?.milestonesOfProperty?.(name),
     )
     this.#tracker = createViolationTracker(protocol, scenario, this.#run, options)
     this.#run.kernel.attach(this.#tracker.observe(this.#createObserver()))
@@ -115,8 +115,6 @@ export class StepStream<S, M, T, C> {
       },
       note: (fact, node) => this.#report.add(fact, node),
       noteDetail: (fact, node) => this.#report.add(fact, node),
-      explain: (sentence) => this.#report.notes.push(sentence),
-      announce: (note) => this.#report.notes.push(note),
       spawned: () => {
         this.#statusAfter = 'up'
       },
@@ -199,7 +197,7 @@ export class StepStream<S, M, T, C> {
           config: this.#scenario.config,
           before: verdictsBefore,
           after: this.#verdicts,
-          announced: notes.find(({ milestone }) => milestone !== undefined)?.milestone,
+          ofFacts: notes.find(({ milestone }) => milestone !== undefined)?.milestone,
         }),
       action,
       networkPartition: kernel.networkPartition,

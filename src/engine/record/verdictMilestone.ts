@@ -11,8 +11,8 @@ interface CheckedStep {
   readonly config: unknown
   readonly before: readonly PropertyVerdict[]
   readonly after: readonly PropertyVerdict[]
-  /** The milestone that the step's handler announced. */
-  readonly announced: Milestone | undefined
+  /** The milestone of the first of the step's facts that has one. */
+  readonly ofFacts: Milestone | undefined
 }
 
 /** Whether a step starts or stops a node, or partitions or heals the network. */
@@ -22,23 +22,23 @@ export function changesTopology({ kind, statusAfter }: Pick<Step<unknown>, 'kind
 
 /**
  * Chooses a step's milestone (timeline marker). The first choice is the milestone of a property that became true again.
- * The second is the one that the step's handler announced. The third is the milestone of a property that became false.
+ * The second is the milestone of one of the step's facts. The third is the milestone of a property that became false.
  */
 export function milestoneOfStep(
   properties: readonly Property[],
   narration: Pick<ProtocolNarration<never, never>, 'milestonesOfProperty'> | undefined,
-  { event, topologyChange, config, before, after, announced }: CheckedStep,
+  { event, topologyChange, config, before, after, ofFacts }: CheckedStep,
 ): Milestone | undefined {
-  if (before === after) return announced
+  if (before === after) return ofFacts
   const change: VerdictChange = {
     event,
     topologyChange,
     config,
     holds: (property) => after[properties.findIndex(({ name }) => name === property)]?.holds === true,
   }
-  let fallback = announced
+  let fallback = ofFacts
   for (const [i, property] of properties.entries()) {
-    const { restored, lost } = narration?.milestonesOfProperty?.(property.name) ?? property
+    const { restored, lost } = narration?.milestonesOfProperty?.(property.name) ?? {}
     const [was, is] = [before[i] as PropertyVerdict, after[i] as PropertyVerdict]
     if (was.holds && !is.holds) fallback ??= lost?.(change)
     if (!is.holds || outcomeOfVerdict(was) !== 'violated') continue

@@ -1,3 +1,4 @@
+import type { ModelCheckTransition } from '../checker/successorGenerator.ts'
 import type { ModelCheckBounds, ModelCheckSpec } from '../checker/modelCheckSpec.ts'
 import type { MilestoneRule, PropertySuite } from '../checker/property.ts'
 import type { Fact } from '../kernel/fact.ts'
@@ -77,7 +78,8 @@ export interface Protocol<S, M, T, C> {
   readonly display?: ProtocolDisplay
   /**
    * The state fields that hold records which grow with the run, such as a table of tasks. A recording stores only the
-   * changed entries of such a record (see `sharedTable.ts`). The recorded record is a proxy, so `structuredClone` rejects
+   * changed entries of such a record (see `sharedTable.ts`). The recorded record is a proxy, so `structuredClone`
+   * rejects
    * it, and reading all its entries is slower.
    */
   readonly tableFields?: readonly string[]
@@ -101,7 +103,9 @@ export function propertySuiteOf<S>(
 interface ProtocolScript<S, C> {
   /** Returns the instructions that run before the scenario's first action, one step each, in order. */
   startupInstructions?(scenario: Scenario, world: World<S>): Iterable<KernelInstruction<C>>
-  /** Returns the number of startup steps that a user action cannot interrupt. An earlier action waits until they end. */
+  /**
+   * Returns the number of startup steps that a user action cannot interrupt. An earlier action waits until they end.
+   */
   uninterruptedSteps?(scenario: Scenario): number
   /**
    * Returns the reasons why an action is not possible in the current world, or an empty list if it is possible. The
@@ -192,7 +196,11 @@ export interface ProtocolNarration<S, M> {
   milestonesOfProperty?(name: string): PropertyMilestones | undefined
   /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
   describeEvent?(event: StepEvent): string | undefined
-  /** Narrates a crash that reports no fact, such as which node will detect it. `world` is the system before the crash. */
+  /** Describes a transition of the model checker without running its handler, which may be code that throws. */
+  describeTransition?(transition: ModelCheckTransition<M, unknown>, label: (message: M) => string): string
+  /**
+   * Narrates a crash that reports no fact, such as which node will detect it. `world` is the system before the crash.
+   */
   explainCrash?(node: Address, world: World<S>): Sentence | undefined
   /**
    * Returns a sentence about what a lost message means for its sender. Returns undefined if no explanation is needed,

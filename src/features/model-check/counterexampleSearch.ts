@@ -1,5 +1,5 @@
 import { describeModelCheckAssumptions } from '../../engine/checker/assumptions.ts'
-import { describeTransition, type SearchCodeError } from '../../engine/checker/codeError.ts'
+import type { SearchCodeError } from '../../engine/checker/codeError.ts'
 import { createModelCheckQuery, defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import { ModelChecker } from '../../engine/checker/modelChecker.ts'
 import type { ModelCheckResult, ModelCheckTrace } from '../../engine/checker/modelCheckResult.ts'
@@ -44,7 +44,9 @@ export interface NarratedCounterexample {
    * `ModelCheckSpec.move`).
    */
   readonly move: string | undefined
-  /** The steps that playback shows, ending with the violation. `number` is the number on the timeline's step counter. */
+  /**
+   * The steps that playback shows, ending with the violation. `number` is the number on the timeline's step counter.
+   */
   readonly steps: readonly { readonly step: number; readonly number: string; readonly says: Sentence }[]
   /**
    * Set if the run leads to an error in the user's code instead of a violation. `event` describes the step that fails,
@@ -97,7 +99,8 @@ export class CounterexampleSearch {
 
   /** Returns the run that leads to an error that `runFor` has thrown. */
   runToError({ trace, reason, line, column }: SearchCodeError): NarratedCounterexample {
-    const event = describeTransition(trace.transitions.at(-1) ?? { do: 'start' }, this.#query.protocol.label)
+    const { narration, label } = this.#query.protocol
+    const event = narration?.describeTransition?.(trace.transitions.at(-1) ?? { do: 'start' }, label) ?? ''
     return { ...this.#buildCounterexample(trace), error: { reason, line, column, event } }
   }
 

@@ -1,13 +1,15 @@
-import { toGlobalNote } from '../../engine/compose/composeBehaviors.ts'
-import type { SubprotocolFact } from '../../engine/compose/protocolPart.ts'
-import type { Fact } from '../../engine/kernel/fact.ts'
-import type { Address } from '../../engine/kernel/role.ts'
+import { isSubprotocolFact, type Subprotocol, type SubprotocolFact } from '../../engine/compose/protocolPart.ts'
+import { renameInNote } from './renameInNote.ts'
+import type { Address, StepNote } from '../../engine/kernel/role.ts'
 import type { FactNarration, LabProtocol } from '../../engine/run/protocol.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME, type SubprotocolName } from '../../protocols/stack/addresses.ts'
 import { narratedChordProtocol } from '../chord/protocol.ts'
 import { narratedMapReduceProtocol } from '../mapreduce/protocol.ts'
 import { narratedMesosProtocol } from '../mesos/protocol.ts'
+import { narrateFacts } from '../narrateFacts.ts'
 import { narratedQuorumProtocol } from '../quorum/protocol.ts'
+import { wholeStackMarks } from './milestones.ts'
+import { wholeStackSentences } from './sentences.ts'
 
 export const NARRATED_LAYERS = {
   mapreduce: narratedMapReduceProtocol,
@@ -19,28 +21,43 @@ export const NARRATED_LAYERS = {
 /** The store client runs one put for each word, so the timeline shows only how its gets proceed. */
 const STORE_CLIENT_MILESTONES = ['getOk', 'getFailed', 'getUnavailable', 'getSloppy', 'getRetry']
 
-/** Unwraps a fact, and finds the narration of the layer that reported it. */
-function unwrap(wrapped: Fact, self: Address) {
-  const { part: name, fact } = wrapped as SubprotocolFact
+/** Narrates the facts of the code that connects the layers. */
+const stackNarration = narrateFacts(wholeStackSentences, wholeStackMarks)
+
+/** Finds the layer that reported a fact, and the narration that has a sentence for it. */
+function unwrap({ part: name, fact }: SubprotocolFact, self: Address) {
   const part = SUBPROTOCOLS_BY_NAME[name as SubprotocolName]
-  const narration = NARRATED_LAYERS[name as SubprotocolName].narration?.facts
+  const narration =
+    fact.kind in wholeStackSentences ? stackNarration : NARRATED_LAYERS[name as SubprotocolName].narration?.facts
   return { part, narration, fact, node: part.toLocal(self) as Address }
 }
 
 /** Narrates each layer's facts as its own lab does, with the addresses and pseudocode lines of the whole stack. */
 export const layerFactNarration: FactNarration = {
-  describe(wrapped, self) {
-    const { part, narration, fact, node } = unwrap(wrapped, self)
+  describe(reported, self) {
+    if (!isSubprotocolFact(reported)) return stackNarration.describe(reported, self)
+    const { part, narration, fact, node } = unwrap(reported, self)
     return narration?.describe(fact, node).map((note) => toGlobalNote(part, note)) ?? []
   },
-  mark(wrapped, self) {
-    const { part, narration, fact, node } = unwrap(wrapped, self)
+  mark(reported, self) {
+    if (!isSubprotocolFact(reported)) return stackNarration.mark(reported, self)
+    const { part, narration, fact, node } = unwrap(reported, self)
     const mark = narration?.mark(fact, node)
-    // The timeline has no space for the milestones of all systems.
-    if (part.name === 'mesos' && mark?.milestone && mark.milestone.kind !== 'markDead') return undefined
-    if (node === STORE_CLIENT_ADDRESS && mark?.milestone && !STORE_CLIENT_MILESTONES.includes(mark.milestone.kind))
-      return undefined
-    // Chord's milestones would crowd the timeline of the whole stack.
-    return part.name === 'chord' && mark?.milestone ? undefined : mark
+    const kind = mark?.milestone?.kind
+    return kind === undefined || narration === stackNarration || isOnTimeline(kind, part, node) ? mark : undefined
   },
 }
+
+/** The timeline has no space for the milestones of all layers, so it shows only the most important kinds. */
+function isOnTimeline(kind: string, part: Subprotocol, node: Address): boolean {
+  if (part.name === 'mesos') return kind === 'markDead'
+  return node === STORE_CLIENT_ADDRESS ? STORE_CLIENT_MILESTONES.includes(kind) : part.name !== 'chord'
+}
+
+/** Converts the node names and the pseudocode line of a layer's note to those of the whole stack. */
+const toGlobalNote = (part: Subprotocol, note: StepNote): StepNote =>
+  renameInNote(
+    note,
+    (line) => `${part.name}/${line}`,
+    (local) => ({ node: part.toGlobal(local), ...(part.labelOf && { label: part.labelOf(local) }) }),
+  )

@@ -1,3 +1,4 @@
+import { findStuckWorkInLayers } from './stuckWork.ts'
 import type { SubprotocolName } from '../../protocols/stack/addresses.ts'
 import { isMaintenanceRequest } from '../../protocols/stack/nodes.ts'
 import { wholeStackProtocol } from '../../protocols/stack/protocol.ts'
@@ -6,6 +7,7 @@ import { layerFactNarration, NARRATED_LAYERS } from './layers.ts'
 
 export const narratedWholeStackProtocol = withNarration(wholeStackProtocol, {
   facts: layerFactNarration,
+  stuck: findStuckWorkInLayers,
   lessonStartsAt: 'inputWritten',
   isLossRoutine: ({ kind, part, body, isHandover }) =>
     isHandover

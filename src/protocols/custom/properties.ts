@@ -1,11 +1,8 @@
 import { createPropertySuite, type PropertySuite, VERDICT_HOLDS } from '../../engine/checker/property.ts'
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { checkProtocolInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
-
-const milestones = defineMilestones({ violated: (invariant: string) => `${invariant} is violated` })
 
 const suites = new WeakMap<ProtocolModule, PropertySuite<CustomNodeState>>()
 
@@ -37,7 +34,6 @@ function createSuite(module: ProtocolModule): PropertySuite<CustomNodeState> {
       label: name,
       meaning: `This invariant is defined in line ${lines.from} of the protocol’s code.`,
       kind: 'always',
-      lost: () => milestones.violated(name),
       check: (results) => (results[i] ? VERDICT_HOLDS : { holds: false }),
     })),
   )

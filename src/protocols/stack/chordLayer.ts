@@ -1,4 +1,3 @@
-import { keyInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
@@ -7,7 +6,6 @@ import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import { CHORD_SUBPROTOCOL, QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './addresses.ts'
 import {
   type AnyRole,
-  contextWithoutMilestones,
   type LayerHandlerContext,
   type RingNeighbors,
   wrapRoleAsLayer,
@@ -27,7 +25,7 @@ export function createChordLayerRole(lab: AnyRole, replicaCount: number, machine
     const before = ringNeighborsOf(n)
     const lookupKey: DhtId | undefined = request?.do === 'lookup' ? request.key : Object(input).query?.key
     runOriginal({
-      ...contextWithoutMilestones(ctx),
+      ...ctx,
       reply(operation, answer) {
         const { owner } = answer as DhtLookupResult
         ctx.reply(operation, answer)
@@ -38,17 +36,12 @@ export function createChordLayerRole(lab: AnyRole, replicaCount: number, machine
     const after = ringNeighborsOf(n)
     if (!isSameData(before, after))
       ctx.handOver(QUORUM_SUBPROTOCOL, machineOf(ctx.self as DhtId), { do: 'neighbours', ...after })
-    else if (lookupKey === undefined) ctx.announce?.({ routine: true })
+    else if (lookupKey === undefined) ctx.note?.({ kind: 'ringNeighborsUnchanged' })
   })
 }
 
 function sendReplicaList(n: ChordState, id: DhtId, replicaCount: number, ctx: LayerHandlerContext): void {
   const nodes = [...new Set([ctx.self as DhtId, ...successorListOf(n)])].slice(0, replicaCount)
   ctx.handOver(QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS, { do: 'placed', key: id, nodes })
-  ctx.explain?.({
-    line: 'introduce.name',
-    value: nodes.join(', '),
-    says: say`Node ${nodeInSentence(ctx.self)} is responsible for ${keyInSentence(id)}`,
-    sends: say`tells the store client that the replicas are on ${nodes.join(', ')}`,
-  })
+  ctx.note?.({ kind: 'replicaListSent', id, replicas: nodes })
 }

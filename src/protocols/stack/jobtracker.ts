@@ -1,4 +1,3 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { assignTask } from '../mapreduce/roles/assignTasks.ts'
 import { mapReduceMasterRole } from '../mapreduce/roles/master.ts'
 import { canStartReducers } from '../mapreduce/roles/scheduler.ts'
@@ -11,10 +10,8 @@ import {
   type MapTask,
   parseAttemptId,
 } from '../mapreduce/state.ts'
-import { formatShortList } from '../mesos/messages.ts'
 import { HADOOP_FRAMEWORK_NAME, MESOS_SUBPROTOCOL } from './addresses.ts'
 import { type AnyRole, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
-import { wholeStackMilestones } from './milestones.ts'
 
 interface StackJobtrackerState extends MapReduceMasterState {
   /**
@@ -44,10 +41,7 @@ export function createJobtrackerOnMesos(settings: MapReduceSettings): AnyRole {
       if (request?.do === 'launched') onSlotLaunched(m, request.slot, request.machine, ctx)
       else if (request?.do === 'lost') onSlotLost(m, request.slot, request.machine, settings, ctx)
       else if (kind === 'timer' && (m.job?.phase === 'done' || m.job?.phase === 'failed'))
-        ctx.announce?.({
-          routine: true,
-          says: say`The ${nodeInSentence(ctx.self)} stops pinging the workers, because the job has ended`,
-        })
+        ctx.note?.({ kind: 'workerPingsStopped' })
       else runOriginal(ctx)
       if (m.job === null) return
       releaseUnusedSlots(m, m.job, ctx)
@@ -62,9 +56,7 @@ function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, c
   m.slots[slot] = worker
   const isUseful = job.phase === 'running' && state === 'waiting' && m.workers[worker]?.alive === true
   if (!isUseful)
-    return ctx.explain?.({
-      says: say`The ${nodeInSentence(ctx.self)} cannot use the resources that Mesos allocated for task ${id} on ${worker}`,
-    })
+    return ctx.note?.({ kind: 'slotUnusable', task: id, machine: worker })
   const { kind, task } = parseAttemptId(slot)
   const isLocal = kind === 'map' && (job.maps[task] as MapTask).split.hosts.includes(worker)
   if (kind === 'map') {
@@ -74,12 +66,7 @@ function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, c
     job.waitingReduces = job.waitingReduces.filter((reduce) => reduce !== task)
     assignTask(m, job, { kind: 'reduce', task, worker, locality: null, backup: false }, ctx)
   }
-  ctx.explain?.({
-    line: 'slots.launched',
-    value: `${id} on ${worker}`,
-    says: say`The ${nodeInSentence(ctx.self)} gets ${changedValueInSentence(`resources on ${worker}`)}${kind === 'map' ? `, which ${isLocal ? 'stores' : 'must fetch'} the input block` : ''}`,
-    sends: say`assigns task ${id} to ${nodeInSentence(worker)}`,
-  })
+  ctx.note?.({ kind: 'slotUsed', task: id, machine: worker, isInputLocal: kind === 'map' ? isLocal : undefined })
 }
 
 /**
@@ -95,17 +82,9 @@ function onSlotLost(
 ): void {
   const hasRun = m.slots[slot] === machine
   if (slot in m.slots) m.slots[slot] = null
-  ctx.explain?.({
-    line: 'slots.lost',
-    says: say`The ${nodeInSentence(ctx.self)} learns from Mesos that task ${slot} was lost`,
-  })
+  ctx.note?.({ kind: 'slotLost', slot })
   if (!hasRun) return
-  ctx.announce?.({
-    line: 'slots.lost',
-    value: machine,
-    says: say`It ${changedValueInSentence(`marks ${machine} dead`)}`,
-    milestone: wholeStackMilestones.jobLosesMachine(machine),
-  })
+  ctx.note?.({ kind: 'machineLostWithSlot', machine })
   handleWorkerFailure(m, m.job as MapReduceJob, machine, settings, ctx)
   // The other slots on that machine are also lost, and the scheduler requeues them too.
   for (const [other, on] of Object.entries(m.slots)) if (on === machine) m.slots[other] = null
@@ -119,7 +98,7 @@ function releaseUnusedSlots(m: StackJobtrackerState, job: MapReduceJob, ctx: Lay
     if (isUsed) continue
     delete m.slots[slot]
     ctx.handOver(MESOS_SUBPROTOCOL, machine, { do: 'finish', framework: HADOOP_FRAMEWORK_NAME, task: slot })
-    if (m.workers[machine]?.alive) ctx.explain?.({ sends: say`releases the resources of ${id}` })
+    if (m.workers[machine]?.alive) ctx.note?.({ kind: 'slotReleased', task: id })
   }
 }
 
@@ -150,5 +129,5 @@ function requestSlots(
     }
   })
   ctx.handOver(MESOS_SUBPROTOCOL, HADOOP_FRAMEWORK_NAME, { do: 'submit', tasks })
-  ctx.explain?.({ line: 'slots.ask', sends: say`requests resources for ${formatShortList(unplaced)}` })
+  ctx.note?.({ kind: 'slotsRequested', tasks: unplaced })
 }

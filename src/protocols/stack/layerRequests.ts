@@ -1,5 +1,6 @@
+import type { WholeStackFact } from './facts.ts'
 import type { Subprotocol, SubprotocolContext } from '../../engine/compose/protocolPart.ts'
-import type { Address, Role, StepNote } from '../../engine/kernel/role.ts'
+import type { Address, Role } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { formatShortList } from '../mesos/messages.ts'
 import type { MesosTaskSpec } from '../mesos/scenario/specs.ts'
@@ -66,7 +67,7 @@ export function formatRequestBetweenLayers(request: RequestBetweenLayers): strin
 
 export type AnyRole<S = unknown> = Role<S, unknown, unknown, unknown>
 
-export interface LayerHandlerContext extends SubprotocolContext<unknown, unknown> {
+export interface LayerHandlerContext extends SubprotocolContext<unknown, unknown, WholeStackFact> {
   handOver(part: Subprotocol, to: Address, request: RequestBetweenLayers): void
 }
 
@@ -109,19 +110,5 @@ export function wrapRoleAsLayer<S>(
       run(state, 'command', command, ctx, (innerContext) => role.onCommand(state, command, innerContext)),
     onRecover: (state, ctx) =>
       run(state, 'recover', null, ctx, (innerContext) => role.onRecover?.(state, innerContext)),
-  }
-}
-
-/**
- * Returns a context that drops the milestones (timeline markers) that a handler announces, except the kinds in `kept`.
- * The timeline has no space for the milestones of all systems.
- */
-export function contextWithoutMilestones(ctx: LayerHandlerContext, kept: readonly string[] = []): LayerHandlerContext {
-  const { announce } = ctx
-  if (announce === undefined) return ctx
-  return {
-    ...ctx,
-    announce: ({ milestone, ...note }: StepNote) =>
-      announce(milestone !== undefined && kept.includes(milestone.kind) ? { ...note, milestone } : note),
   }
 }

@@ -1,5 +1,5 @@
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
-import { type Address, nodeInSentence, say, type TimerId } from '../../engine/kernel/role.ts'
+import type { Address, TimerId } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import type { MapReduceConfig } from '../mapreduce/config.ts'
@@ -58,9 +58,7 @@ function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyR
       const wasIdle = c.phase === 'idle'
       const hasTimedOut = Object(input).kind === 'patience'
       if (hasTimedOut)
-        ctx.explain?.({
-          says: say`The ${nodeInSentence(ctx.self)} stops waiting, because the job has not finished after ${timeout_s} s`,
-        })
+        ctx.note?.({ kind: 'jobWaitTimedOut', after_s: timeout_s })
       else runOriginal(ctx)
       if (wasIdle && c.phase !== 'idle')
         c.patience = ctx.setTimer({ kind: 'patience' }, fromSeconds(timeout_s), 'foreground')
@@ -87,7 +85,7 @@ function storingWorker(settings: MapReduceSettings): AnyRole {
       if (attempt?.phase !== 'done') continue
       const pairs = parsePairs(attempt.output ?? '').map(([word, count]) => [decodeUtf8(word), String(count)] as const)
       ctx.handOver(QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS, { do: 'results', reduce: attempt.task, pairs })
-      ctx.explain?.({ sends: say`passes its counts to the key-value store` })
+      ctx.note?.({ kind: 'countsPassedToStore' })
     }
   })
 }

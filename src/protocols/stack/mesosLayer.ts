@@ -1,5 +1,4 @@
 import type { Fact } from '../../engine/kernel/fact.ts'
-import { say } from '../../engine/kernel/role.ts'
 import { MAPREDUCE_MASTER } from '../mapreduce/state.ts'
 import type { MesosMessage } from '../mesos/messages.ts'
 import type { MesosNodeState } from '../mesos/state.ts'
@@ -33,7 +32,7 @@ export function createMesosLayerRole(lab: AnyRole): AnyRole {
         machine: message.agent,
       })
     else return
-    ctx.explain?.({ sends: say`notifies the jobtracker` })
+    ctx.note?.({ kind: 'slotChangeForwarded' })
   })
 }
 

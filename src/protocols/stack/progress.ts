@@ -1,9 +1,6 @@
 import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
-import { say } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { StuckWork } from '../../engine/run/protocol.ts'
-import { formatJobFailure, type JobFailure } from '../mapreduce/text/failures.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME } from './addresses.ts'
 import {
   getStoreClientState,
@@ -12,7 +9,6 @@ import {
   machineNamesInWorld,
   mapReduceLayerOf,
   underReplicatedWords,
-  WHOLE_STACK_LAYERS,
 } from './layers.ts'
 import { PROTOCOLS_OF_LAYERS } from './parts.ts'
 import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from './properties.ts'
@@ -41,32 +37,4 @@ export function anyLayerHasPendingWork(world: World<unknown>): boolean {
     !wholeStackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES.chord).holds ||
     underReplicatedWords(world).length > 0
   )
-}
-
-export function findStuckWorkInLayers(world: World<unknown>): StuckWork[] {
-  const { phase, why } = mapReduceLayerOf(world).client
-  if (phase === 'idle') return []
-  if (phase === 'failed') return [{ says: say`The job has failed: ${formatJobFailure(why as JobFailure)}` }]
-  const broken = WHOLE_STACK_LAYERS.find(
-    (layer) => !wholeStackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES[layer]).holds,
-  )
-  const label = wholeStackProperties.properties.find(
-    ({ name }) => broken && name === LAYER_HEALTH_PROPERTIES[broken],
-  )?.label
-  if (label === undefined) return []
-  const down = machineNamesInWorld(world).filter((name) => !isMachineUp(world, name))
-  if (down.length === 0)
-    return [
-      {
-        says: say`The invariant “${label}” does not hold yet`,
-        remedy: { label: 'Wait 60 s', actions: [{ do: 'advance', seconds: 60 }] },
-      },
-    ]
-  const actions = [...down.map((node) => ({ do: 'recover', node })), { do: 'advance', seconds: 15 }]
-  return [
-    {
-      says: say`“${label}” does not hold while ${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} down`,
-      remedy: { label: 'Recover all machines', actions },
-    },
-  ]
 }

@@ -1,3 +1,4 @@
+import type { WholeStackFact } from './facts.ts'
 import { addPrefixToPseudocode } from '../../engine/compose/composeBehaviors.ts'
 import {
   type SubprotocolEnvelope,
@@ -5,7 +6,6 @@ import {
   worldOfSubprotocol,
 } from '../../engine/compose/protocolPart.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { errorInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -33,10 +33,9 @@ import {
   WHOLE_STACK_LAYERS,
 } from './layers.ts'
 import { pseudocodeForSubprotocol } from './listing.ts'
-import { wholeStackMilestones } from './milestones.ts'
 import { createWholeStackBehavior, createWholeStackNodes, instructionsToStartLayers } from './nodes.ts'
 import { nodesOnMachine, PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord } from './parts.ts'
-import { anyLayerHasPendingWork, findStuckWorkInLayers, shouldStopAwaitingRepairs } from './progress.ts'
+import { anyLayerHasPendingWork, shouldStopAwaitingRepairs } from './progress.ts'
 import { wholeStackProperties } from './properties.ts'
 
 /** Display names of the state fields of all systems, and of the fields that connect them. */
@@ -91,7 +90,6 @@ export const wholeStackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unkno
   progress: {
     hasUnfinishedWork: anyLayerHasPendingWork,
     shouldStopWaiting: shouldStopAwaitingRepairs,
-    stuck: findStuckWorkInLayers,
   },
   checking: {
     evaluateResult: checkOperation,
@@ -131,22 +129,10 @@ function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
   const machine = action.node as string
   const nodes = nodesOnMachine(machine)
   if (action.do === 'recover') return nodes.map((node) => ({ do: 'recover', node }))
-  const crashNote = {
-    says: say`${errorInSentence(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`,
-    milestone: wholeStackMilestones.crashMachine(machine),
-  }
-  return nodes.map((node) => ({
-    do: 'crash',
-    node,
-    hasMoreCrashes: node !== nodes.at(-1),
-    note:
-      node === nodes.at(-1)
-        ? crashNote
-        : {
-            routine: true,
-            says: say`The crash of machine ${machine} stops ${typeof node === 'number' ? 'Chord node ' : ''}${nodeInSentence(node)}`,
-          },
-  }))
+  return nodes.map((node) => {
+    const fact: WholeStackFact = { kind: 'machineCrashed', machine, isLastNode: node === nodes.at(-1) }
+    return { do: 'crash', node, fact, hasMoreCrashes: !fact.isLastNode }
+  })
 }
 
 function checkOperation(operation: UserOperation, world: RunningWorld<unknown>): unknown {

@@ -1,18 +1,10 @@
-import {
-  errorInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-  type TimerId,
-} from '../../engine/kernel/role.ts'
+import type { TimerId } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { createQuorumClientRole } from '../quorum/client/clientRole.ts'
 import type { QuorumClientState, QuorumGetResult, QuorumPutResult } from '../quorum/messages.ts'
 import type { QuorumSettings } from '../quorum/settings.ts'
-import { CHORD_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './addresses.ts'
+import { CHORD_SUBPROTOCOL } from './addresses.ts'
 import { type AnyRole, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
-import { wholeStackMilestones } from './milestones.ts'
 import { ringIdOfMachineOrWord } from './parts.ts'
 
 /** A put or a get that has not succeeded yet. A get has the value null. */
@@ -38,8 +30,6 @@ export interface KeyValueStoreClientState extends QuorumClientState {
   entry: number
 }
 
-const THE_STORE_CLIENT = say`The ${nodeInSentence(STORE_CLIENT_ADDRESS)} client`
-
 /** Enough attempts for the ring to repair itself at the slowest allowed stabilization interval. */
 const MAX_LOOKUP_ATTEMPTS = 30
 
@@ -54,20 +44,13 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
     if (request.tries++ === MAX_LOOKUP_ATTEMPTS) {
       c.postponed.push(...c.errands.filter(({ value }) => value !== null).map((put) => ({ ...put })))
       c.errands = c.errands.slice(1).filter(({ value }) => value === null)
-      ctx.announce?.({
-        sends: say`${errorInSentence('abandons the request')}, because too few replicas respond`,
-        milestone: wholeStackMilestones.storeUnavailable(),
-      })
+      ctx.note?.({ kind: 'storeRequestAbandoned' })
       return lookUp(c, ctx)
     }
     const id = ringIdOfMachineOrWord(request.word)
     ctx.handOver(CHORD_SUBPROTOCOL, ringIdOfMachineOrWord(quorum.nodes[c.entry] as string), { do: 'lookup', key: id })
     c.lookupTimer = ctx.setTimer({ do: 'noPlace' }, quorum.timeout_us, 'foreground')
-    ctx.explain?.({
-      line: 'place.lookup',
-      value: String(id),
-      sends: say`starts ${messageInSentence(`lookup(${id})`)} for ${keyInSentence(request.word)}`,
-    })
+    ctx.note?.({ kind: 'replicaLookupStarted', word: request.word, id })
   }
 
   function enqueue(
@@ -88,14 +71,9 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
   ): void {
     const [request] = c.errands
     if (request === undefined || c.lookupTimer === null || ringIdOfMachineOrWord(request.word) !== id)
-      return ctx.announce?.({
-        routine: true,
-        says: say`${THE_STORE_CLIENT} ignores this late lookup result`,
-      })
+      return ctx.note?.({ kind: 'replicaListIgnored', reason: 'late' })
     if (nodes.length < (request.value === null ? quorum.r : quorum.w))
-      return ctx.explain?.({
-        says: say`${THE_STORE_CLIENT} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
-      })
+      return ctx.note?.({ kind: 'replicaListIgnored', reason: 'tooFewReplicas' })
     ctx.cancelTimer(c.lookupTimer)
     c.lookupTimer = null
     const { word, value } = request
@@ -113,29 +91,22 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
       const received: { do?: string; key: string } = Object(input)
       if (request?.do === 'placed') return onReplicasFound(c, request.key, request.nodes, ctx)
       if (request?.do === 'results') {
-        ctx.explain?.({
-          says: say`${THE_STORE_CLIENT} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
-        })
+        ctx.note?.({ kind: 'countsQueued', reduce: request.reduce, count: request.pairs.length })
         return enqueue(c, request.pairs, ctx)
       }
       if (request?.do === 'back') {
         const pairs = c.postponed.splice(0).map(({ word, value }) => [word, value] as const)
-        ctx.announce?.({
-          ...(pairs.length === 0 && { routine: true }),
-          says: say`${THE_STORE_CLIENT} learns that a replica has recovered`,
-        })
+        ctx.note?.({ kind: 'postponedPutsResumed', count: pairs.length })
         return enqueue(c, pairs, ctx)
       }
       if (received.do === 'get') {
-        ctx.explain?.({ says: say`${THE_STORE_CLIENT} receives a read request` })
+        ctx.note?.({ kind: 'storeReadQueued' })
         return enqueue(c, [[received.key, null]], ctx)
       }
       if (received.do === 'noPlace') {
         c.lookupTimer = null
         c.entry = (c.entry + 1) % quorum.nodes.length
-        ctx.explain?.({
-          says: say`${THE_STORE_CLIENT} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
-        })
+        ctx.note?.({ kind: 'replicaLookupRetried', machine: quorum.nodes[c.entry] as string })
         return lookUp(c, ctx)
       }
       let shouldContinue = kind === 'recover'

@@ -1,7 +1,5 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
-import { formatShortList } from '../mesos/messages.ts'
 import type { QuorumReplicaState } from '../quorum/messages.ts'
 import { createQuorumReplicaRole } from '../quorum/replica.ts'
 import type { QuorumSettings } from '../quorum/settings.ts'
@@ -50,10 +48,7 @@ export function createKeyValueStoreReplicaRole(
       if (request?.do === 'share') return mergeSharedKeys(n, request, ctx)
       if (request?.do === 'neighbours') {
         n.neighbours = Object.freeze({ predecessor: request.predecessor, successors: request.successors })
-        return ctx.announce?.({
-          routine: true,
-          says: say`Replica ${nodeInSentence(self)} learns its new neighbors on the Chord ring`,
-        })
+        return ctx.note?.({ kind: 'ringNeighborsLearned' })
       }
       if (kind !== 'recover' && Object(input).do !== 'round') return runOriginal(ctx)
       const { predecessor: after, successors } = n.neighbours
@@ -68,11 +63,7 @@ export function createKeyValueStoreReplicaRole(
             copies: quorum.n > 1 ? entriesOwnedBy(n, after, self) : [],
           })
       ctx.setTimer({ do: 'round' }, period_us, 'background')
-      ctx.announce?.({
-        routine: true,
-        line: 'share.send',
-        says: say`Replica ${nodeInSentence(self)} sends its keys to its successors, so that they can restore any missing ones`,
-      })
+      ctx.note?.({ kind: 'ownedKeysShared' })
     },
   )
 }
@@ -91,13 +82,5 @@ function mergeSharedKeys(
       : entriesOwnedBy(n, after, from).filter(([word, copy]) => !includesAllVersions(theirs.get(word), copy))
   if (extra.length > 0)
     ctx.handOver(QUORUM_SUBPROTOCOL, from, { do: 'share', from: ctx.self as string, after: null, copies: extra })
-  if (missing.length === 0)
-    return ctx.announce?.({
-      routine: true,
-      says: say`Replica ${nodeInSentence(ctx.self)} already has every key that ${nodeInSentence(from)} sent`,
-    })
-  ctx.explain?.({
-    line: 'share.keep',
-    says: say`Replica ${nodeInSentence(ctx.self)} ${changedValueInSentence(`copies the missing keys ${formatShortList(missing.map(([word]) => word))}`)} from ${nodeInSentence(from)}`,
-  })
+  ctx.note?.({ kind: 'sharedKeysMerged', from, copied: missing.map(([word]) => word) })
 }

@@ -372,18 +372,18 @@ describe('interventions on a message', () => {
   })
 })
 
-describe('explanation notes', () => {
-  test('notes are not evaluated without an observer, and are passed to an observer that wants them', () => {
+describe('facts', () => {
+  test('a fact is not evaluated without an observer, and is passed to an observer that wants it', () => {
     const heard: unknown[] = []
     let atFullSpeed: unknown = 'unset'
     const plain = testKernel(['A'])
     plain.command('A', (ctx) => {
-      atFullSpeed = ctx.explain
-      ctx.explain?.({ line: heard.push('evaluated').toString() })
+      atFullSpeed = ctx.note
+      ctx.note?.({ kind: heard.push('evaluated').toString() })
     })
     expect([atFullSpeed, heard]).toEqual([undefined, []])
-    const watched = testKernel(['A'], { tap: { explain: (note) => void heard.push(note) } })
-    watched.command('A', (ctx) => ctx.explain?.({ line: 'here' }))
-    expect(heard).toEqual([{ line: 'here' }])
+    const watched = testKernel(['A'], { tap: { note: (fact, node) => void heard.push(fact, node) } })
+    watched.command('A', (ctx) => ctx.note?.({ kind: 'here' }))
+    expect(heard).toEqual([{ kind: 'here' }, 'A'])
   })
 })

@@ -14,7 +14,7 @@ const withRoutine: RelayProtocol = {
       role: (address) => ({
         ...role(address),
         onMessage(state, message, from, ctx) {
-          if (message.kind === 'word' && message.word === 'tick') ctx.announce?.({ routine: true })
+          if (message.kind === 'word' && message.word === 'tick') ctx.note?.({ kind: 'ticked' })
           else role(address).onMessage(state, message, from, ctx)
         },
       }),

@@ -1,0 +1,34 @@
+import { formatJobFailure, type JobFailure } from '../../protocols/mapreduce/text/failures.ts'
+import { say } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import { isMachineUp, machineNamesInWorld, mapReduceLayerOf, WHOLE_STACK_LAYERS } from '../../protocols/stack/layers.ts'
+import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from '../../protocols/stack/properties.ts'
+
+export function findStuckWorkInLayers(world: World<unknown>): StuckWork[] {
+  const { phase, why } = mapReduceLayerOf(world).client
+  if (phase === 'idle') return []
+  if (phase === 'failed') return [{ says: say`The job has failed: ${formatJobFailure(why as JobFailure)}` }]
+  const broken = WHOLE_STACK_LAYERS.find(
+    (layer) => !wholeStackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES[layer]).holds,
+  )
+  const label = wholeStackProperties.properties.find(
+    ({ name }) => broken && name === LAYER_HEALTH_PROPERTIES[broken],
+  )?.label
+  if (label === undefined) return []
+  const down = machineNamesInWorld(world).filter((name) => !isMachineUp(world, name))
+  if (down.length === 0)
+    return [
+      {
+        says: say`The invariant “${label}” does not hold yet`,
+        remedy: { label: 'Wait 60 s', actions: [{ do: 'advance', seconds: 60 }] },
+      },
+    ]
+  const actions = [...down.map((node) => ({ do: 'recover', node })), { do: 'advance', seconds: 15 }]
+  return [
+    {
+      says: say`“${label}” does not hold while ${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} down`,
+      remedy: { label: 'Recover all machines', actions },
+    },
+  ]
+}

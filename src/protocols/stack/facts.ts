@@ -1,0 +1,37 @@
+import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+
+/**
+ * The facts of the code that connects the layers. The same nodes also report the facts of their own labs, so these
+ * kinds must differ from the kinds of those labs.
+ */
+export type WholeStackFact = FactOf<{
+  /** The nodes of a machine crash one after the other, each in its own step. */
+  machineCrashed: { machine: string; isLastNode: boolean }
+
+  slotsRequested: { tasks: readonly string[] }
+  slotChangeForwarded: NoFields
+  /** `isInputLocal` is undefined for a reduce task. */
+  slotUsed: { task: string; machine: string; isInputLocal: boolean | undefined }
+  slotUnusable: { task: string; machine: string }
+  slotReleased: { task: string }
+  slotLost: { slot: string }
+  machineLostWithSlot: { machine: string }
+  workerPingsStopped: NoFields
+  jobWaitTimedOut: { after_s: number }
+
+  countsPassedToStore: NoFields
+  countsQueued: { reduce: number; count: number }
+  storeReadQueued: NoFields
+  replicaLookupStarted: { word: string; id: DhtId }
+  replicaListSent: { id: DhtId; replicas: readonly DhtId[] }
+  replicaListIgnored: { reason: 'late' | 'tooFewReplicas' }
+  replicaLookupRetried: { machine: string }
+  storeRequestAbandoned: NoFields
+  postponedPutsResumed: { count: number }
+
+  ringNeighborsUnchanged: NoFields
+  ringNeighborsLearned: NoFields
+  ownedKeysShared: NoFields
+  sharedKeysMerged: { from: string; copied: readonly string[] }
+}>
