@@ -1,9 +1,9 @@
 import { createPropertySuite, verdictFromOffenders } from '../../src/engine/checker/property.ts'
 import { createScenarioMilestone } from '../../src/engine/kernel/milestone.ts'
 import { type Address, messageInSentence, nodeInSentence, say, type TimerId } from '../../src/engine/kernel/role.ts'
-import { narrateFacts } from '../../src/narration/narrateFacts.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
+import { narrateFacts } from '../../src/narration/narrateFacts.ts'
 
 /**
  * A small protocol that uses every feature of the engine: both kinds of timers, cancellation, choices, operations,

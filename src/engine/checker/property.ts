@@ -81,7 +81,6 @@ export interface Property {
    * of earlier steps.
    */
   readonly isViolationPermanent?: true
-  
 }
 
 /** A step that has changed the verdict of a property. */

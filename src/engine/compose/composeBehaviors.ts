@@ -1,5 +1,5 @@
 import type { Fact } from '../kernel/fact.ts'
-import type { Address, Behavior, HandlerContext, Role, Sentence, StepNote } from '../kernel/role.ts'
+import type { Address, Behavior, HandlerContext, Role } from '../kernel/role.ts'
 import { kindOfHandlerInput } from '../run/eventNames.ts'
 import type { PseudocodeProcedure } from '../run/protocol.ts'
 import type { Subprotocol, SubprotocolContext, SubprotocolEnvelope, SubprotocolFact } from './protocolPart.ts'
@@ -68,7 +68,7 @@ function contextOf(
     stop: () => ctx.stop(),
     ...(note && { note: (fact) => note(wrap(fact)) }),
     ...(noteDetail && { noteDetail: (fact) => noteDetail(wrap(fact)) }),
-    }
+  }
 }
 
 /**

@@ -46,7 +46,7 @@ export interface KernelObserver<S> {
   note?(fact: Fact, node: Address): void
   /** Receives a fact from `ctx.noteDetail`. */
   noteDetail?(fact: Fact, node: Address): void
-  
+
   /** Called when a handler makes a random choice. */
   chose?(choice: number): void
   spawned(node: number, address: Address, state: S): void

@@ -98,7 +98,6 @@ export interface HandlerContext<M, T, F = Fact> {
    * is expensive to compute. Such a fact cannot mark the timeline.
    */
   noteDetail?(fact: F): void
-  
 }
 
 /**

@@ -4,8 +4,8 @@ import {
   type PropertyVerdict,
   VERDICT_DURING_CRASHES,
 } from '../checker/property.ts'
-import type { Milestone } from '../kernel/milestone.ts'
 import type { MessageId } from '../kernel/instruction.ts'
+import type { Milestone } from '../kernel/milestone.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
 import type { Address, StepNote } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
@@ -28,7 +28,7 @@ import { RecordedStep, type StepExplainer } from './recordedStep.ts'
 import { Recording } from './recording.ts'
 import { HandlerRerunExplainer } from './rerunExplainer.ts'
 import { assertMessageSharesNoState } from './sharedState.ts'
-import { type MessageRecord } from './step.ts'
+import type { MessageRecord } from './step.ts'
 import { defaultCrashNote, StepReporter } from './stepReport.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 

@@ -82,7 +82,7 @@ function createReportingContext<M, T>(
     stop: ignore,
     note,
     noteDetail: note,
-    }
+  }
 }
 
 /** Appends a remark (see `Protocol.narration.remark`) to the last note that has a `says` clause. */

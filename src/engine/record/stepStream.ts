@@ -77,8 +77,8 @@ export class StepStream<S, M, T, C> {
     this.#suite = propertySuiteOf(protocol, scenario)
     this.#delays = findDelayedArrivalTimes(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#hasVerdictMilestones = this.#suite.properties.some(
-      ({ name }) => protocol.narration?.milestonesOfProperty?.(name),
+    this.#hasVerdictMilestones = this.#suite.properties.some(({ name }) =>
+      protocol.narration?.milestonesOfProperty?.(name),
     )
     this.#tracker = createViolationTracker(protocol, scenario, this.#run, options)
     this.#run.kernel.attach(this.#tracker.observe(this.#createObserver()))

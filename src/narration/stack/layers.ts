@@ -1,5 +1,4 @@
 import { isSubprotocolFact, type Subprotocol, type SubprotocolFact } from '../../engine/compose/protocolPart.ts'
-import { renameInNote } from './renameInNote.ts'
 import type { Address, StepNote } from '../../engine/kernel/role.ts'
 import type { FactNarration, LabProtocol } from '../../engine/run/protocol.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME, type SubprotocolName } from '../../protocols/stack/addresses.ts'
@@ -9,6 +8,7 @@ import { narratedMesosProtocol } from '../mesos/protocol.ts'
 import { narrateFacts } from '../narrateFacts.ts'
 import { narratedQuorumProtocol } from '../quorum/protocol.ts'
 import { wholeStackMarks } from './milestones.ts'
+import { renameInNote } from './renameInNote.ts'
 import { wholeStackSentences } from './sentences.ts'
 
 export const NARRATED_LAYERS = {

@@ -1,6 +1,6 @@
+import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { WholeStackFact } from '../../protocols/stack/facts.ts'
 import type { FactMarks } from '../narrateFacts.ts'
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
 
 /** The milestones that exist only in the lab that combines all systems. */
 const milestones = defineMilestones({

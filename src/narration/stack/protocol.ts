@@ -1,9 +1,9 @@
-import { findStuckWorkInLayers } from './stuckWork.ts'
 import type { SubprotocolName } from '../../protocols/stack/addresses.ts'
 import { isMaintenanceRequest } from '../../protocols/stack/nodes.ts'
 import { wholeStackProtocol } from '../../protocols/stack/protocol.ts'
 import { withNarration } from '../narrateFacts.ts'
 import { layerFactNarration, NARRATED_LAYERS } from './layers.ts'
+import { findStuckWorkInLayers } from './stuckWork.ts'
 
 export const narratedWholeStackProtocol = withNarration(wholeStackProtocol, {
   facts: layerFactNarration,

@@ -1,4 +1,11 @@
-import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { STORE_CLIENT_ADDRESS } from '../../protocols/stack/addresses.ts'
 import type { WholeStackFact } from '../../protocols/stack/facts.ts'
@@ -34,7 +41,9 @@ export const wholeStackSentences: FactSentences<WholeStackFact> = {
     value: machine,
     says: say`It ${changedValueInSentence(`marks ${machine} dead`)}`,
   }),
-  workerPingsStopped: (_, self) => ({ says: say`The ${nodeInSentence(self)} stops pinging the workers, because the job has ended` }),
+  workerPingsStopped: (_, self) => ({
+    says: say`The ${nodeInSentence(self)} stops pinging the workers, because the job has ended`,
+  }),
   jobWaitTimedOut: ({ after_s }, self) => ({
     says: say`The ${nodeInSentence(self)} stops waiting, because the job has not finished after ${after_s} s`,
   }),
@@ -56,18 +65,23 @@ export const wholeStackSentences: FactSentences<WholeStackFact> = {
     sends: say`tells the store client that the replicas are on ${replicas.join(', ')}`,
   }),
   replicaListIgnored: ({ reason }) => ({
-    says: reason === 'late'
-      ? say`${THE_STORE_CLIENT} ignores this late lookup result`
-      : say`${THE_STORE_CLIENT} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
+    says:
+      reason === 'late'
+        ? say`${THE_STORE_CLIENT} ignores this late lookup result`
+        : say`${THE_STORE_CLIENT} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
   }),
   replicaLookupRetried: ({ machine }) => ({
     says: say`${THE_STORE_CLIENT} gets no usable lookup result, so it starts the lookup again at machine ${machine}`,
   }),
-  storeRequestAbandoned: () => ({ sends: say`${errorInSentence('abandons the request')}, because too few replicas respond` }),
+  storeRequestAbandoned: () => ({
+    sends: say`${errorInSentence('abandons the request')}, because too few replicas respond`,
+  }),
   postponedPutsResumed: () => ({ says: say`${THE_STORE_CLIENT} learns that a replica has recovered` }),
 
   ringNeighborsUnchanged: () => [],
-  ringNeighborsLearned: (_, self) => ({ says: say`Replica ${nodeInSentence(self)} learns its new neighbors on the Chord ring` }),
+  ringNeighborsLearned: (_, self) => ({
+    says: say`Replica ${nodeInSentence(self)} learns its new neighbors on the Chord ring`,
+  }),
   ownedKeysShared: (_, self) => ({
     line: 'share.send',
     says: say`Replica ${nodeInSentence(self)} sends its keys to its successors, so that they can restore any missing ones`,

@@ -1,7 +1,7 @@
-import { formatJobFailure, type JobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
+import { formatJobFailure, type JobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { isMachineUp, machineNamesInWorld, mapReduceLayerOf, WHOLE_STACK_LAYERS } from '../../protocols/stack/layers.ts'
 import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from '../../protocols/stack/properties.ts'
 

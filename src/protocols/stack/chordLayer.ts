@@ -4,12 +4,7 @@ import { successorListOf } from '../chord/state.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import { CHORD_SUBPROTOCOL, QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './addresses.ts'
-import {
-  type AnyRole,
-  type LayerHandlerContext,
-  type RingNeighbors,
-  wrapRoleAsLayer,
-} from './layerRequests.ts'
+import { type AnyRole, type LayerHandlerContext, type RingNeighbors, wrapRoleAsLayer } from './layerRequests.ts'
 
 export const ringNeighborsOf = (n: ChordState): RingNeighbors =>
   Object.freeze({ predecessor: n.predecessor, successors: successorListOf(n) })

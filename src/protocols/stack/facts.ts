@@ -1,5 +1,8 @@
 import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
 import type { DhtId } from '../dht/identifiers.ts'
+import type { MapReduceFact } from '../mapreduce/facts.ts'
+import type { MesosFact } from '../mesos/facts.ts'
+import type { QuorumFact } from '../quorum/facts.ts'
 
 /**
  * The facts of the code that connects the layers. The same nodes also report the facts of their own labs, so these
@@ -35,3 +38,6 @@ export type WholeStackFact = FactOf<{
   ownedKeysShared: NoFields
   sharedKeysMerged: { from: string; copied: readonly string[] }
 }>
+
+/** The facts that a node of the stack can report, as far as the connecting code needs their types. */
+export type FactOfAnyLayer = WholeStackFact | MapReduceFact | MesosFact | QuorumFact

@@ -55,8 +55,7 @@ function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, c
   const { id, state } = taskIn(job, slot)
   m.slots[slot] = worker
   const isUseful = job.phase === 'running' && state === 'waiting' && m.workers[worker]?.alive === true
-  if (!isUseful)
-    return ctx.note?.({ kind: 'slotUnusable', task: id, machine: worker })
+  if (!isUseful) return ctx.note?.({ kind: 'slotUnusable', task: id, machine: worker })
   const { kind, task } = parseAttemptId(slot)
   const isLocal = kind === 'map' && (job.maps[task] as MapTask).split.hosts.includes(worker)
   if (kind === 'map') {

@@ -1,10 +1,10 @@
-import type { WholeStackFact } from './facts.ts'
 import type { Subprotocol, SubprotocolContext } from '../../engine/compose/protocolPart.ts'
 import type { Address, Role } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { formatShortList } from '../mesos/messages.ts'
 import type { MesosTaskSpec } from '../mesos/scenario/specs.ts'
 import type { ReplicaValue } from '../quorum/versions.ts'
+import type { FactOfAnyLayer } from './facts.ts'
 
 /** The predecessor and the successor list of a Chord node. */
 export interface RingNeighbors {
@@ -67,7 +67,7 @@ export function formatRequestBetweenLayers(request: RequestBetweenLayers): strin
 
 export type AnyRole<S = unknown> = Role<S, unknown, unknown, unknown>
 
-export interface LayerHandlerContext extends SubprotocolContext<unknown, unknown, WholeStackFact> {
+export interface LayerHandlerContext extends SubprotocolContext<unknown, unknown, FactOfAnyLayer> {
   handOver(part: Subprotocol, to: Address, request: RequestBetweenLayers): void
 }
 

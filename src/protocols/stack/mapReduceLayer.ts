@@ -57,8 +57,7 @@ function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyR
     (c, { input, runOriginal }, ctx) => {
       const wasIdle = c.phase === 'idle'
       const hasTimedOut = Object(input).kind === 'patience'
-      if (hasTimedOut)
-        ctx.note?.({ kind: 'jobWaitTimedOut', after_s: timeout_s })
+      if (hasTimedOut) ctx.note?.({ kind: 'jobWaitTimedOut', after_s: timeout_s })
       else runOriginal(ctx)
       if (wasIdle && c.phase !== 'idle')
         c.patience = ctx.setTimer({ kind: 'patience' }, fromSeconds(timeout_s), 'foreground')

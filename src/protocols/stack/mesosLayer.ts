@@ -1,8 +1,8 @@
-import type { Fact } from '../../engine/kernel/fact.ts'
 import { MAPREDUCE_MASTER } from '../mapreduce/state.ts'
 import type { MesosMessage } from '../mesos/messages.ts'
 import type { MesosNodeState } from '../mesos/state.ts'
 import { HADOOP_FRAMEWORK_NAME, MAPREDUCE_SUBPROTOCOL } from './addresses.ts'
+import type { FactOfAnyLayer } from './facts.ts'
 import { type AnyRole, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
 
 /**
@@ -39,8 +39,8 @@ export function createMesosLayerRole(lab: AnyRole): AnyRole {
 /** Runs the master's handler for a revive message, and adds to its fact whether an offer follows in the same step. */
 function runRevive(ctx: LayerHandlerContext, run: (ctx: LayerHandlerContext) => void): void {
   if (ctx.note === undefined) return run(ctx)
-  const facts: Fact[] = []
+  const facts: FactOfAnyLayer[] = []
   run({ ...ctx, note: (fact) => facts.push(fact) })
   const isOfferMade = facts.length > 1
-  for (const fact of facts) ctx.note(fact.kind === 'offersRevived' ? Object.assign(fact, { isOfferMade }) : fact)
+  for (const fact of facts) ctx.note(fact.kind === 'offersRevived' ? { ...fact, isOfferMade } : fact)
 }

@@ -1,4 +1,3 @@
-import type { WholeStackFact } from './facts.ts'
 import { addPrefixToPseudocode } from '../../engine/compose/composeBehaviors.ts'
 import {
   type SubprotocolEnvelope,
@@ -23,6 +22,7 @@ import {
   type SubprotocolName,
 } from './addresses.ts'
 import type { WholeStackConfig } from './config.ts'
+import type { WholeStackFact } from './facts.ts'
 import { wholeStackScenarioFormat } from './format.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from './layerRequests.ts'
 import {
