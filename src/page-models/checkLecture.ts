@@ -20,7 +20,7 @@ export interface FailedLectureClaim {
   readonly reason: string
 }
 
-/** Returns a stop's scenario, ready to run. */
+/** Loads the scenario of a lecture stop, given the name of a built-in scenario or the scenario itself. */
 type ScenarioLoader = (scenario: string | Scenario) => Promise<Scenario>
 
 /** Checks the claims of all stops, including the optional ones, and returns those that fail. */

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from '../../src/labs/quorum/merkle/costText.ts'
-import { createStoredByBothPredicate, merkleComparisonAt } from '../../src/labs/quorum/merkle/merkleComparison.ts'
+import { merkleComparisonAt } from '../../src/labs/quorum/merkle/merkleComparison.ts'
 import { buildReplicaCaptions } from '../../src/labs/quorum/model/schemeNotes.ts'
 import { common } from './locators/common.ts'
 import { quorum } from './locators/quorum.ts'
@@ -91,11 +91,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
 
   await test.step('Merkle trees show the outcome of each comparison, also as a table', async () => {
     const { model, step } = await openAt(page, 'quorum-merkle', (run) => firstSync(run) + 5)
-    const comparison = merkleComparisonAt(
-      model.recording.frame(step),
-      undefined,
-      createStoredByBothPredicate(model.scenario.config),
-    )
+    const comparison = merkleComparisonAt(model.recording.frame(step), undefined, model.scenario.config)
     const trees = page.locator('[data-comparison="N1 N2"]').filter({ visible: true })
     await expect(trees).toContainText(formatAntiEntropyCost(comparison))
     await expect(trees).toContainText(formatCostOfSendingAllValues(comparison))

@@ -30,7 +30,7 @@ export const customViews: LabViews = {
     createInvariantsPane(CustomInvariantsPane),
   ],
   lessons: customLessons,
-  // An invariant returns only true or false, so the notice names the invariant without a reason.
+  // A user's invariant returns only true or false, so the notice about a violation cannot give a reason.
   describeViolation: () => undefined,
   useHidesVerdicts: useIsEditorAheadOfRun,
   glossary: { ...commonGlossaryTerms, ...exampleProtocolGlossaryTerms, ...logicalClockGlossaryTerms },

@@ -1,13 +1,12 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Experiment, ParameterValues } from '../../experiments/experiment.ts'
 import { defaultParameterValues, validateParameters } from '../../experiments/parameterValues.ts'
-import { useNotices } from '../../store/notices.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import type { LabPageProps } from '../lab.ts'
 import { ExperimentParameterForm } from './components/ExperimentParameterForm.tsx'
 import { ExperimentProgressBar } from './components/ExperimentProgressBar.tsx'
 import { ExperimentResultView } from './components/ExperimentResultView.tsx'
-import { ExperimentRunList } from './components/ExperimentRunList.tsx'
 import styles from './ExperimentsPage.module.css'
 import { MAX_COMPARED_RUNS } from './model/charts.ts'
 import { experimentRunKey, findShownRunEntry, useExperimentRuns } from './model/experimentRunsStore.ts'
@@ -18,7 +17,7 @@ import {
   parseExperimentUrlState,
 } from './model/urlState.ts'
 
-/** The delay between an edit and the URL update. Browsers refuse to update the URL on every keystroke. */
+/** The URL is updated this long after the last edit, because browsers limit how often a page may change its URL. */
 const URL_DEBOUNCE_ms = 300
 
 /** The breakpoint from SetupPage.module.css, below which the result appears under the form. */
@@ -34,23 +33,21 @@ interface Setup {
   readonly drafts: ParameterValues
 }
 
+const { start, autoStart, cancel } = useExperimentRuns.getState()
+
 /** Shows the list of experiments and the parameter form beside the results of the selected experiment. */
-export function ExperimentWorkbench({
-  experiments,
-  urlState,
-  saveUrlState,
-}: { experiments: readonly Experiment[] } & Pick<LabPageProps, 'urlState' | 'saveUrlState'>) {
-  const [setup, change] = useSetup(experiments, urlState, saveUrlState)
+export function ExperimentWorkbench({ experiments, ...page }: { experiments: readonly Experiment[] } & LabPageProps) {
+  const [setup, change] = useSetup(experiments, page)
   const { experiment, drafts } = setup
   const busy = useExperimentRuns(({ work }) => work?.state === 'running' && !work.isAutomatic)
-  const start = useExperimentRuns((runs) => runs.start)
+
   // Cancel the running job when the user leaves the page. The results are kept for when the user returns.
-  useEffect(() => useExperimentRuns.getState().cancel, [])
+  useEffect(() => cancel, [])
   const isUnchanged = hasDefaultParameters(experiment, drafts)
   // Start a run automatically if all parameters have their default values, so that the page is not empty. Such a run
   // takes only seconds. Other values, for example from a link, could take much longer, so the user must press Run.
   useEffect(() => {
-    if (isUnchanged) useExperimentRuns.getState().autoStart(experiment)
+    if (isUnchanged) autoStart(experiment)
   }, [experiment, isUnchanged])
   const narrow = useMediaQuery(NARROW_QUERY)
   const result = useRef<HTMLDivElement>(null)
@@ -104,9 +101,8 @@ export function ExperimentWorkbench({
 /** Shows the results of an experiment, or a hint on how to run it. */
 function Results({ experiment }: { experiment: Experiment }) {
   const all = useExperimentRuns((runs) => runs.entries)
-  const chosen = useExperimentRuns((runs) => runs.shown)
   const keys = useExperimentRuns((runs) => runs.compared)
-  const shown = findShownRunEntry({ entries: all, shown: chosen }, experiment.name)
+  const shown = useExperimentRuns((runs) => findShownRunEntry(runs, experiment.name))
   const entries = useMemo(() => all.filter((item) => item.experiment === experiment.name), [all, experiment])
   const compared = useMemo(
     () =>
@@ -123,21 +119,25 @@ function Results({ experiment }: { experiment: Experiment }) {
     )
   }
   return (
-    <ExperimentResultView key={experiment.name} experiment={experiment} shown={shown} compared={compared}>
-      <ExperimentRunList experiment={experiment} entries={entries} shown={shown} compared={compared} />
-    </ExperimentResultView>
+    <ExperimentResultView
+      key={experiment.name}
+      experiment={experiment}
+      entries={entries}
+      shown={shown}
+      compared={compared}
+    />
   )
 }
 
 /** Holds the selected experiment and its values, synchronized with the URL in both directions. */
-function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest: string) => void) {
+function useSetup(experiments: readonly Experiment[], { urlState: rest, saveUrlState: keep }: LabPageProps) {
   const [setup, setSetup] = useState<Setup>(() => setupOf(rest, experiments))
   const current = setup.rest === rest ? setup : setupOf(rest, experiments)
   if (current !== setup) setSetup(current)
 
   useEffect(() => {
     const { error } = parseExperimentUrlState(rest, experiments)
-    if (error !== undefined) useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, ...error })
+    if (error !== undefined) showErrorNotice(error.title, error.lines, SHOW_UNTIL_NAVIGATION)
   }, [rest, experiments])
 
   const { experiment, drafts } = current
@@ -147,13 +147,14 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
     const next = formatExperimentUrlState(experiment, checked.values)
     // Skip the update if the URL is already correct. An empty URL state is correct for the first experiment with its
     // default values.
-    if (next === rest || (rest === '' && isUntouched(current, experiments))) return
+    if (next === rest || (rest === '' && experiment === experiments[0] && hasDefaultParameters(experiment, drafts)))
+      return
     const timer = setTimeout(() => {
       setSetup((old) => ({ ...old, rest: next }))
       keep(next)
     }, URL_DEBOUNCE_ms)
     return () => clearTimeout(timer)
-  }, [experiment, drafts, rest, keep, current, experiments])
+  }, [experiment, drafts, rest, keep, experiments])
 
   const change = (chosen: Experiment, next: ParameterValues) => {
     // Dismiss notices about the previous values, because they no longer apply.
@@ -166,8 +167,4 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
 function setupOf(rest: string, experiments: readonly Experiment[]): Setup {
   const { experiment, values } = parseExperimentUrlState(rest, experiments)
   return { rest, experiment, drafts: values }
-}
-
-function isUntouched({ experiment, drafts }: Setup, experiments: readonly Experiment[]): boolean {
-  return experiment === experiments[0] && hasDefaultParameters(experiment, drafts)
 }

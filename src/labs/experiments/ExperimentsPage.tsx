@@ -7,8 +7,8 @@ import styles from './ExperimentsPage.module.css'
 import { ExperimentWorkbench } from './ExperimentWorkbench.tsx'
 
 /** The page on which the user picks one of a lab's experiments, runs it in a web worker, and sees its charts. */
-export function ExperimentsPage({ lab, urlState, saveUrlState }: LabPageProps) {
-  const loaded = useExperiments(lab)
+export function ExperimentsPage(props: LabPageProps) {
+  const loaded = useExperiments(props.lab)
   if (loaded === undefined) return null
   if (loaded === 'failed' || loaded.length === 0) {
     return (
@@ -19,10 +19,10 @@ export function ExperimentsPage({ lab, urlState, saveUrlState }: LabPageProps) {
       </p>
     )
   }
-  return <ExperimentWorkbench key={lab} experiments={loaded} urlState={urlState} saveUrlState={saveUrlState} />
+  return <ExperimentWorkbench key={props.lab} experiments={loaded} {...props} />
 }
 
-/** The MapReduce lab also includes the HDFS experiments. */
+/** Returns the names of a lab's experiments. The MapReduce lab also includes the HDFS experiments. */
 function experimentNamesOfLab(lab: string): readonly string[] {
   const parts = lab === 'mapreduce' ? [lab, 'hdfs'] : [lab]
   return experimentNames.filter((name) => parts.some((part) => name.startsWith(`${part}/`)))

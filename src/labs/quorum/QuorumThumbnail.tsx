@@ -19,7 +19,7 @@ function QuorumThumbnail({ frame, config, width, height }: LabThumbnailProps<unk
   const participants = { ...allParticipants, others: [], order: allParticipants.replicas }
   const layout = layOutQuorumStage(participants, width, height, ZOOM)
   const focus = getDisplayedStepDetails(frame)
-  const shapes = layOutQuorumShapes({ frame, focus, shown, cast: participants, layout, selected: undefined }, TOGGLES)
+  const shapes = layOutQuorumShapes({ frame, focus, shown, cast: participants, layout }, TOGGLES)
   return (
     <>
       <SvgGroupWithHiddenText>

@@ -10,7 +10,6 @@ import {
   didOperationSucceed,
   findNewestPut,
   findPutByVersion,
-  type QuorumOperationVerdict,
 } from '../../protocols/quorum/invariants/checkOperation.ts'
 import {
   formatReplicaValue,
@@ -18,6 +17,7 @@ import {
   type QuorumPutResult,
   type QuorumRequest,
 } from '../../protocols/quorum/messages.ts'
+import { isQuorumPut, quorumOperationsOnKey, verdictOnQuorumGet } from './model/typedFrame.ts'
 
 const askOverlap: QuestionGenerator = (step, trace) => {
   const { recording } = trace
@@ -25,10 +25,7 @@ const askOverlap: QuestionGenerator = (step, trace) => {
   const get = invoked?.operation.description as QuorumRequest | undefined
   if (get?.do !== 'get') return undefined
   const put = findNewestPut(
-    recording.operationsAt(step.index).filter((operation) => {
-      const { do: verb, key } = operation.description as QuorumRequest
-      return verb === 'put' && key === get.key && didOperationSucceed(operation)
-    }),
+    quorumOperationsOnKey(recording.frame(step.index), get.key).filter(isQuorumPut).filter(didOperationSucceed),
   )
   const read = [...new Set(messagesSentByStep(step, trace).map(({ to }) => String(to)))].sort()
   if (put === undefined || read.length === 0) return undefined
@@ -49,7 +46,7 @@ const askOverlap: QuestionGenerator = (step, trace) => {
 const askStale: QuestionGenerator = (step, trace) => {
   const { recording } = trace
   const get = recording.operationRecords.find(({ returnedStep }) => returnedStep === step.index)?.operation
-  const evaluation = (get?.judgement as QuorumOperationVerdict | undefined)?.get
+  const evaluation = verdictOnQuorumGet(get)
   if (get === undefined || evaluation === undefined) return undefined
   const { answers, copy } = get.result as QuorumGetResult
   const last = findPutByVersion(evaluation.newest, recording.operationsAt(step.index))

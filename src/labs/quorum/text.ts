@@ -11,7 +11,7 @@ import { truncateLabel } from '../../scene/graphics/fitText.ts'
 const SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd', other: 'th' }
 const RULES = new Intl.PluralRules('en', { type: 'ordinal' })
 
-/** 1st, 2nd, 3rd. */
+/** Formats a position as "1st", "2nd", "3rd" and so on. */
 export const formatOrdinal = (position: number) => `${position}${SUFFIXES[RULES.select(position)]}`
 
 /** The read repair policy. It determines the label of the messages that a get writes to outdated replicas. */
@@ -39,14 +39,17 @@ export function formatVersion({ clock, timestamp_us, writer }: WriteVersion): st
   return clock === undefined ? `written at ${timestamp_us / 1000} ms by ${writer}` : formatVectorClock(clock)
 }
 
-/** Further names are shown only as a count. */
+/** The British format has no comma before "and": "N1, N2 and N3". */
+export const ENGLISH_LIST_FORMAT = new Intl.ListFormat('en-GB')
+
+/** A long list shows this many names, and only counts the rest. */
 const MAX_LISTED_NAMES = 3
 
-/** "N1", "N1 and N2", "N1, N2 and N3", "N1, N2, N3 and 2 more". */
+/** Formats names as a list, such as "N1 and N2" or "N1, N2, N3 and 2 more". */
 export function formatReplicaNames(all: readonly string[]): string {
   const names =
     all.length > MAX_LISTED_NAMES + 1
       ? [...all.slice(0, MAX_LISTED_NAMES), `${all.length - MAX_LISTED_NAMES} more`]
       : all
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+  return ENGLISH_LIST_FORMAT.format(names)
 }

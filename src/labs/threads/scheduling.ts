@@ -40,7 +40,7 @@ export const runNextLineOfThread = (node: string): boolean => performBetweenLine
 
 export const scheduleThreadsRandomly = (): boolean => performBetweenLines({ do: 'chance' })
 
-/** Replaces the scenario's interleaving with this order and goes back to the start. */
+/** Reruns the scenario so that the threads take turns in the given order, and goes back to the start. */
 export function applyInterleaving(order: readonly Address[]): void {
   // Presenter mode shows the list of interleavings only at the end of a run. Turn the list on explicitly, so that it
   // stays visible after the jump to the start.

@@ -15,7 +15,7 @@ export default {
   Drawing({ frame, config, width, height }) {
     const zoom = height / HEIGHT
     const model = buildTiersViewModel(frame, config)
-    const layout = layOutTiers(model.config, width / zoom, HEIGHT)
+    const layout = layOutTiers(config, width / zoom, HEIGHT)
     const perMs = (layout.width - layout.x.waits - 20) / Math.max(60, model.elapsed_ms)
     return (
       <g transform={`scale(${zoom})`}>

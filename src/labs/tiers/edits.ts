@@ -1,17 +1,21 @@
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
+import { editScenario } from '../../store/session/editScenario.ts'
 import type { TiersScenario } from './typedRun.ts'
 
 /**
- * Returns the scenario with changed settings. Raising the fan-out adds shards if needed, and lowering the shard count
+ * Reruns the open scenario with changed settings. Raising the fan-out adds shards if needed, and lowering the shard
+ * count
  * lowers the fan-out.
  */
-export function withTiersConfig(scenario: TiersScenario, values: Partial<TiersConfig>): TiersScenario {
-  const config = { ...scenario.config, ...values }
-  const shards = Math.max(config.shards, values.fanOut ?? 1)
-  // A hedged request needs a second replica.
-  const replicas = Math.max(config.replicas, values.hedge_ms ? 2 : 1)
-  const hedge_ms = replicas > 1 ? config.hedge_ms : 0
-  return { ...scenario, config: { ...config, hedge_ms, shards, replicas, fanOut: Math.min(config.fanOut, shards) } }
+export function editTiersSettings(description: string, values: Partial<TiersConfig>): void {
+  editScenario<TiersConfig>(description, (scenario) => {
+    const config = { ...scenario.config, ...values }
+    const shards = Math.max(config.shards, values.fanOut ?? 1)
+    // A hedged request needs a second replica.
+    const replicas = Math.max(config.replicas, values.hedge_ms ? 2 : 1)
+    const hedge_ms = replicas > 1 ? config.hedge_ms : 0
+    return { ...scenario, config: { ...config, hedge_ms, shards, replicas, fanOut: Math.min(config.fanOut, shards) } }
+  })
 }
 
 /**

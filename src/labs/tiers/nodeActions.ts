@@ -9,7 +9,6 @@ const HINTS = {
   recover: 'Restart the node; the contents of its memory are lost',
 }
 
-/** Returns the menu items for a node in its current state. */
 export function tiersNodeActions(node: Address, world: World<TiersNodeState>): MenuItem[] {
   return buildNodeMenu(world, node, HINTS, (crash) => {
     if (node === 'jobs')

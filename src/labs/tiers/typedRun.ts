@@ -1,7 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
 import type { TiersNodeState } from '../../protocols/tiers/messages.ts'
-import { editScenario } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useTypedLabRun, useTypedLabScenario } from '../../ui/hooks/useTypedLabRun.ts'
 
@@ -10,4 +9,3 @@ export type TiersRun = LoadedRun<TiersNodeState, TiersConfig>
 
 export const useTiersRun = () => useTypedLabRun<TiersNodeState, TiersConfig>('tiers')
 export const useTiersScenario = () => useTypedLabScenario<TiersConfig>('tiers')
-export const editTiersScenario = editScenario<TiersConfig>

@@ -119,6 +119,14 @@ export function formatLink(
   return path.length <= MAX_LINK_LENGTH ? path : undefined
 }
 
+/** Returns the URL path that opens a scenario at its start. `builtIn` is the scenario's name if it is built in. */
+export const formatLinkToNewScenario = (
+  scenario: Scenario,
+  builtIn?: string,
+  pace?: SteppingMode,
+): string | undefined =>
+  formatLink({ source: { builtIn }, scenario, tree: { branches: [] }, branch: 0, cursor: 0 }, undefined, pace)
+
 /**
  * Parses the URL path of a link. Links are untrusted input, so any defect is returned as a `LinkError`. The protocol of
  * the link's lab must already be loaded.

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { ProtocolCommand } from '../../../protocols/custom/runtime/types.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { performAction } from '../../../store/session/performAction.ts'
@@ -11,14 +12,14 @@ import type { CustomViewModel } from '../model/useCustomViewModel.ts'
 import styles from '../panes/panes.module.css'
 
 const MAX_BUTTONS = 3
-/** The labels of the buttons may have this many characters in total. More would reach the View menu. */
+/** The labels of all buttons may have this many characters in total. A longer row would overlap the View menu. */
 const MAX_BUTTON_CHARACTERS = 44
 const MAX_LABEL_CHARACTERS = 28
 
-/** The protocol's commands, followed by the faults. The first three are buttons, and the others are in a menu. */
-export function CustomActions({ model: { frame, module, cards } }: { model: CustomViewModel }) {
-  const up = cards.filter(({ isDown }) => !isDown).map(({ node }) => node)
-  const down = cards.filter(({ isDown }) => isDown).map(({ node }) => node)
+/** The protocol's commands, followed by the faults. Up to three actions are buttons, and the others are in a menu. */
+export function CustomActions({ model: { frame, module } }: { model: CustomViewModel }) {
+  const up = module.nodes.filter((node) => frame.status(node) === 'up')
+  const down = module.nodes.filter((node) => !up.includes(node))
   const createNodeForm = (label: string, nodes: readonly string[], action: { do: string; name?: string }) => ({
     label,
     element:
@@ -64,8 +65,7 @@ export function CustomActions({ model: { frame, module, cards } }: { model: Cust
     createNodeForm('Recover a node', down, { do: 'recover' }),
     { label: 'Partition the network', element: partition },
   ]
-  const fits = (count: number) =>
-    actions.slice(0, count).reduce((total, { label }) => total + label.length, 0) <= MAX_BUTTON_CHARACTERS
+  const fits = (count: number) => sum(actions.slice(0, count), ({ label }) => label.length) <= MAX_BUTTON_CHARACTERS
   const buttonCount = [MAX_BUTTONS, 2].find(fits) ?? 1
   const elements = actions.map(({ element }) => element)
   return (

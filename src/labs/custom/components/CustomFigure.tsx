@@ -1,6 +1,6 @@
-import type { Address } from '../../../engine/kernel/role.ts'
 import { estimateTextWidth, wrapText } from '../../../scene/graphics/fitText.ts'
-import { formatSvgPoint, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { StageState } from '../../../ui/stage/useStage.ts'
 import type { CustomFigureLayout } from '../layout/nodeBoxes.ts'
 import { layOutPartitionBorder } from '../layout/partitionLayout.ts'
 import type { NodeCard } from '../model/nodeCards.ts'
@@ -12,8 +12,11 @@ import { NodeStateCard } from './NodeStateCard.tsx'
 
 const DURABLE_HINT = 'durable: survives a crash'
 
-/** Shows the most important of three notes: the violated invariants, the network partition or the durable mark. */
-function FigureNote({ model, rect, hasCards }: { model: CustomViewModel; rect: PixelRect; hasCards: boolean }) {
+/**
+ * Shows one line below the figure: the violated invariants, or else the network partition, or else the meaning of the
+ * icon for durable fields.
+ */
+function FigureNote({ model, layout: { note: rect, nodes, selectedCard } }: CustomFigureProps) {
   const { violatedInvariants, frame, module } = model
   const { x, y } = rectCenter(rect)
   const isViolated = violatedInvariants.length > 0
@@ -30,7 +33,7 @@ function FigureNote({ model, rect, hasCards }: { model: CustomViewModel; rect: P
         ))}
       </text>
     )
-  if (module.durable.length === 0 || !hasCards) return null
+  if (module.durable.length === 0 || !(selectedCard ?? nodes[0]?.card)) return null
   const left = x - estimateTextWidth(DURABLE_HINT, 13) / 2
   return (
     <>
@@ -45,16 +48,16 @@ function FigureNote({ model, rect, hasCards }: { model: CustomViewModel; rect: P
 interface CustomFigureProps {
   model: CustomViewModel
   layout: CustomFigureLayout
-  /** The node that the user has selected. */
-  chosen: Address | undefined
-  /** The node whose card is shown if there is space for only one card. */
-  selected: Address | undefined
 }
 
 /** The part of the figure that does not move during a step. */
-export function CustomFigure({ model, layout, chosen, selected }: CustomFigureProps) {
+export function CustomFigure({
+  model,
+  layout,
+  stage: { chosen, selected },
+}: CustomFigureProps & { stage: StageState }) {
   const { cards, frame } = model
-  const { nodes, selectedCard, note } = layout
+  const { nodes, selectedCard } = layout
   const border = layOutPartitionBorder(frame.networkPartition, layout)
   const shown = cards.find(({ node }) => node === selected) ?? cards[0]
   return (
@@ -81,7 +84,7 @@ export function CustomFigure({ model, layout, chosen, selected }: CustomFigurePr
           <NodeStateCard card={shown} rect={selectedCard} />
         </g>
       )}
-      <FigureNote model={model} rect={note} hasCards={selectedCard !== undefined || nodes[0]?.card !== undefined} />
+      <FigureNote model={model} layout={layout} />
     </>
   )
 }

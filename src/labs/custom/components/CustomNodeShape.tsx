@@ -49,8 +49,9 @@ export function NodeStateCaption({ card, rect }: { card: NodeCard; rect: PixelRe
   return fields.map((field, index) => {
     const nameWidth = measureCardText(`${field.name} `)
     const hasName = nameWidth + Math.min(measureCardText(field.value), 40) <= rect.width
-    const line = fitValueLine(field, rect.width - (hasName ? nameWidth : 0))
-    const width = measureValueLine(line) + (hasName ? nameWidth : 0)
+    const indent = hasName ? nameWidth : 0
+    const line = fitValueLine(field, rect.width - indent)
+    const width = measureValueLine(line) + indent
     const left = rect.x + (rect.width - width) / 2
     const y = rect.y + (index + 0.5) * NODE_CAPTION_LINE_HEIGHT
     return (

@@ -15,7 +15,7 @@ const DELAYS: Readonly<Record<string, LatencyDistribution>> = {
 const editNetwork = (parameter: string, change: Partial<Scenario['network']>) =>
   editScenario(parameter, (old) => ({ ...old, network: { ...old.network, ...change } }))
 
-/** The network's settings. Everything else is part of the protocol's code. */
+/** Form fields for the network and the seed. A user's protocol has no other parameters, because its code sets them. */
 export function CustomParameters() {
   const scenario = useSession(({ opened }) => opened?.scenario)
   if (scenario?.lab !== 'custom') return null

@@ -47,7 +47,7 @@ function Stage({ model }: { model: CustomViewModel }) {
       menuOf={(node) => getCustomNodeMenu(String(node), model)}
       staticShapes={
         <g className={styles.figure} transform={space.transform} data-key-object>
-          <CustomFigure model={model} layout={layout} chosen={stage.chosen} selected={stage.selected} />
+          <CustomFigure model={model} layout={layout} stage={stage} />
         </g>
       }
       messages={messages}

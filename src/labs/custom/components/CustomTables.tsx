@@ -1,6 +1,7 @@
 import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import type { CustomMessage } from '../../../protocols/custom/state.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { formatNodeCardTimers } from '../model/nodeCards.ts'
 import type { CustomViewModel } from '../model/useCustomViewModel.ts'
 import { FullFieldValue } from '../panes/FullFieldValue.tsx'
 
@@ -23,7 +24,7 @@ export function CustomTables({ model: { cards, frame, module, formatLabel } }: {
             const field = fields.find((candidate) => candidate.name === name)
             return field ? <FullFieldValue key={name} field={field} /> : '–'
           }),
-          timers.map(({ name, remaining }) => `${name} ${remaining}`).join(', ') || '–',
+          formatNodeCardTimers(timers) || '–',
         ])}
       />
       <DataTable

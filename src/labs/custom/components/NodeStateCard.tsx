@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { layOutFieldRows, measureCardText, NODE_CARD_SIZES, shortenCardText } from '../layout/cardLines.ts'
@@ -63,7 +64,7 @@ export function NodeStateCard({ card, rect }: { card: NodeCard; rect: PixelRect 
         </text>
       )}
       {rows.map(({ field, name, lines }, index) => {
-        const first = rows.slice(0, index).reduce((count, row) => count + row.lines.length, 0)
+        const first = sum(rows.slice(0, index), (row) => row.lines.length)
         return (
           <g key={field.name} data-field={field.name}>
             <FieldTooltip field={field} />

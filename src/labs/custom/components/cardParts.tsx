@@ -5,10 +5,10 @@ import styles from './figure.module.css'
 
 /** These values are drawn in gray, so that the fields with content are easier to find. */
 const EMPTY_VALUES = ['null', 'undefined', '{}', '[]', "''"]
-/** A tooltip with more characters would cover the figure. The State pane shows the whole value. */
+/** A tooltip shortens longer values, so that it does not cover the figure. The State pane shows the whole value. */
 const MAX_TOOLTIP_CHARACTERS = 600
 
-/** A disk, centered on the point. */
+/** Draws the symbol of a storage disk, centered on (x, y). */
 export const DurableFieldIcon = ({ x, y }: Point) => (
   <path
     className={styles.icon}
@@ -16,7 +16,7 @@ export const DurableFieldIcon = ({ x, y }: Point) => (
   />
 )
 
-/** A clock, centered on the point. */
+/** Draws a clock, centered on (x, y). */
 export const RunningTimerIcon = ({ x, y }: Point) => (
   <path className={styles.icon} d={`M${x - 5.5} ${y}a5.5 5.5 0 0 0 11 0a5.5 5.5 0 0 0-11 0m5.5-3v3l2 1.5`} />
 )
@@ -60,7 +60,7 @@ export function FieldValueText({ field, line, x, y }: { field: NodeCardField; li
         )}
         <tspan data-value-is={isChanged && text !== '' ? 'new' : undefined}>{text}</tspan>
       </text>
-      {/* A line through a pair of brackets would make them unreadable. */}
+      {/* Strike out the old value, except for an empty list or object, which the line would make unreadable. */}
       {oldText !== undefined && !['[]', '{}'].includes(oldText) && (
         <path className={styles.strike} d={`M${x - width} ${y}h${measureCardText(oldText)}`} />
       )}

@@ -28,13 +28,13 @@ export function ProtocolEditor() {
   useLayoutEffect(syncEditorWithRun, [example, source, stoppedRecording])
   useEffect(followOtherTabs, [])
   const { text, error, example: shownExample } = useProtocolEditor()
-  const [jump, setJump] = useState<{ readonly to: unknown }>()
-  const [jumpTarget, setJumpTarget] = useState<{ readonly line: number }>()
+  const [jump, setJump] = useState<{ to: unknown }>()
+  const [jumpTarget, setJumpTarget] = useState<{ line: number }>()
   const errorMark = useMemo(
     () => error && { line: error.line, inlineMessage: error.reason, keepsCursor: jump?.to !== error },
     [error, jump],
   )
-  // The line numbers of the run are wrong for a text that has not run yet.
+  // Mark the running code only if the editor shows exactly the run's code. After an edit, the line numbers may differ.
   const frame = text === source ? opened?.frame : undefined
   const running = useMemo(() => frame && findRunningCode(frame), [frame])
   const coversFigure = useMediaQuery('(max-width: 599px)')

@@ -7,7 +7,7 @@ import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 interface EditorMenuProps {
   readonly label: string
   readonly weight?: 'quiet' | 'solid'
-  /** Returns the items by heading. It is called when the menu opens. The heading '' is not shown. */
+  /** Called when the menu opens. Returns the menu items, grouped by heading. The group '' has no heading. */
   getSections(): Readonly<Record<string, readonly MenuItem[]>>
 }
 
@@ -34,7 +34,7 @@ function Sections({ getSections }: Pick<EditorMenuProps, 'getSections'>) {
   return Object.entries(getSections()).map(([heading, items]) => (
     <DropdownMenu.Group key={heading}>
       {heading && items.length > 0 && <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>}
-      {items.map(({ label, hint, disabled = false, run }, index) => (
+      {items.map(({ label, hint, disabled, run }, index) => (
         <DropdownMenu.Item key={index} className={menu.item} disabled={disabled} onSelect={() => run()}>
           {label}
           {hint && <span className={menu.hint}>{hint}</span>}

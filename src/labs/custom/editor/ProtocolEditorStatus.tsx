@@ -11,7 +11,7 @@ interface ProtocolEditorStatusProps {
   onShowLine(line: number): void
 }
 
-/** Says whether the figure shows the code in the editor. */
+/** The status line below the editor. It reports errors, and says whether the edited code has already run. */
 export function ProtocolEditorStatus({ opened, onShowError, onShowLine }: ProtocolEditorStatusProps) {
   const { text, runSource, error, leftOut, isDraftSaved, draft } = useProtocolEditor()
   const skipped = leftOut?.of === opened.scenario ? leftOut.all.length - opened.scenario.actions.length : 0
@@ -51,7 +51,7 @@ export function ProtocolEditorStatus({ opened, onShowError, onShowLine }: Protoc
                 Error in line {error.line}.
               </button>
             )}{' '}
-            {/* The editor shows the reason at its line. */}
+            {/* If the error has a line, the editor shows the reason there, so only screen readers need it here. */}
             <b className={error.line === null ? undefined : 'visually-hidden'}>{error.reason.replace(/\.?$/, '.')}</b>{' '}
             {language && `This looks like ${language}, but a protocol must be JavaScript. `}
             {text === runSource

@@ -16,11 +16,11 @@ import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
 
 const CHECK_LABEL = 'Run the model checker'
 
-/** The verdict on the run, the button for the model checker, and the switch for the sidebar below the editor. */
+/** The verdict on the run, the button for the model checker, and the button that shows the sidebar below the editor. */
 export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
   const { properties } = propertySuiteOf(opened.protocol, opened.scenario)
   const [isSidebarWanted, setSidebarWanted] = useState(() => useModelCheckStore.getState().target !== undefined)
-  // Why?, What if? and Predict appear in place of the sidebar.
+  // The panels "Why?", "What if?" and "Predict" use the sidebar's area, so that area must be visible while one is open.
   const hasPanel = useCurrentPanel(({ id }) => id !== undefined) || !opened.frame.revealsFuture
   useEffect(() => useSidebar.subscribe(({ pane }) => pane !== undefined && setSidebarWanted(true)), [])
   const items = properties.map(({ name, label }) => ({
@@ -32,7 +32,7 @@ export function ProtocolInvariantBar({ opened }: { opened: LoadedRun }) {
   }))
   const [first, second] = items
   const hasUnrunEdit = useHasUnrunEdit()
-  // A check that starts before an edit has run is hidden, and starts again with the new code.
+  // Only an error disables the button. If an edit is merely waiting to run, the check restarts with the new code.
   const cannotCheck = useProtocolEditor(({ error }) => error !== undefined) && hasUnrunEdit
   return (
     <div className={styles.invariants} data-shows-sidebar={isSidebarWanted || hasPanel || undefined}>
@@ -66,9 +66,10 @@ function RunVerdict({ opened: { protocol, scenario, recording, isRecording, fram
   if (properties.length === 0) return <p>Add an invariant to use the model checker.</p>
   // In Predict mode, the verdict would reveal later steps.
   if (isRecording || !frame.revealsFuture) return <p />
+  const verdict = violation ? 'violated' : 'holds'
   return (
-    <p data-run-verdict={violation ? 'violated' : 'holds'}>
-      <InvariantStatusIcon state={violation ? 'violated' : 'holds'} />
+    <p data-run-verdict={verdict}>
+      <InvariantStatusIcon state={verdict} />
       {violation === undefined ? (
         recording.complete ? (
           'No violation in this run'

@@ -14,7 +14,7 @@ import { ProtocolEditorMenu } from './ProtocolEditorMenu.tsx'
 import { listProtocolDrafts, type ProtocolDraft, protocolDrafts, saveProtocolDraft } from './protocolDrafts.ts'
 import { PROTOCOL_EXAMPLES } from './protocolExamples.ts'
 
-/** Larger files are not read. A protocol's own limit is lower. */
+/** Larger files are not even read. `openProtocolFile` then applies the lower limit on a protocol's length. */
 const MAX_FILE_BYTES = 1_000_000
 
 const formatSaveTime = ({ savedAt_ms }: ProtocolDraft) =>
@@ -29,7 +29,10 @@ function openExample(name: string, opened: LoadedRun): void {
 /** Opens an example or one of the user's drafts. */
 export function ProtocolExamplesMenu({ opened }: { opened: LoadedRun }) {
   const getSections = () => ({
-    '': PROTOCOL_EXAMPLES.map(({ name, title }) => ({ label: title, run: () => openExample(name, opened) })),
+    '': Object.entries(PROTOCOL_EXAMPLES).map(([name, title]) => ({
+      label: title,
+      run: () => openExample(name, opened),
+    })),
     'Your drafts in this browser': listProtocolDrafts().map((draft) => ({
       label: draft.title,
       hint: `Saved on ${formatSaveTime(draft)}`,

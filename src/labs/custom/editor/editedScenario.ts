@@ -11,7 +11,7 @@ import type { CustomScenario } from '../typedRun.ts'
  * Throws a `UserCodeError` if the code cannot be loaded.
  */
 export function withProtocolSource(scenario: Scenario, source: string): Scenario {
-  // Validation would also report an error in the code, but without its line number.
+  // Load the code first. `validateScenario` would also report an error in the code, but without its line number.
   validateProtocolInvariants(loadProtocolModule(source))
   const { beats, ...rest } = toScenarioDocument(scenario)
   const edited = {
@@ -19,7 +19,8 @@ export function withProtocolSource(scenario: Scenario, source: string): Scenario
     config: { ...(scenario as CustomScenario).config, source },
     summary: '',
     expect: [],
-    // The player replaces the headlines of an edited example, but it would show those of any other scenario.
+    // Keep the key steps only for an edited example, whose headlines the player replaces. In any other scenario, the
+    // player would show headlines that may be false for the new code.
     ...(beats && scenario.basedOn !== undefined && { beats }),
   }
   const first = validateScenario(edited, scenarioFormats)

@@ -4,31 +4,30 @@ import type { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { ProtocolDraft } from './protocolDrafts.ts'
 
 export interface ProtocolEditorState {
-  /** The example and the code of the run that the editor belongs to. */
-  readonly example: string | undefined
-  readonly runSource: string | undefined
+  /** `example` and `runSource` identify the run that is being edited: its built-in scenario and its code. */
+  readonly example?: string
+  readonly runSource?: string
   readonly text: string
   /** The draft that `text` is saved in. Undefined until the user types. */
-  readonly draft: ProtocolDraft | undefined
+  readonly draft?: ProtocolDraft
   readonly isDraftSaved: boolean
-  /** Whether another tab typed `text`. Only that tab saves it, because it may have newer text already. */
+  /**
+   * Whether `text` was typed in another browser tab. This tab then does not save the text, because the other tab may
+   * already have a newer version.
+   */
   readonly isFromOtherTab: boolean
   /** The reason why `text` does not run. */
-  readonly error: UserCodeError | undefined
+  readonly error?: UserCodeError
   /**
-   * Set if an edit left out actions that name a missing node or command. The next edit tries `all` actions again,
-   * because the user may be halfway through retyping a name.
+   * Present if an edit removed actions that name a missing node or command. `of` is the resulting scenario, and `all`
+   * holds the original actions. The next edit tries them again, because the user may be halfway through retyping a
+   * name.
    */
-  readonly leftOut: { readonly of: Scenario; readonly all: readonly ScenarioAction[] } | undefined
+  readonly leftOut?: { readonly of: Scenario; readonly all: readonly ScenarioAction[] }
 }
 
 export const useProtocolEditor = create<ProtocolEditorState>()(() => ({
-  example: undefined,
-  runSource: undefined,
   text: '',
-  draft: undefined,
   isDraftSaved: true,
   isFromOtherTab: false,
-  error: undefined,
-  leftOut: undefined,
 }))

@@ -6,7 +6,7 @@ import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '
 import { mainSession } from '../../../store/session/session.ts'
 import { recordTrialRun } from '../../../store/session/trialRun.ts'
 import { CODE_EDIT_NAME } from '../../../store/session/undoHistory.ts'
-import { formatLink } from '../../../store/url/link.ts'
+import { formatLinkToNewScenario } from '../../../store/url/link.ts'
 import { mainView } from '../../../store/view.ts'
 import { withProtocolSource } from './editedScenario.ts'
 import { type ProtocolEditorState, useProtocolEditor } from './editorState.ts'
@@ -36,7 +36,7 @@ function getOpenProtocolRun(): LoadedRun | undefined {
 const belongsTo = (run: LoadedRun, { example, runSource }: Pick<ProtocolEditorState, 'example' | 'runSource'>) =>
   example === exampleNameOf(run) && runSource === protocolSourceOf(run.scenario)
 
-/** Shows the code of the open run, or the user's draft of that code. Call it whenever another run may be open. */
+/** Shows the code of the open run, or the user's draft of that code. Call it whenever the open run may have changed. */
 export function syncEditorWithRun(): void {
   const run = getOpenProtocolRun()
   if (run === undefined) return
@@ -67,7 +67,7 @@ export function syncEditorWithRun(): void {
 export const followOtherTabs = (): (() => void) =>
   protocolDrafts.watchOtherTabs((id) => showDraftOfOtherTab(id) && scheduleRerun())
 
-/** Returns whether the text in the editor has changed. */
+/** Shows a draft that another tab has saved, if it belongs in this editor. Returns whether the text has changed. */
 function showDraftOfOtherTab(id: string): boolean {
   const [run, changed, { draft, text }] = [getOpenProtocolRun(), protocolDrafts.read(id), getState()]
   if (run === undefined || changed === undefined || changed.isSetAside) return false
@@ -83,11 +83,11 @@ function rememberDraftOfTab(): void {
   if (draft !== undefined) protocolDraftOfTab.write('', { id: draft.id, example, runSource }, false)
 }
 
-export const linkToRun = (scenario: Scenario, builtIn: string | undefined): string =>
-  formatLink({ source: { builtIn }, scenario, tree: { branches: [] }, branch: 0, cursor: 0 }) ?? '/custom/custom-new'
+export const linkToRun = (scenario: Scenario, builtIn?: string): string =>
+  formatLinkToNewScenario(scenario, builtIn) ?? '/custom/custom-new'
 
 export function editProtocolText(text: string): void {
-  // Otherwise the editor would close when the code equals a lesson's code again.
+  // Keep the editor open explicitly. By default, it would close as soon as the code equals a lesson's code again.
   setProtocolEditorOpen(true)
   setState({ text, isFromOtherTab: false })
   saveTextAsDraft()
@@ -112,16 +112,21 @@ function saveTextAsDraft(): void {
   rememberDraftOfTab()
 }
 
-function scheduleRerun(): void {
+/** Cancels the pending rerun, and returns the signal that cancels the next rerun. */
+function replacePendingRerun(): AbortSignal {
   pendingRerun?.abort()
   pendingRerun = new AbortController()
-  const { signal } = pendingRerun
+  return pendingRerun.signal
+}
+
+function scheduleRerun(): void {
+  const signal = replacePendingRerun()
   if (getState().text !== getState().runSource) {
     setTimeout(() => signal.aborted || void rerun(signal, CODE_EDIT_NAME), RERUN_DELAY_ms)
     return
   }
   setState({ error: undefined })
-  // The run on screen can stop at an error too, if it came from a link or if the user ran a command.
+  // Even unedited code can throw an error, for example after the user runs a command. Run it again to get the error.
   const run = getOpenProtocolRun()
   if (run !== undefined && hasRunStoppedEarly(run))
     recordTrialRun(scenarioOfCurrentBranch(run), signal).catch((thrown: unknown) => showError(thrown, signal))
@@ -135,10 +140,10 @@ function showError(thrown: unknown, signal: AbortSignal): void {
   if (!signal.aborted) setState({ error })
 }
 
-/** Returns the scenario that new code runs in. */
+/** Returns the scenario whose code will be replaced by the text in the editor. */
 function scenarioToEdit(run: LoadedRun): Scenario {
   const refused = getState().draft?.refusedScenario
-  // `withProtocolSource` validates the stored scenario.
+  // The cast is safe, because `withProtocolSource` validates the stored scenario before it runs.
   if (refused !== undefined) return refused as unknown as Scenario
   const { origin, scenario: shown } = run.tree.branch(run.branch)
   // A counterexample fixes the order of the old code's events, so the new code starts from the run before the check.
@@ -187,9 +192,8 @@ export function resetProtocolToExample(): void {
   protocolDraftOfTab.delete('')
   setProtocolEditorOpen(true)
   setState({ text, draft: undefined, error: undefined, isDraftSaved: true, isFromOtherTab: false })
-  pendingRerun?.abort()
-  pendingRerun = new AbortController()
-  if (text !== getState().runSource) void rerun(pendingRerun.signal, 'the example’s code')
+  const signal = replacePendingRerun()
+  if (text !== getState().runSource) void rerun(signal, 'the example’s code')
 }
 
 /** Opens the draft's last run, with the draft in the editor. */
@@ -199,7 +203,7 @@ export function openProtocolDraft(draft: ProtocolDraft): void {
   setProtocolEditorOpen(true, draft.example)
   const run = getOpenProtocolRun()
   pendingRerun?.abort()
-  // The editor looks for a draft only when it gets other code.
+  // `syncEditorWithRun` loads a draft only if the run's code has changed, so make the editor forget the current code.
   if (getState().runSource === draft.runSource) setState({ runSource: undefined })
   if (run !== undefined && belongsTo(run, draft)) syncEditorWithRun()
   else location.hash = draft.runPath

@@ -15,6 +15,8 @@ export const protocolSourceOf = (scenarioOrFrame: { readonly config: unknown }):
 /** Returns the name of the built-in scenario that a run comes from, or '' if there is none. */
 export const exampleNameOf = (run: SessionSnapshot | undefined): string => (run && builtInScenarioNameOf(run)) ?? ''
 
+export const useProtocolExampleName = (): string => useSession(({ opened }) => exampleNameOf(opened))
+
 /** Returns the unedited code of the example that a run comes from. */
 export function exampleSourceOf(run: SessionSnapshot): string | undefined {
   const example = getCachedBuiltInScenario(builtInScenarioNameOf(run))
@@ -29,7 +31,7 @@ const useEditorChoices = create<{ readonly isOpen: Readonly<Record<string, boole
   }),
 )
 
-/** @param isOpen undefined restores the default. */
+/** Opens or closes the editor for an example. Pass undefined to forget the user's choice. */
 export function setProtocolEditorOpen(
   isOpen: boolean | undefined,
   example = exampleNameOf(mainSession.getState().opened),
@@ -40,7 +42,7 @@ export function setProtocolEditorOpen(
 
 /** By default, the editor is closed in a lesson, and open for the blank protocol and for the user's own code. */
 export function useIsProtocolEditorOpen(): boolean {
-  const example = useSession(({ opened }) => exampleNameOf(opened))
+  const example = useProtocolExampleName()
   const isOwnCode = useSession(
     ({ opened }) => opened !== undefined && protocolSourceOf(opened.scenario) !== exampleSourceOf(opened),
   )
@@ -50,16 +52,19 @@ export function useIsProtocolEditorOpen(): boolean {
   return useEditorChoices(({ isOpen }) => isOpen[example]) ?? isOpenByDefault
 }
 
-/** Whether the editor, open or not, holds a change of the run's code that has not run. */
+/** Whether the user has edited the code and that edit has not run yet. The editor may be open or closed. */
 export function useHasUnrunEdit(): boolean {
-  const example = useSession(({ opened }) => exampleNameOf(opened))
+  const example = useProtocolExampleName()
   const source = useSession(({ opened }) => opened && protocolSourceOf(opened.scenario))
   return useProtocolEditor(
     (editor) => editor.example === example && editor.runSource === source && editor.text !== source,
   )
 }
 
-/** Whether the screen shows other code than the run's. A verdict on the run would seem to be about that code. */
+/**
+ * Whether the visible editor shows edits that have not run. The page then hides the run's verdicts, because they would
+ * seem to be about the edited code.
+ */
 export function useIsEditorAheadOfRun(): boolean {
   const [hasUnrunEdit, isOpen] = [useHasUnrunEdit(), useIsProtocolEditorOpen()]
   return useView(({ presenting, page }) => !presenting && page === undefined) && isOpen && hasUnrunEdit

@@ -17,7 +17,7 @@ export async function openProtocolFile(name: string, content: string): Promise<r
   const example = customContents.blankScenario
   const blank = await loadBuiltInScenario(example)
   if (!blank.ok) return blank.lines
-  // The editor would convert the line endings at the first edit.
+  // Convert the line endings now, as the editor would at the first edit, so that the text does not change later.
   const text = content.replace(/\r\n?/g, '\n')
   const runSource = protocolSourceOf(blank.scenario)
   openProtocolDraft(
@@ -29,7 +29,10 @@ export async function openProtocolFile(name: string, content: string): Promise<r
 
 const STAND_IN_HEADING = '// This example runs until the code in the editor has no error.\n'
 
-/** Prepares the code of a refused scenario as a new draft. The stand-in is the blank protocol. */
+/**
+ * Handles a scenario that cannot be opened because its code has an error. The code becomes a draft for the user to fix,
+ * and the blank protocol runs in the meantime.
+ */
 export async function prepareRefusedProtocol(refused: Scenario): Promise<StandInForRefusedCode | undefined> {
   const blank = await loadBuiltInScenario(customContents.blankScenario)
   if (!blank.ok) return undefined
@@ -41,9 +44,10 @@ export async function prepareRefusedProtocol(refused: Scenario): Promise<StandIn
     summary: '',
     config: { source: runSource },
   }
-  const runPath = linkToRun(scenario, undefined)
+  const runPath = linkToRun(scenario)
   const drafts = listProtocolDrafts()
-  // A draft of an earlier release may belong to the refused code. This is the only way to open that draft.
+  // An earlier release may have accepted this code, and the user may have edited it then. Prefer that draft, because it
+  // cannot be opened in any other way.
   const edited = drafts.find((draft) => !draft.isSetAside && draft.runSource === source)
   const text = (edited?.text ?? source).replace(/\r\n?/g, '\n')
   const draft =

@@ -10,23 +10,23 @@ const draftSchema = v.object({
   text: v.string(),
   /** The code of the last run without errors. The editor shows the draft whenever a run of this code is open. */
   runSource: v.string(),
-  /** The URL after `#` that opens that run. */
+  /** The part of the URL after `#` that opens the run of `runSource`. */
   runPath: v.pipe(v.string(), v.startsWith('/custom/')),
-  /** The file or link that the code came from, until the code runs. The code then runs with its settings and actions. */
+  /** The scenario of a file or link whose code had an error. Once the code is fixed, it runs in this scenario. */
   refusedScenario: v.optional(v.looseObject({ actions: v.array(v.unknown()) })),
   /** Set by "Reset to the example". The editor then shows the draft only on request. */
   isSetAside: v.boolean(),
   savedAt_ms: v.number(),
 })
 
-/** Code that the user has typed. Only further typing replaces it: no link, file or example does. */
+/** Code that the user has typed. Opening a link, a file or an example never overwrites a draft. */
 export type ProtocolDraft = Readonly<v.InferOutput<typeof draftSchema>>
 
 export const protocolDrafts = new DraftStore<ProtocolDraft>('protocolDraft.', v.parser(draftSchema))
 
 /**
- * The draft and the run that this tab showed last, under the id ''. A draft names only the run of the tab that saved
- * it, and two tabs can show one draft beside different runs.
+ * Remembers which draft this browser tab showed last, and for which run. Each tab needs its own record, because two
+ * tabs can show the same draft beside different runs. The store has a single entry, with the id ''.
  */
 export const protocolDraftOfTab = new DraftStore(
   'openProtocolDraft',

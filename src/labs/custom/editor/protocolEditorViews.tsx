@@ -1,19 +1,25 @@
 import { Code } from 'lucide-react'
 import { lazy, Suspense, useEffect } from 'react'
-import { mainSession, useSession } from '../../../store/session/session.ts'
+import { mainSession } from '../../../store/session/session.ts'
 import { mainView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import type { LabCommand, LabViews } from '../../lab.ts'
-import { exampleNameOf, setProtocolEditorOpen, useIsProtocolEditorOpen } from './editorVisibility.ts'
+import {
+  exampleNameOf,
+  setProtocolEditorOpen,
+  useIsProtocolEditorOpen,
+  useProtocolExampleName,
+} from './editorVisibility.ts'
 import styles from './ProtocolEditor.module.css'
 
-// A lesson does not need this code until the user opens the editor.
+// The editor loads on demand, because most lessons never open it.
 const LazyProtocolEditor = lazy(async () => ({ default: (await import('./ProtocolEditor.tsx')).ProtocolEditor }))
 
 function Panel() {
   const isOpen = useIsProtocolEditorOpen()
-  const example = useSession(({ opened }) => exampleNameOf(opened))
-  // After the user leaves a lesson, it opens without the editor again. Presenter mode only hides the editor.
+  const example = useProtocolExampleName()
+  // When the user leaves a lesson, forget that its editor was open. This panel also unmounts in presenter mode, which
+  // does not count as leaving.
   useEffect(
     () => () => {
       const hasLeft = mainView.getState().page !== undefined || exampleNameOf(mainSession.getState().opened) !== example
@@ -33,7 +39,7 @@ function Panel() {
 
 function openAndFocusEditor(): void {
   setProtocolEditorOpen(true)
-  // The button that had the focus disappears.
+  // Move the focus to the editor, because the button that opened the editor disappears.
   requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-protocol-editor]')?.focus())
 }
 

@@ -11,7 +11,7 @@ export function findRunningCode(frame: Frame<unknown>): RunningCodeMark | undefi
     line === undefined ? [] : [[customSourceLineNumber(line), value] as const],
   )
   const { handlers, commands } = loadProtocolModule(protocolSourceOf(frame))
-  // A step reports the first line of its handler before any other line.
+  // The first line that a step reports is the line where its handler begins, so that line identifies the handler.
   const handler = [...Object.values(handlers), ...commands.map(({ lines }) => lines)].find(
     ({ from }) => from === lines[0]?.[0],
   )

@@ -1,3 +1,4 @@
+import { sort, sum } from 'd3-array'
 import {
   countMonospaceCharsThatFit,
   estimateTextWidth,
@@ -6,10 +7,10 @@ import {
 } from '../../../scene/graphics/fitText.ts'
 import { LOST_FIELD_TEXT, type NodeCardField } from '../model/nodeCards.ts'
 
-/** The sizes within a node's card, in pixels before zoom. `icon` is the width of the mark of a durable field. */
+/** The sizes within a node's card, in pixels before zoom. `icon` is the width of the icon beside a durable field. */
 export const NODE_CARD_SIZES = { font: 13, line: 19, header: 25, padding: 10, bottom: 5, icon: 17, gap: 10 } as const
 
-/** One line of a field's value. A changed value has an `oldText`, a `text` or both in a line. */
+/** One line of a field's value. `oldText` is the value before the step, and `text` is (part of) the current value. */
 export interface FieldValueLine {
   readonly oldText?: string
   readonly text?: string
@@ -25,9 +26,9 @@ export interface FieldRow {
 
 export const CHANGE_ARROW = ' → '
 const MAX_LINES_PER_FIELD = 4
-/** A shorter part of an old value would tell the reader nothing. */
+/** An old value is shown only if at least this many of its characters fit. */
 const MIN_OLD_CHARACTERS = 4
-/** No card can show more characters of one value, so the rest is not measured. */
+/** Only this many characters of a value are measured, to save time. No card is large enough to show more. */
 const MAX_MEASURED_CHARACTERS = 400
 
 export const measureCardText = (text: string): number =>
@@ -46,7 +47,9 @@ export function measureFieldRow({ name, value, oldValue, isDurable }: NodeCardFi
   )
 }
 
-/** Shortens a value. If the step changed a part that would be hidden, the text starts with the changed item instead. */
+/**
+ * Shortens a value by cutting off its end. If that would hide the item that the step changed, cuts off the start too.
+ */
 function shortenAroundChange(value: string, oldValue: string | undefined, width: number): string {
   const shortened = shortenCardText(value, width)
   if (shortened === value || oldValue === undefined) return shortened
@@ -88,7 +91,7 @@ function layOutFieldRow(field: NodeCardField, width: number, maxLines: number): 
 
 /** Returns the number of lines that the fields take if the card's height is not limited. */
 export const countFieldLines = (fields: readonly NodeCardField[], width: number): number =>
-  fields.reduce((sum, field) => sum + layOutFieldRow(field, width, MAX_LINES_PER_FIELD).lines.length, 0)
+  sum(fields, (field) => layOutFieldRow(field, width, MAX_LINES_PER_FIELD).lines.length)
 
 /** Returns at most `count` fields in their original order. Fields that the step changed are chosen first. */
 export function chooseVisibleFields(fields: readonly NodeCardField[], count: number): NodeCardField[] {
@@ -97,7 +100,7 @@ export function chooseVisibleFields(fields: readonly NodeCardField[], count: num
 }
 
 const sortChangedFirst = (fields: readonly NodeCardField[]): NodeCardField[] =>
-  fields.toSorted((a, b) => Number(a.oldValue === undefined) - Number(b.oldValue === undefined))
+  sort(fields, ({ oldValue }) => oldValue === undefined)
 
 /** Fits fields into `lineCount` lines. Each field gets one line, and the spare lines go to changed fields first. */
 export function layOutFieldRows(fields: readonly NodeCardField[], width: number, lineCount: number): FieldRow[] {
@@ -108,5 +111,5 @@ export function layOutFieldRows(fields: readonly NodeCardField[], width: number,
     spareLines -= row.lines.length - 1
     return row
   })
-  return rows.sort((a, b) => fields.indexOf(a.field) - fields.indexOf(b.field))
+  return sort(rows, ({ field }) => fields.indexOf(field))
 }

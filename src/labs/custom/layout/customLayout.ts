@@ -1,3 +1,4 @@
+import { group, least, sum } from 'd3-array'
 import { clamp, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { NodeCardSamples } from '../model/cardSamples.ts'
 import {
@@ -20,10 +21,11 @@ const MAX_CARD_WIDTH = 340
 const MIN_NETWORK_WIDTH = 250
 const MAX_NETWORK_WIDTH = 480
 const MIN_NETWORK_HEIGHT = 140
-/** Up to twice this many nodes are on two sides of the network. More nodes form a grid. */
+/**
+ * Nodes are placed on two opposite sides of the figure. If a side would have more than this many, all nodes form a
+ * grid.
+ */
 const MAX_NODES_PER_SIDE = 4
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 /** Nodes with the same initial fields are assumed to have the same role, such as acceptor. */
 const getRoleKey = (sample: NodeCardSamples | undefined): string | undefined =>
@@ -33,8 +35,8 @@ const countMostFields = (samples: readonly NodeCardSamples[]): number =>
   Math.max(0, ...samples.map(({ fieldLists }) => fieldLists.at(-1)?.length ?? 0))
 
 /**
- * Returns how many nodes go on the first side of the network. If `penalty` allows it, the sides separate two roles, so
- * that most messages cross the figure.
+ * Returns how many nodes go on the first side of the network. It prefers equal halves, and a split between two roles,
+ * so that most messages cross the figure. `penalty` adds the caller's own cost for each choice.
  */
 function countFirstSide(samples: readonly NodeCardSamples[], penalty: (count: number) => number): number {
   const total = samples.length
@@ -42,9 +44,8 @@ function countFirstSide(samples: readonly NodeCardSamples[], penalty: (count: nu
     penalty(count) +
     Math.abs(total - 2 * count) +
     (getRoleKey(samples[count - 1]) === getRoleKey(samples[count]) ? 2.5 : 0)
-  return [1, 2, 3, 4]
-    .filter((count) => count < total && total - count <= MAX_NODES_PER_SIDE)
-    .reduce((best, count) => (cost(count) < cost(best) ? count : best), Math.ceil(total / 2))
+  const candidates = [1, 2, 3, 4].filter((count) => count < total && total - count <= MAX_NODES_PER_SIDE)
+  return least([Math.ceil(total / 2), ...candidates], cost) as number
 }
 
 /** Puts the cards in two columns, with the network between them. */
@@ -156,8 +157,7 @@ export function layOutCustomFigure(
   height: number,
 ): CustomFigureLayout {
   if (samples.length > 2 * MAX_NODES_PER_SIDE) return layOutGrid(samples, width, height)
-  const roles = [...new Set(samples.map(getRoleKey))]
-  const byRole = roles.flatMap((role) => samples.filter((sample) => getRoleKey(sample) === role))
+  const byRole = [...group(samples, getRoleKey).values()].flat()
   const columnHeight = Math.ceil(samples.length / 2) * (getCardHeightForLines(2) + NODE_CARD_GAP) - NODE_CARD_GAP
   const fitsColumns = width >= 2 * MIN_CARD_WIDTH + MIN_NETWORK_WIDTH && columnHeight <= height
   return fitsColumns ? layOutColumns(byRole, width, height) : layOutRows(byRole, width, height)

@@ -21,19 +21,22 @@ import {
 import { messagesByImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
 import { type CustomFigureLayout, type CustomNodeBox, getNodeBoxRect } from './nodeBoxes.ts'
 
-/** How far a path may curve to its right, in order of preference. The curve keeps a request and its reply apart. */
+/**
+ * How far a message's path may bend to the right, in pixels and in order of preference. The bend keeps a request and
+ * its reply from using the same line.
+ */
 const CURVE_OFFSETS = [12, 46, -46, 90, -90, 140, -140]
 const PROBES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
 /** Messages that share a channel stay within this part of the path, away from the nodes. */
 const QUEUE = { front: 0.9, length: 0.8 }
-/** The positions of a message within its own section of the queue, best first. */
+/** Each message in a channel gets its own section of the path. These are the positions to try within it, best first. */
 const POSITIONS_IN_SECTION = [0.5, 0.7, 0.3, 0.9, 0.1]
 const MAX_LABELS = 8
-/** Among many nodes, a label covers the captions. */
+/** A grid of many nodes gets fewer message labels, because each label covers the caption of some node. */
 const MAX_LABELS_IN_GRID = 2
 const MAX_TYPE_CHARACTERS = 18
 const MAX_VALUES_CHARACTERS = 18
-/** With more messages in flight, the figure has no space for their values. */
+/** If more messages than this are in flight, their labels show no field values, for lack of space. */
 const MAX_MESSAGES_WITH_VALUES = 24
 
 /** Returns the point near the outline of a node that faces `target`. */
@@ -46,10 +49,9 @@ function findPointOnOutline(box: CustomNodeBox, target: Point, gap: number): Poi
 /** Returns the path of a message that a node sends to itself: a loop toward the middle of the network. */
 function createLoop(box: CustomNodeBox, { network }: CustomFigureLayout): BezierCurve {
   const side = box.x <= network.x + network.width / 2 ? 1 : -1
-  const [control, control2] = [-40, 40].map((dy) => ({ x: box.x + side * (box.width / 2 + 95), y: box.y + dy })) as [
-    Point,
-    Point,
-  ]
+  const x = box.x + side * (box.width / 2 + 95)
+  const control = { x, y: box.y - 40 }
+  const control2 = { x, y: box.y + 40 }
   return { from: findPointOnOutline(box, control, 4), control, control2, to: findPointOnOutline(box, control2, 6) }
 }
 

@@ -1,5 +1,6 @@
+import { max } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
 import type { NodeCardSamples } from '../model/cardSamples.ts'
 import { countFieldLines, measureFieldRow, NODE_CARD_SIZES } from './cardLines.ts'
 
@@ -18,7 +19,7 @@ export interface CustomFigureLayout {
   readonly nodes: readonly CustomNodeBox[]
   /** The area of the nodes and the messages. */
   readonly network: PixelRect
-  /** The line that reports a violated invariant or a network partition. */
+  /** The area for the line of text that reports a violated invariant or a network partition. */
   readonly note: PixelRect
   /** The card of the selected node, if the nodes have no cards of their own. */
   readonly selectedCard?: PixelRect
@@ -28,7 +29,7 @@ const { line, header, padding, bottom } = NODE_CARD_SIZES
 export const NODE_CARD_GAP = 8
 export const NODE_CAPTION_LINE_HEIGHT = 17
 export const NODE_NAME_FONT_SIZE = 15
-/** Wide enough for a name and a status such as "crashed at 100 ms". */
+/** A card of this width fits a node's name and a status such as "crashed at 100 ms". */
 const PREFERRED_CARD_WIDTH = 210
 
 export const getCardHeightForLines = (count: number): number => header + count * line + bottom
@@ -38,12 +39,7 @@ export function createNodeShape(node: string, radius: number, maxWidth: number):
   return { node, radius, width }
 }
 
-export const getNodeBoxRect = ({ x, y, width, radius }: CustomNodeBox): PixelRect => ({
-  x: x - width / 2,
-  y: y - radius,
-  width,
-  height: 2 * radius,
-})
+export const getNodeBoxRect = (box: CustomNodeBox): PixelRect => rectAround(box, box.width, 2 * box.radius)
 
 /** Returns the height at which a card shows all of its node's state in every step. */
 export function measureCardHeight({ fieldLists, hasTimers }: NodeCardSamples, width: number): number {
@@ -54,10 +50,7 @@ export function measureCardHeight({ fieldLists, hasTimers }: NodeCardSamples, wi
 export function measureCardWidth(samples: readonly NodeCardSamples[]): number {
   const rows = samples.flatMap(({ fieldLists }) => fieldLists.flat())
   // The extra pixel keeps a rounding error from wrapping the widest row.
-  return rows.reduce(
-    (widest, field) => Math.max(widest, measureFieldRow(field) + 2 * padding + 1),
-    PREFERRED_CARD_WIDTH,
-  )
+  return Math.max(PREFERRED_CARD_WIDTH, (max(rows, measureFieldRow) ?? 0) + 2 * padding + 1)
 }
 
 /** Shrinks the tallest cards until the column fits. */

@@ -2,7 +2,10 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { ProtocolModule, ProtocolNodeState } from '../../../protocols/custom/runtime/types.ts'
 import { listNodeCardFields, type NodeCardField } from './nodeCards.ts'
 
-/** The contents that a node's card has during a run. The layout sizes the card for them, so it never moves. */
+/**
+ * Everything that a node's card shows during a run. The layout makes the card large enough for all of it, so the card
+ * never changes its size.
+ */
 export interface NodeCardSamples {
   readonly node: string
   /** The initial fields, followed by the fields after each step that changed them. */
@@ -10,7 +13,10 @@ export interface NodeCardSamples {
   readonly hasTimers: boolean
 }
 
-/** Later steps are not measured, so that a long run opens quickly. Their values are shortened if they do not fit. */
+/**
+ * Only this many steps determine the size of the cards, so that a long run opens quickly. Values of later steps are
+ * shortened if they do not fit.
+ */
 const MAX_SAMPLED_STEPS = 500
 
 export function sampleNodeCards(

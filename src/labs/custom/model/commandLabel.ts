@@ -1,4 +1,4 @@
-/** The labels of the built-in items in a node's menu. */
+/** A node's menu already has items with these labels, so a command with such a name gets the prefix "Run". */
 const RESERVED_LABELS = ['Crash', 'Recover']
 
 /** Turns the name of a command into the label of its button: `sendToP1` becomes "Send to P1". */

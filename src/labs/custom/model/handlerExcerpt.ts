@@ -11,7 +11,7 @@ const HANDLERS_BY_STEP_KIND: Partial<Record<Step<unknown>['kind'], ProtocolHandl
   recover: 'onRecover',
 }
 
-/** The listing has styles for this many levels of indentation. */
+/** The code pane can show this many levels of indentation. Deeper lines are shown at this level. */
 const MAX_INDENT = 3
 
 /** Returns the handler or command that ran in a step. Undefined if the module does not define one for the step. */

@@ -27,6 +27,9 @@ export interface NodeCard {
   readonly timers: readonly { readonly name: string; readonly remaining: string }[]
 }
 
+export const formatNodeCardTimers = (timers: NodeCard['timers']): string =>
+  timers.map(({ name, remaining }) => `${name} ${remaining}`).join(', ')
+
 export const LOST_FIELD_TEXT = 'lost in the crash'
 
 const formatMs = (us: number): string => `${Number((us / 1000).toFixed(us < 10_000 ? 1 : 0))} ms`

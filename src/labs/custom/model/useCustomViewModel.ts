@@ -1,20 +1,15 @@
 import { useMemo } from 'react'
 import { outcomeOfVerdict } from '../../../engine/checker/property.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
-import type { Recording } from '../../../engine/record/recording.ts'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type { ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomNodeState } from '../../../protocols/custom/state.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useIsEditorAheadOfRun } from '../editor/editorVisibility.ts'
 import { useCustomRun } from '../typedRun.ts'
 import { buildNodeCards, type NodeCard } from './nodeCards.ts'
 
-export interface CustomViewModel {
-  readonly frame: Frame<CustomNodeState>
-  readonly recording: Recording<CustomNodeState>
-  /** The number of steps that have been recorded so far. */
-  readonly length: number
+export interface CustomViewModel extends LoadedRun<CustomNodeState> {
   readonly module: ProtocolModule
   /** In the order of `module.nodes`. */
   readonly cards: readonly NodeCard[]
@@ -31,11 +26,9 @@ export function useCustomViewModel(): CustomViewModel | undefined {
   const module = useMemo(() => (source === undefined ? undefined : loadProtocolModule(source)), [source])
   return useMemo(() => {
     if (run === undefined || module === undefined) return undefined
-    const { frame, recording, length, protocol } = run
+    const { frame, protocol } = run
     return {
-      frame,
-      recording,
-      length,
+      ...run,
       module,
       cards: buildNodeCards(frame, module),
       violatedInvariants: frame.verdicts.flatMap((verdict, index) =>

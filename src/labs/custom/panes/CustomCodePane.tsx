@@ -15,7 +15,7 @@ export function CustomCodePane() {
     if (model === undefined || whole === undefined) return undefined
     const { last } = model.frame
     const excerpt = excerptCodeOfStep(whole, model.module, last)
-    // The narration already shows the text of `ctx.say`, so another line is more useful as the highlighted line.
+    // Avoid highlighting a call of `ctx.say`, because the narration already shows its text.
     const isSay = (id: string | undefined) =>
       excerpt?.lines.some((line) => line.id === id && line.text.includes('.say('))
     const notes = last?.notes.filter(({ line }) => line !== undefined) ?? []

@@ -3,7 +3,7 @@ import { useProtocolEditor } from '../editor/editorState.ts'
 import { useHasUnrunEdit, useIsEditorAheadOfRun } from '../editor/editorVisibility.ts'
 import styles from './panes.module.css'
 
-/** The invariants and the model checker. Their verdicts never appear beside code that has not run. */
+/** Shows the invariants and the model checker. They are hidden while the editor shows edits that have not run yet. */
 export function CustomInvariantsPane() {
   const [hasUnrunEdit, isEditorAhead] = [useHasUnrunEdit(), useIsEditorAheadOfRun()]
   const hasError = useProtocolEditor(({ error }) => error !== undefined)

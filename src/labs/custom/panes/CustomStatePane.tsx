@@ -4,6 +4,7 @@ import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { CustomActions } from '../components/CustomActions.tsx'
 import { getCustomNodeMenu } from '../components/nodeMenu.ts'
+import { formatNodeCardTimers } from '../model/nodeCards.ts'
 import { useCustomViewModel } from '../model/useCustomViewModel.ts'
 import { FullFieldValue } from './FullFieldValue.tsx'
 import styles from './panes.module.css'
@@ -13,7 +14,8 @@ export function CustomStatePane() {
   const model = useCustomViewModel()
   const selected = useSelectedNode()
   const isChosen = useView((view) => view.selected !== undefined)
-  // On a wide screen, the fields would repeat the node's card and take space from the code, so they wait for a click.
+  // On a wide screen, the fields would repeat the node's card and take space from the code, so they appear only after
+  // the user selects a node.
   const showsFields = useMediaQuery('(max-width: 919px)') || isChosen
   if (model === undefined) return null
   const card = model.cards.find(({ node }) => node === selected)
@@ -37,7 +39,7 @@ export function CustomStatePane() {
         {showsFields && card.timers.length > 0 && (
           <>
             <dt>Timers</dt>
-            <dd>{card.timers.map(({ name, remaining }) => `${name} ${remaining}`).join(', ')}</dd>
+            <dd>{formatNodeCardTimers(card.timers)}</dd>
           </>
         )}
       </NodeInspector>

@@ -1,5 +1,6 @@
 import { type Experiment, type ExperimentResult, seriesLabel } from '../../../experiments/experiment.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
 import { findPublishedValues, formatRelativeDeviation, type PublishedValueToCompare } from '../model/publishedValues.ts'
 import { formatParameterName } from '../model/text.ts'
 import styles from './ExperimentMetricsTable.module.css'
@@ -17,30 +18,18 @@ export function ExperimentMetricsTable({ experiment, result }: { experiment: Exp
     <div className={styles.scroll}>
       <table className={styles.figures}>
         <caption className="visually-hidden">Results of this run</caption>
-        <thead>
-          <tr>
-            <th scope="col">Metric</th>
-            <th scope="col">Value</th>
-            {hasPublished && (
-              <>
-                <th scope="col">Published</th>
-                <th scope="col">Difference</th>
-                <th scope="col">Source</th>
-              </>
-            )}
-          </tr>
-        </thead>
+        <ColumnHeaderRow titles={['Metric', 'Value', ...(hasPublished ? ['Published', 'Difference', 'Source'] : [])]} />
         {rows.map(({ name, value, meaning, published }) => (
           <tbody key={name} data-figure={name}>
-            {(published.length === 0 ? [undefined] : published).map((comparison, i) => (
+            {(published.length === 0 ? [undefined] : published).map((comparison, i, comparisons) => (
               <tr key={comparison?.name ?? name}>
                 {i === 0 && (
                   <>
-                    <th scope="rowgroup" rowSpan={Math.max(1, published.length)}>
+                    <th scope="rowgroup" rowSpan={comparisons.length}>
                       {formatParameterName(name)}
                       <small>{meaning}</small>
                     </th>
-                    <td className={styles.number} rowSpan={Math.max(1, published.length)}>
+                    <td className={styles.number} rowSpan={comparisons.length}>
                       {formatChartNumber(value)}
                     </td>
                   </>

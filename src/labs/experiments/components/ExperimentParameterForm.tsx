@@ -2,6 +2,7 @@ import { useId } from 'react'
 import type {
   Experiment,
   ExperimentParameter,
+  ParameterSweep,
   ParameterValidationError,
   ParameterValue,
   ParameterValues,
@@ -9,6 +10,7 @@ import type {
 import { defaultParameterValues, validateParameters } from '../../../experiments/parameterValues.ts'
 import { validateSweepParameterValues } from '../../../experiments/sweeps.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import fieldStyles from '../../../ui/controls/Field.module.css'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import {
   formatParameterBounds,
@@ -74,7 +76,7 @@ export function ExperimentParameterForm({ experiment, drafts, busy, onChange, on
           Reset to defaults
         </Button>
       </div>
-      {(experiment.sweeps ?? []).map((sweep, i) => {
+      {experiment.sweeps?.map((sweep, i) => {
         const [error] = 'values' in checked ? validateSweepParameterValues(experiment, sweep, checked.values) : []
         return (
           <div key={sweep.title} className={styles.sweep} data-aside>
@@ -89,7 +91,7 @@ export function ExperimentParameterForm({ experiment, drafts, busy, onChange, on
               {sweep.title}
               <small>
                 {error === undefined
-                  ? describeSweep(sweep.parameter, sweep.values.length, sweep.fixed)
+                  ? describeSweep(sweep)
                   : `This sweep cannot run with the current values. ${formatParameterErrorLine(error)}`}
               </small>
             </p>
@@ -100,16 +102,16 @@ export function ExperimentParameterForm({ experiment, drafts, busy, onChange, on
   )
 }
 
-function describeSweep(parameter: string, count: number, fixed: ParameterValues = {}): string {
+function describeSweep({ parameter, values, fixed = {} }: ParameterSweep): string {
   const words = Object.keys(fixed).map((name) => formatParameterSetting(name, fixed))
   const others = words.length === 0 ? '' : `, with ${words.join(', ')}`
-  return `Tries ${count} values of “${formatParameterName(parameter)}”${others}`
+  return `Tries ${values.length} values of “${formatParameterName(parameter)}”${others}`
 }
 
 /** Whether the parameter has no effect with the current values of the other parameters. */
 function isIdle(parameter: ExperimentParameter, drafts: ParameterValues): boolean {
-  if (parameter.kind !== 'number' || parameter.only === undefined) return false
-  return drafts[parameter.only.parameter] !== parameter.only.value
+  const only = parameter.kind === 'number' ? parameter.only : undefined
+  return only !== undefined && drafts[only.parameter] !== only.value
 }
 
 interface FieldProps {
@@ -128,7 +130,7 @@ function Field({ parameter, draft, isMain, isIdle, error, onChange }: FieldProps
   const title = formatParameterName(parameter.name)
   const shared = { id, disabled: isIdle, 'aria-describedby': `${id}-help`, 'aria-invalid': error !== undefined }
   return (
-    <div className={styles.field} data-parameter={parameter.name} data-aside={isMain ? undefined : true}>
+    <div className={fieldStyles.field} data-parameter={parameter.name} data-aside={!isMain || undefined}>
       {parameter.name === 'seed' && parameter.kind === 'number' ? (
         <NumberStepper
           label={title}
@@ -169,7 +171,7 @@ function Field({ parameter, draft, isMain, isIdle, error, onChange }: FieldProps
           )}
         </>
       )}
-      <p id={`${id}-help`} className={error === undefined ? styles.help : styles.error} data-aside>
+      <p id={`${id}-help`} className={error === undefined ? fieldStyles.help : fieldStyles.error} data-aside>
         {error === undefined
           ? [parameter.meaning, formatParameterBounds(parameter)].filter(Boolean).join(' ')
           : formatParameterError(error)}

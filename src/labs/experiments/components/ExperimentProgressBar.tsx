@@ -9,8 +9,7 @@ import styles from './ExperimentProgressBar.module.css'
  * starts or ends.
  */
 export function ExperimentProgressBar() {
-  const work = useExperimentRuns((runs) => runs.work)
-  const cancel = useExperimentRuns((runs) => runs.cancel)
+  const { work, cancel } = useExperimentRuns()
   const running = work?.state === 'running'
   const now_ms = useClock(running)
   return (
@@ -34,7 +33,7 @@ export function ExperimentProgressBar() {
         value={work === undefined || work.state === 'failed' ? 0 : work.share}
       />
       <p className="visually-hidden" role="status">
-        {work === undefined ? '' : formatProgressAnnouncement(work)}
+        {work && formatProgressAnnouncement(work)}
       </p>
     </div>
   )

@@ -1,11 +1,12 @@
 import { ChevronLeft, ChevronRight, Copy, Download } from 'lucide-react'
-import { type ReactNode, useMemo, useRef, useState } from 'react'
+import { useMemo, useRef, useState } from 'react'
 import { formatExperimentCommand } from '../../../experiments/commandLine.ts'
 import { formatExperimentCsv, formatSweepCsv } from '../../../experiments/csv.ts'
 import type { Experiment } from '../../../experiments/experiment.ts'
-import { useNotices } from '../../../store/notices.ts'
+import { showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
 import { useView } from '../../../store/view.ts'
 import { ChartPanel } from '../../../ui/chart/ChartPanel.tsx'
+import type { ChartModel } from '../../../ui/chart/chartModel.ts'
 import { formatChartSources } from '../../../ui/chart/chartModel.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
@@ -15,8 +16,11 @@ import { createPageNavigationHandlers } from '../../../ui/page/timelineMoves.ts'
 import { useTimelineKeyboardShortcuts } from '../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { buildExperimentCharts } from '../model/charts.ts'
 import type { ExperimentRunEntry } from '../model/experimentRunsStore.ts'
+import { findSweepByIndex } from '../model/experimentRunsStore.ts'
 import { ExperimentMetricsTable } from './ExperimentMetricsTable.tsx'
 import styles from './ExperimentResultView.module.css'
+import type { ExperimentResultsProps } from './ExperimentRunList.tsx'
+import { ExperimentRunList } from './ExperimentRunList.tsx'
 
 const CHART_HEIGHT_px = 380
 /** A taller chart for a large screen, such as a projector that must be readable from the back row. */
@@ -25,16 +29,9 @@ const LARGE_SCREEN_QUERY = '(min-width: 1680px) and (min-height: 1000px)'
 /** The height of the caption under a chart that names the sources of its dashed curves. */
 const SOURCES_px = 32
 
-interface ExperimentResultViewProps {
-  experiment: Experiment
-  shown: ExperimentRunEntry
-  compared: readonly ExperimentRunEntry[]
-  /** The content below the charts, which is the list of runs. */
-  children: ReactNode
-}
-
 /** Shows the result of a run or sweep: its charts, its metrics, a CSV download and the command that reproduces it. */
-export function ExperimentResultView({ experiment, shown, compared, children }: ExperimentResultViewProps) {
+export function ExperimentResultView(props: ExperimentResultsProps) {
+  const { experiment, shown, compared } = props
   const tall = useMediaQuery(LARGE_SCREEN_QUERY)
   const presenting = useView((view) => view.presenting)
   const charts = useMemo(() => buildExperimentCharts(experiment, shown, compared), [experiment, shown, compared])
@@ -49,13 +46,12 @@ export function ExperimentResultView({ experiment, shown, compared, children }: 
     : tall && charts.length === 1
       ? TALL_CHART_HEIGHT_px
       : CHART_HEIGHT_px
-  const [result] = shown.results
+  const result = shown.sweep === undefined ? shown.results[0] : undefined
+  const command = formatExperimentCommand(experiment, shown.values, shown.sweep)
   const file = `${experiment.name.replace('/', '-')}-${shown.number}`
   return (
     <section className={styles.outcome} aria-label="Result" data-entry={shown.number}>
-      {presenting && charts.length > 1 && (
-        <ChartPager title={visibleCharts[0]?.title ?? ''} at={at} count={charts.length} onTurn={setPage} />
-      )}
+      {presenting && charts.length > 1 && <ChartPager charts={charts} at={at} onTurn={setPage} />}
       {charts.length > 0 && (
         <div ref={chartsBox} className={styles.charts}>
           {visibleCharts.map((chart, i) => (
@@ -69,15 +65,20 @@ export function ExperimentResultView({ experiment, shown, compared, children }: 
         </div>
       )}
       <div className={styles.more} data-aside>
-        {children}
-        {shown.sweep === undefined && result?.note && <p className={styles.note}>{result.note}</p>}
-        {shown.sweep === undefined && result && <ExperimentMetricsTable experiment={experiment} result={result} />}
+        <ExperimentRunList {...props} />
+        {result?.note && <p className={styles.note}>{result.note}</p>}
+        {result && <ExperimentMetricsTable experiment={experiment} result={result} />}
         <div className={styles.files}>
           <Button onClick={() => downloadFile(`${file}.csv`, 'text/csv', csvOf(experiment, shown))}>
             <Download size={16} aria-hidden="true" />
             Download CSV
           </Button>
-          <CommandLine text={formatExperimentCommand(experiment, shown.values, shown.sweep)} />
+          <div className={styles.command}>
+            <code>{command}</code>
+            <Button weight="quiet" aria-label="Copy the command" title="Copy" onClick={() => void copy(command)}>
+              <Copy size={16} aria-hidden="true" />
+            </Button>
+          </div>
         </div>
       </div>
     </section>
@@ -85,15 +86,14 @@ export function ExperimentResultView({ experiment, shown, compared, children }: 
 }
 
 interface ChartPagerProps {
-  title: string
+  charts: readonly ChartModel[]
   at: number
-  count: number
   onTurn: (at: number) => void
 }
 
 /** Switches between several charts. The arrow keys move through the charts, as they move through steps elsewhere. */
-function ChartPager({ title, at, count, onTurn }: ChartPagerProps) {
-  const { back, forward } = createPageNavigationHandlers(count - 1, [], at, onTurn)
+function ChartPager({ charts, at, onTurn }: ChartPagerProps) {
+  const { back, forward } = createPageNavigationHandlers(charts.length - 1, [], at, onTurn)
   useTimelineKeyboardShortcuts({ back, forward })
   return (
     <div className={styles.turn} role="group" aria-label="Charts">
@@ -103,39 +103,22 @@ function ChartPager({ title, at, count, onTurn }: ChartPagerProps) {
       <Button aria-label="Next chart" disabled={forward === undefined} onClick={forward}>
         <ChevronRight size={16} aria-hidden="true" />
       </Button>
-      <b>{title}</b> {at + 1} of {count}
+      <b>{charts[at]?.title}</b> {at + 1} of {charts.length}
     </div>
   )
 }
 
-function csvOf({ sweeps = [] }: Experiment, { sweep, results }: ExperimentRunEntry): string {
-  const definition = sweep === undefined ? undefined : sweeps[sweep]
+function csvOf(experiment: Experiment, { sweep, results }: ExperimentRunEntry): string {
+  const definition = findSweepByIndex(experiment, sweep)
   if (definition !== undefined) return formatSweepCsv(definition, results)
   return results[0] === undefined ? '' : formatExperimentCsv(results[0])
 }
 
-/** Shows the command line that reproduces the result, with a copy button. */
-function CommandLine({ text }: { text: string }) {
-  return (
-    <div className={styles.command}>
-      <code>{text}</code>
-      <Button weight="quiet" aria-label="Copy the command" title="Copy" onClick={() => void copy(text)}>
-        <Copy size={16} aria-hidden="true" />
-      </Button>
-    </div>
-  )
-}
-
 async function copy(text: string): Promise<void> {
-  const { show } = useNotices.getState()
   try {
     await navigator.clipboard.writeText(text)
-    show({ kind: 'info', title: 'Command copied', lines: ['Run it in a terminal where Clusterscope is installed.'] })
+    showInfoNotice('Command copied', ['Run it in a terminal where Clusterscope is installed.'])
   } catch {
-    show({
-      kind: 'error',
-      title: 'The browser blocked access to the clipboard',
-      lines: ['Select the command and copy it manually.'],
-    })
+    showErrorNotice('The browser blocked access to the clipboard', ['Select the command and copy it manually.'])
   }
 }

@@ -5,7 +5,7 @@ import { type ExperimentRunEntry, experimentRunKey, useExperimentRuns } from '..
 import { describeRunParameters } from '../model/text.ts'
 import styles from './ExperimentRunList.module.css'
 
-interface ExperimentRunListProps {
+export interface ExperimentResultsProps {
   experiment: Experiment
   entries: readonly ExperimentRunEntry[]
   shown: ExperimentRunEntry
@@ -14,7 +14,7 @@ interface ExperimentRunListProps {
 }
 
 /** Lists the runs since the page was loaded. The user picks which run is shown and which runs are compared with it. */
-export function ExperimentRunList({ experiment, entries, shown, compared }: ExperimentRunListProps) {
+export function ExperimentRunList({ experiment, entries, shown, compared }: ExperimentResultsProps) {
   const { show, compare, clear } = useExperimentRuns.getState()
   return (
     <section className={styles.runs} aria-label="Results">
@@ -51,7 +51,7 @@ export function ExperimentRunList({ experiment, entries, shown, compared }: Expe
   )
 }
 
+/** Names the sweep of a run, unless the experiment has only one sweep. */
 function sweepTitle({ sweeps = [] }: Experiment, { sweep }: ExperimentRunEntry): string {
-  const title = sweep === undefined ? undefined : sweeps[sweep]?.title
-  return title === undefined || sweeps.length < 2 ? '' : `${title}: `
+  return sweep === undefined || sweeps.length < 2 ? '' : `${sweeps[sweep]?.title}: `
 }

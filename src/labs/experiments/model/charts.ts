@@ -7,8 +7,10 @@ import {
   seriesLabel,
 } from '../../../experiments/experiment.ts'
 import { buildSweepSeries } from '../../../experiments/sweeps.ts'
+import type { CurveColor } from '../../../ui/chart/chartModel.ts'
 import { type ChartCurve, type ChartModel, CURVE_COLORS } from '../../../ui/chart/chartModel.ts'
 import type { ExperimentRunEntry } from './experimentRunsStore.ts'
+import { findSweepByIndex } from './experimentRunsStore.ts'
 
 /** At most this many earlier runs are drawn behind the current run. */
 export const MAX_COMPARED_RUNS = 4
@@ -19,47 +21,45 @@ export function buildExperimentCharts(
   shown: ExperimentRunEntry,
   compared: readonly ExperimentRunEntry[],
 ): readonly ChartModel[] {
-  if (shown.sweep !== undefined) {
-    const sweep = experiment.sweeps?.[shown.sweep]
-    return sweep === undefined ? [] : [chartOfSweep(sweep, shown, compared)]
+  const sweep = findSweepByIndex(experiment, shown.sweep)
+  const specs = sweep
+    ? [chartSpecOfSweep(sweep, shown)]
+    : experiment.charts.map((chart) => chartSpecOfRun(chart, shown))
+  return specs.map((spec) => assembleChart(spec, shown, compared))
+}
+
+/** The axes and published curves of a chart, with a function that selects the chart's curves from any run. */
+interface ChartSpec extends Omit<ChartModel, 'curves'> {
+  readonly shape: ChartCurve['shape']
+  readonly references: readonly ReferenceSeries[]
+  seriesOf(entry: ExperimentRunEntry): readonly ExperimentSeries[]
+}
+
+function chartSpecOfRun(chart: ExperimentChartSpec, shown: ExperimentRunEntry): ChartSpec {
+  const isInChart = ({ name }: ExperimentSeries) => chart.shows.includes(name)
+  return {
+    ...chart,
+    shape: chart.kind === 'bars' ? 'bars' : 'line',
+    references: shown.results[0]?.reference?.filter(isInChart) ?? [],
+    seriesOf: ({ results }) => results[0]?.series?.filter(isInChart) ?? [],
   }
-  return experiment.charts.map((chart) => chartOfRun(chart, shown, compared))
 }
 
-function chartOfRun(
-  chart: ExperimentChartSpec,
-  shown: ExperimentRunEntry,
-  compared: readonly ExperimentRunEntry[],
-): ChartModel {
-  const of = <S extends ExperimentSeries>(all: readonly S[] = []) =>
-    all.filter(({ name }) => chart.shows.includes(name))
-  const series = of(shown.results[0]?.series)
-  const references = of(shown.results[0]?.reference)
-  const earlier = compared.map((entry) => ({ entry, series: of(entry.results[0]?.series) }))
-  const shape = chart.kind === 'bars' ? 'bars' : 'line'
-  return assembleChart(chart, series, references, earlier, shape)
-}
-
-function chartOfSweep(
-  sweep: ParameterSweep,
-  shown: ExperimentRunEntry,
-  compared: readonly ExperimentRunEntry[],
-): ChartModel {
+function chartSpecOfSweep(sweep: ParameterSweep, shown: ExperimentRunEntry): ChartSpec {
   const xs = sweep.values.map(Number)
   // Fix the range of the axis, so that it does not change while points are added.
   const x = { ...sweep.x, from: sweep.x.from ?? Math.min(...xs), to: sweep.x.to ?? Math.max(...xs) }
-  const measured = ({ results }: ExperimentRunEntry) =>
+  const seriesOf = ({ results }: ExperimentRunEntry) =>
     buildSweepSeries(sweep, results).map((curve) => ({
       ...curve,
       points: curve.points.filter(([, y]) => !(sweep.cutOff && y >= sweep.cutOff.at)),
     }))
-  const earlier = compared.map((entry) => ({ entry, series: measured(entry) }))
-  const references = [...sweep.reference, ...cutOffLine(sweep, shown)]
-  return assembleChart({ ...sweep, x }, measured(shown), references, earlier, 'line')
+  return { ...sweep, x, shape: 'line', references: [...sweep.reference, ...cutOffLine(sweep, shown)], seriesOf }
 }
 
 /**
- * Returns a horizontal line at the measurement limit, if any metric reached it. Its caption lists the omitted points.
+ * Some sweeps stop measuring at a limit, and the chart omits points that reach it. Returns a horizontal line at that
+ * limit, with a caption that lists the omitted points.
  */
 function cutOffLine(sweep: ParameterSweep, { results }: ExperimentRunEntry): ReferenceSeries[] {
   if (sweep.cutOff === undefined) return []
@@ -79,42 +79,33 @@ function cutOffLine(sweep: ParameterSweep, { results }: ExperimentRunEntry): Ref
 }
 
 function assembleChart(
-  { title, x, y }: Pick<ChartModel, 'title' | 'x' | 'y'>,
-  series: readonly ExperimentSeries[],
-  references: readonly ReferenceSeries[],
-  earlier: readonly { readonly entry: ExperimentRunEntry; readonly series: readonly ExperimentSeries[] }[],
-  shape: ChartCurve['shape'],
+  { title, x, y, shape, references, seriesOf }: ChartSpec,
+  shown: ExperimentRunEntry,
+  compared: readonly ExperimentRunEntry[],
 ): ChartModel {
-  const toneOf = (i: number) => CURVE_COLORS[i % CURVE_COLORS.length] as ChartCurve['tone']
-  const measured = series
-    .map(labeled)
-    .map(({ name, points }, i): ChartCurve => ({ name, points, shape, tone: toneOf(i), mark: i }))
+  const curvesOf = (entry: ExperimentRunEntry) =>
+    seriesOf(entry).map((series, mark): ChartCurve => {
+      const tone = CURVE_COLORS[mark % CURVE_COLORS.length] as CurveColor
+      return { name: seriesLabel(series), points: series.points, shape, tone, mark }
+    })
+  const measured = curvesOf(shown)
   const names = new Set(measured.map(({ name }) => name))
-  const published = references.map(labeled).map(
-    ({ name, points, source }, i): ChartCurve => ({
-      // A published curve often has the same name as the measured curve. In that case, append its source to the name,
-      // so that the legend can tell them apart.
-      name: uniqueName(names.has(name) ? `${name}, ${shortSource(source)}` : name, names),
-      points,
-      source,
-      shape: 'line',
-      tone: 'reference',
-      mark: i,
-    }),
-  )
-  const before = earlier.flatMap(({ entry, series: old }) =>
-    old.map(labeled).map(({ name, points }, i): ChartCurve => {
+  const published = references.map((series, mark): ChartCurve => {
+    const { points, source } = series
+    const label = seriesLabel(series)
+    // A published curve often has the same name as the measured curve. In that case, append its source to the name,
+    // so that the legend can tell them apart.
+    const name = uniqueName(names.has(label) ? `${label}, ${shortSource(source)}` : label, names)
+    return { name, points, source, shape: 'line', tone: 'reference', mark }
+  })
+  const earlier = compared.flatMap((entry) =>
+    curvesOf(entry).map((curve, _, curves): ChartCurve => {
       const run = formatExperimentRunTitle(entry)
-      const label = old.length === 1 ? run : `${name}, ${run}`
-      return { name: uniqueName(label, names), points, shape: 'line', tone: toneOf(i), mark: i, pale: true }
+      const name = uniqueName(curves.length === 1 ? run : `${curve.name}, ${run}`, names)
+      return { ...curve, name, shape: 'line', pale: true }
     }),
   )
-  return { title, x, y, curves: [...measured, ...published, ...before] }
-}
-
-/** Returns a copy of the series with its label as its name, because the chart's legend shows the `name` field. */
-function labeled<S extends ExperimentSeries>(series: S): S {
-  return { ...series, name: seriesLabel(series) }
+  return { title, x, y, curves: [...measured, ...published, ...earlier] }
 }
 
 /** Returns a title such as `Run 3` or `Sweep 3`. */

@@ -1,20 +1,20 @@
 import { max } from 'd3-array'
 import { create } from 'zustand'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
-import type { Experiment, ExperimentResult, ParameterValues } from '../../../experiments/experiment.ts'
+import type { Experiment, ExperimentResult, ParameterSweep, ParameterValues } from '../../../experiments/experiment.ts'
 import { defaultParameterValues } from '../../../experiments/parameterValues.ts'
 import { parameterValuesOfSweep } from '../../../experiments/sweeps.ts'
 import { startExperimentWorker } from '../../startExperimentWorker.ts'
 
 /** One run or sweep that was started on the page, with its results. */
 export interface ExperimentRunEntry {
-  /** The sequence number within the experiment, starting at 1. */
+  /** The runs and sweeps of each experiment are numbered from 1, in the order in which they were started. */
   readonly number: number
   readonly experiment: string
   readonly values: ParameterValues
   /** The index of the sweep, or undefined for a single run. */
   readonly sweep: number | undefined
-  /** One result per finished point. A single run has one result once it has finished. */
+  /** A sweep has one result for each parameter value that it has finished. A finished single run has one result. */
   readonly results: readonly ExperimentResult[]
 }
 
@@ -57,8 +57,12 @@ interface ExperimentRunsState {
 /** The number of results that are kept per experiment. Older results are dropped. */
 const MAX_ENTRIES = 12
 
-/** Terminates the running job. Its later reports are ignored. */
+/** Terminates the worker of the running job. Reports that the worker has already sent are ignored. */
 let cancelWorker: () => void = () => {}
+
+/** Returns the sweep with an index. A single run has neither an index nor a sweep. */
+export const findSweepByIndex = ({ sweeps }: Experiment, index: number | undefined): ParameterSweep | undefined =>
+  index === undefined ? undefined : sweeps?.[index]
 
 export const experimentRunKey = ({ experiment, number }: ExperimentRunEntry) => `${experiment} ${number}`
 
@@ -74,7 +78,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
       if (!old.isAutomatic) return
       cancelWorker()
     }
-    const definition = sweep === undefined ? undefined : experiment.sweeps?.[sweep]
+    const definition = findSweepByIndex(experiment, sweep)
     const points = definition === undefined ? [values] : parameterValuesOfSweep(definition, values)
     const { name } = experiment
     const before = findShownRunEntry(get(), name)
@@ -96,14 +100,17 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
         case 'result': {
           const isFirst = entry.results.length === 0
           entry = { ...entry, results: [...entry.results, report.result] }
-          const key = experimentRunKey(entry)
+          const others = entries.filter((other) => experimentRunKey(other) !== experimentRunKey(entry))
           // When a new run delivers its first result, add the previously shown run to the comparison. Do this only if
           // their parameter values differ, and both are single runs or both are the same sweep.
           const isComparable =
             before !== undefined && before.sweep === sweep && toCanonicalJson(before.values) !== toCanonicalJson(values)
           return set({
             work: { ...current, entry },
-            entries: dropOldestEntries([...entries.filter((other) => experimentRunKey(other) !== key), entry]),
+            entries: [
+              ...others.filter((other) => other.experiment !== name || other.number > number - MAX_ENTRIES),
+              entry,
+            ],
             shown: isFirst ? { ...shown, [name]: number } : shown,
             compared: isFirst && isComparable ? [...compared, experimentRunKey(before)] : compared,
           })
@@ -143,12 +150,14 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
       set({ compared: on ? [...others, experimentRunKey(entry)] : others })
     },
     clear: (experiment) => {
-      if (get().work?.entry.experiment === experiment) get().cancel()
-      set(({ entries, compared, shown, work }) => ({
+      if (get().work?.entry.experiment === experiment) {
+        get().cancel()
+        set({ work: undefined })
+      }
+      set(({ entries, compared, shown }) => ({
         entries: entries.filter((entry) => entry.experiment !== experiment),
         compared: compared.filter((key) => !key.startsWith(`${experiment} `)),
         shown: Object.fromEntries(Object.entries(shown).filter(([name]) => name !== experiment)),
-        work: work?.entry.experiment === experiment ? undefined : work,
       }))
     },
   }
@@ -156,20 +165,9 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
 
 /** Returns the entry to show for an experiment: the selected entry, or else the latest. */
 export function findShownRunEntry(
-  { entries, shown }: Pick<ExperimentRunsState, 'entries' | 'shown'>,
+  { entries, shown }: ExperimentRunsState,
   experiment: string,
 ): ExperimentRunEntry | undefined {
   const own = entries.filter((entry) => entry.experiment === experiment)
   return own.find(({ number }) => number === shown[experiment]) ?? own.at(-1)
-}
-
-/**
- * Drops the oldest entries of one experiment, so that at most `MAX_ENTRIES` remain. That experiment is the one to which
- * the last entry belongs.
- */
-function dropOldestEntries(entries: readonly ExperimentRunEntry[]): readonly ExperimentRunEntry[] {
-  const newest = entries.at(-1)
-  const own = entries.filter((entry) => entry.experiment === newest?.experiment)
-  const dropped = new Set(own.slice(0, Math.max(0, own.length - MAX_ENTRIES)))
-  return entries.filter((entry) => !dropped.has(entry))
 }

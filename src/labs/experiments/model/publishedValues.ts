@@ -53,11 +53,10 @@ function findDifferingParameters(
   { parameters }: Experiment,
   { parameter, fixed = {} }: ParameterSweep,
   values: ParameterValues,
-) {
+): string[] {
   return parameters
     .filter(({ name }) => name !== parameter && name !== 'seed')
-    .filter((parameter) => values[parameter.name] !== (fixed[parameter.name] ?? parameter.default))
-    .map(({ name }) => name)
+    .flatMap(({ name, default: usual }) => (values[name] === (fixed[name] ?? usual) ? [] : name))
 }
 
 /**

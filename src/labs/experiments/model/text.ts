@@ -8,6 +8,7 @@ import type {
 import { describeAllowedValues } from '../../../experiments/parameterValues.ts'
 import { isParameterUnchangedBySweep } from '../../../experiments/sweeps.ts'
 import type { ExperimentJobStatus, ExperimentRunEntry } from './experimentRunsStore.ts'
+import { findSweepByIndex } from './experimentRunsStore.ts'
 
 const GROUPED = new Intl.NumberFormat('en', { maximumSignificantDigits: 12 })
 
@@ -70,7 +71,7 @@ export function describeRunParameters(
   others: readonly ExperimentRunEntry[],
 ): string {
   const differ = (name: string) => others.some(({ values }) => values[name] !== entry.values[name])
-  const sweep = entry.sweep === undefined ? undefined : experiment.sweeps?.[entry.sweep]
+  const sweep = findSweepByIndex(experiment, entry.sweep)
   const words = experiment.parameters
     .filter((parameter) => sweep === undefined || isParameterUnchangedBySweep(sweep, parameter.name))
     .filter((parameter) => differ(parameter.name) || entry.values[parameter.name] !== parameter.default)
@@ -98,16 +99,12 @@ export function formatExperimentProgress(
 ): string {
   const time = formatExperimentDuration(Math.max(0, (endedAt_ms ?? now_ms) - startedAt_ms))
   const percent = `${Math.floor(100 * share)}%`
-  switch (state) {
-    case 'running':
-      return `${percent}, ${time}`
-    case 'done':
-      return `Done in ${time}`
-    case 'cancelled':
-      return `Canceled at ${percent}, after ${time}`
-    case 'failed':
-      return `Failed after ${time}: ${why ?? 'unknown error'}.`
-  }
+  return {
+    running: `${percent}, ${time}`,
+    done: `Done in ${time}`,
+    cancelled: `Canceled at ${percent}, after ${time}`,
+    failed: `Failed after ${time}: ${why ?? 'unknown error'}.`,
+  }[state]
 }
 
 /**

@@ -30,7 +30,7 @@ export function formatExperimentUrlState(experiment: Experiment, values: Paramet
  * @param experiments the lab's experiments. There must be at least one.
  */
 export function parseExperimentUrlState(urlState: string, experiments: readonly Experiment[]): ExperimentUrlState {
-  const [slug, query] = split(urlState)
+  const [slug = '', ...query] = urlState.split('/')
   const found = experiments.find((experiment) => experimentSlug(experiment) === slug)
   const experiment = found ?? (experiments[0] as Experiment)
   if (found === undefined) {
@@ -38,11 +38,10 @@ export function parseExperimentUrlState(urlState: string, experiments: readonly 
     const wrong = slug === '' ? undefined : { title: `There is no experiment named ${slug.slice(0, 60)}`, lines }
     return { experiment, values: defaultParameterValues(experiment), error: wrong }
   }
-  const given = Object.fromEntries(new URLSearchParams(query))
+  const given = Object.fromEntries(new URLSearchParams(query.join('/')))
   const asGiven = validateParameters(experiment, given)
   const errors = 'errors' in asGiven ? asGiven.errors : []
-  const bad = new Set(errors.map(({ path }) => path))
-  const good = Object.fromEntries(Object.entries(given).filter(([name]) => !bad.has(name)))
+  const good = Object.fromEntries(Object.entries(given).filter(([name]) => errors.every(({ path }) => path !== name)))
   const checked = validateParameters(experiment, good)
   const values = 'values' in checked ? checked.values : defaultParameterValues(experiment)
   if (errors.length === 0) return { experiment, values }
@@ -58,9 +57,4 @@ export function parseExperimentUrlState(urlState: string, experiments: readonly 
  */
 export function hasDefaultParameters({ parameters }: Experiment, drafts: ParameterValues): boolean {
   return parameters.every((parameter) => String(drafts[parameter.name]) === String(parameter.default))
-}
-
-function split(urlState: string): readonly [string, string] {
-  const slash = urlState.indexOf('/')
-  return slash < 0 ? [urlState, ''] : [urlState.slice(0, slash), urlState.slice(slash + 1)]
 }

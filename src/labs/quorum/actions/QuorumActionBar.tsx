@@ -2,10 +2,9 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { formatErrorSentences } from '../../../engine/scenario/validationError.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { validateQuorumRequest } from '../../../protocols/quorum/validation/validateRequest.ts'
-import { useNotices } from '../../../store/notices.ts'
+import { showErrorNotice } from '../../../store/notices.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { type ActionFormField, checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
@@ -14,13 +13,15 @@ import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriterClients, initialDisplayedKey } from '../model/participants.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
+import { isQuorumPut, quorumClientsOf, quorumOperationsOf } from '../model/typedFrame.ts'
 import { QUORUM_TOGGLES } from '../toggles.ts'
+import type { QuorumRun } from '../typedRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { parseQuorumLevelField, quorumLevelFields } from './levelField.ts'
 import styles from './QuorumActionBar.module.css'
 import { usePartitionDrawingMode } from './usePartitionDrawingMode.ts'
 
-/** Further names are shown only as a count. */
+/** The label of a partition's side lists this many replicas by name, and only counts the rest. */
 const MAX_LISTED_NAMES = 4
 
 /**
@@ -52,7 +53,7 @@ export function QuorumActionBar() {
   const { config } = scenario
   const shown = displayedOperationsAt(frame)
   const key = shown.key ?? initialDisplayedKey(config, scenario.actions) ?? 'K14'
-  const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))
+  const clients = quorumClientsOf(frame, config.nodes)
   const writers = findWriterClients(frame, scenario.actions)
   const writer = shown.put?.client ?? clients[0] ?? 'writer'
   // If every client is a writer, default to a new reader, which gets its own box below the replicas.
@@ -62,11 +63,10 @@ export function QuorumActionBar() {
   const submit = (action: ScenarioAction): boolean => {
     const errors = validateQuorumRequest(action, config)
     if (errors.length === 0) return performAction(action)
-    const title = `Cannot run ${action.do}()`
-    useNotices.getState().show({ kind: 'error', clearsOnStep: true, title, lines: formatErrorSentences(errors) })
+    showErrorNotice(`Cannot run ${action.do}()`, formatErrorSentences(errors), { clearsOnStep: true })
     return false
   }
-  const puts = frame.operations.filter(({ description }) => (description as { do: string }).do === 'put').length
+  const puts = quorumOperationsOf(frame).filter(isQuorumPut).length
   return (
     <ActionBar className={styles.bar} toggles={QUORUM_TOGGLES}>
       <ActionForm
@@ -94,18 +94,18 @@ export function QuorumActionBar() {
           checkboxesField('from', 'Replicas to ask first (default: all)', [...new Set([...replicas, ...config.nodes])]),
         ]}
         onSubmit={({ from, r, ...values }) => {
-          const first = from === undefined || from === '' ? {} : { from: from.split(',') }
+          const first = from ? { from: from.split(',') } : {}
           return submit({ do: 'get', ...trimValues(values), ...first, ...parseQuorumLevelField('r', r) })
         }}
       />
-      <PartitionAction frame={frame} config={config} />
+      <PartitionAction {...opened} />
     </ActionBar>
   )
 }
 
 /** Splits the network in two, using a form or a line drawn across the figure. */
-function PartitionAction({ frame, config }: { frame: Frame<unknown>; config: QuorumConfig }) {
-  const { armed, arm } = usePartitionDrawingMode()
+function PartitionAction({ frame, scenario: { config } }: QuorumRun) {
+  const armed = usePartitionDrawingMode()
   const { open, onOpenChange } = useActionFormOpenState(PARTITION_FORM_LABEL)
   return (
     <NetworkPartitionForm
@@ -119,7 +119,7 @@ function PartitionAction({ frame, config }: { frame: Frame<unknown>; config: Quo
       open={open && armed}
       onOpenChange={(on) => {
         onOpenChange(on)
-        arm(on)
+        usePartitionDrawingMode.setState(on)
       }}
     />
   )

@@ -1,8 +1,9 @@
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { LAST_STEP } from '../../showOutcome.ts'
 import { isWorstCaseQuorumRun, setQuorumSizesFromSliders } from '../sliders/sliderRun.ts'
-import type { QuorumSizes } from '../sliders/worstCase.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
 import { createReplicaCountEditor } from './replicaCountEditor.ts'
@@ -18,10 +19,15 @@ const withN = createReplicaCountEditor()
  * Reruns the open scenario with a different N, W or R. If it is the scenario of the slider screen, its actions are
  * rebuilt, so that it shows the worst case for the new sizes.
  */
-export function editQuorumSizes(change: Pick<QuorumSizes, 'n'> | Partial<Omit<QuorumSizes, 'n'>>): void {
+export function editQuorumSizes(change: Pick<QuorumSystemSizes, 'n'> | Partial<Omit<QuorumSystemSizes, 'n'>>): void {
   const run = getRunBeingEdited() as QuorumRun | undefined
   if (run !== undefined && isWorstCaseQuorumRun(run))
     setQuorumSizesFromSliders(change, isAtEndOfRun(run) ? LAST_STEP : undefined)
   else if ('n' in change) editQuorumScenario('N', (old) => withN(old, change.n))
-  else editQuorumScenario(formatChangedQuorumParameters(change), (old) => withQuorumConfig(old, change))
+  else editQuorumSettings(formatChangedQuorumParameters(change), change)
+}
+
+/** Reruns the open scenario with a changed configuration. `description` names the change in the Undo label. */
+export function editQuorumSettings(description: string, change: Partial<QuorumConfig>): void {
+  editQuorumScenario(description, (old) => withQuorumConfig(old, change))
 }

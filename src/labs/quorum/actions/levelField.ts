@@ -1,3 +1,4 @@
+import { integersBetween } from '../../../engine/text/collections.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   QUORUM_LEVEL_NAMES,
@@ -17,12 +18,12 @@ export function quorumLevelFields(name: 'w' | 'r', config: QuorumConfig): Action
     choiceField(name, name === 'w' ? 'Write quorum' : 'Read quorum', [
       { value: DEFAULT_LEVEL, text: `Default (${config[name]})` },
       ...QUORUM_LEVEL_NAMES.map((value) => ({ value, text: `${value} (${resolveQuorumLevel(value, total)})` })),
-      ...Array.from({ length: total }, (_, i) => String(i + 1)),
+      ...integersBetween(1, total).map(String),
     ]),
   ]
 }
 
-/** Converts the chosen option to the field of a put or get. The default adds no field. */
+/** Converts the option chosen in the form to the `w` or `r` field of an action. The option "Default" adds no field. */
 export function parseQuorumLevelField(name: 'w' | 'r', option = DEFAULT_LEVEL): Record<string, QuorumLevel> {
   if (option === DEFAULT_LEVEL) return {}
   return { [name]: QUORUM_LEVEL_NAMES.find((level) => level === option) ?? Number(option) }

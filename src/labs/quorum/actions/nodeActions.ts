@@ -1,9 +1,10 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { QuorumClientState, QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import type { QuorumClientState, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
+import { asQuorumReplicaState, quorumOperationsOf } from '../model/typedFrame.ts'
 
 /** The maximum number of "Compare with" items in a replica's menu. */
 const MAX_PEERS = 4
@@ -32,8 +33,7 @@ function replicaActions(
   config: QuorumConfig,
   crash: MenuItem,
 ): MenuItem[] {
-  const state = frame.state(node) as QuorumReplicaState | undefined
-  const isRefusing = (state?.refusing ?? 0) > 0
+  const isRefusing = Boolean(asQuorumReplicaState(frame.state(node))?.refusing)
   return [
     createActionMenuItem(
       isRefusing ? 'Accept writes' : 'Refuse next write',
@@ -55,19 +55,21 @@ function replicaActions(
 /** Returns the replicas that share at least one known key with the node. */
 function peersOf(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): QuorumNodeName[] {
   const replicasOf = createReplicaPlacement(config)
-  const usedKeys = frame.operations.map(({ description }) => (description as { key: string }).key)
-  const keys = [...new Set([...usedKeys, ...Object.keys(config.placement)])]
-  const replicaSets = keys.map(replicasOf).filter((names) => names.includes(node))
+  const keys = [
+    ...quorumOperationsOf(frame).map(({ description }) => description.key),
+    ...Object.keys(config.placement),
+  ]
+  const replicaSets = [...new Set(keys)].map(replicasOf).filter((names) => names.includes(node))
   return config.nodes
     .filter((name) => name !== node && replicaSets.some((names) => names.includes(name)))
     .slice(0, MAX_PEERS)
 }
 
 function clockActions(node: QuorumNodeName, frame: Frame<unknown>): MenuItem[] {
-  const skew_us = (frame.state(node) as QuorumClientState | undefined)?.skew_us ?? 0
+  const skew_us = (frame.state(node) as QuorumClientState | undefined)?.skew_us
   const clock = (label: string, hint: string, ms: number) =>
     createActionMenuItem(label, hint, { do: 'clockSkew', node, ms })
-  if (skew_us !== 0) return [clock('Reset clock', 'The client’s writes will get correct timestamps again', 0)]
+  if (skew_us) return [clock('Reset clock', 'The client’s writes will get correct timestamps again', 0)]
   return [
     clock(`Set clock ${SKEW_ms} ms ahead`, 'The client’s writes will look newer than they are', SKEW_ms),
     clock(`Set clock ${SKEW_ms} ms behind`, 'The client’s writes will look older than they are', -SKEW_ms),

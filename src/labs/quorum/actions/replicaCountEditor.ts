@@ -1,7 +1,7 @@
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import type { QuorumScenario } from '../typedRun.ts'
-import { withQuorumConfig, withReplicaCount } from './scenarioEdits.ts'
+import { withoutTimelineLabel, withQuorumConfig, withReplicaCount } from './scenarioEdits.ts'
 
 /**
  * Creates a function that changes N in a scenario without losing information. For example, going from N = 5 to 3 and
@@ -20,28 +20,19 @@ export function createReplicaCountEditor(): (scenario: QuorumScenario, n: number
 
 /** Returns `base` with the user's later edits applied, or undefined if `scenario` was not derived from `base`. */
 function updateBase(base: QuorumScenario, scenario: QuorumScenario): QuorumScenario | undefined {
-  const baseConfig = base.config
-  const currentConfig = scenario.config
-  const moved = withReplicaCount(base, currentConfig.n)
-  const expectedConfig = moved.config
+  const current = scenario.config
+  const expected = withReplicaCount(base, current.n)
   const isDerivedFromBase =
-    sameData(currentConfig.nodes, expectedConfig.nodes) &&
-    sameData(currentConfig.placement, expectedConfig.placement) &&
-    matchesIgnoringMessageActions(scenario.actions, moved.actions)
+    sameData(current.nodes, expected.config.nodes) &&
+    sameData(current.placement, expected.config.placement) &&
+    matchesIgnoringMessageActions(scenario.actions, expected.actions)
   if (!isDerivedFromBase) return undefined
   // Restore W and R if a smaller N had lowered them, but keep values that the user chose.
-  const w = currentConfig.w === expectedConfig.w ? baseConfig.w : currentConfig.w
-  const r = currentConfig.r === expectedConfig.r ? baseConfig.r : currentConfig.r
-  const config: QuorumConfig = {
-    ...currentConfig,
-    n: baseConfig.n,
-    nodes: baseConfig.nodes,
-    placement: baseConfig.placement,
-    w,
-    r,
-  }
-  const before = { ...scenario, config: baseConfig, actions: base.actions }
-  return sameData(config, baseConfig) ? before : withQuorumConfig(before, config)
+  const restore = (size: 'w' | 'r') => (current[size] === expected.config[size] ? base.config : current)[size]
+  const { n, nodes, placement } = base.config
+  const config = { ...current, n, nodes, placement, w: restore('w'), r: restore('r') }
+  const before = { ...scenario, config: base.config, actions: base.actions }
+  return sameData(config, base.config) ? before : withQuorumConfig(before, config)
 }
 
 /**
@@ -62,24 +53,10 @@ function matchesIgnoringMessageActions(actions: readonly ScenarioAction[], all: 
  * Returns an action without the fields that a comparison should ignore: its timeline label and, for a user's action,
  * the step and message numbers. These numbers change from run to run.
  */
-function comparableAction({
-  mark: _mark,
-  mark_id: _markId,
-  at_event: _event,
-  message_name: _name,
-  ...action
-}: ScenarioAction): object {
-  if (action.at_step === undefined) return action
-  const { at_step: _step, message: _message, ...deed } = action
-  return deed
+function comparableAction(action: ScenarioAction): object {
+  const { at_event: _event, message_name: _name, ...rest } = withoutTimelineLabel(action)
+  return rest.at_step === undefined ? rest : { ...rest, at_step: undefined, message: undefined }
 }
 
 /** Whether two values are equal as JSON, ignoring the order of fields. */
-function sameData(a: unknown, b: unknown): boolean {
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b
-  const [fields, others] = [Object.entries(a), Object.entries(b)]
-  return (
-    fields.length === others.length &&
-    fields.every(([name, value]) => Object.hasOwn(b, name) && sameData(value, b[name as keyof typeof b]))
-  )
-}
+const sameData = (a: unknown, b: unknown): boolean => toCanonicalJson(a) === toCanonicalJson(b)

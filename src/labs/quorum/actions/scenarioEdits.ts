@@ -1,20 +1,22 @@
+import { range } from 'd3-array'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { QuorumScenario } from '../typedRun.ts'
 
 /**
- * The largest N that a slider offers, unless the scenario has more nodes. Up to this N, the table of stale reads shows
- * every W and R.
+ * The largest N that a slider offers, unless the scenario has more nodes. The table of stale reads also has at most
+ * this many rows and columns.
  */
 export const MAX_REPLICAS_ON_SLIDER = 12
 
 /** Returns the sizes 1 to n, or only `maxCount` of them centered on the chosen size. */
 export function quorumSizesCenteredOn(chosen: number, n: number, maxCount: number): number[] {
   const count = Math.min(n, maxCount)
-  const first = Math.max(1, Math.min(chosen - Math.floor(maxCount / 2), n - count + 1))
-  return Array.from({ length: count }, (_, i) => first + i)
+  const first = clamp(chosen - Math.floor(maxCount / 2), 1, n - count + 1)
+  return range(first, first + count)
 }
 
 /** Names the sizes that an edit changes, such as "W and R", for the Undo label. */
@@ -30,20 +32,17 @@ export const formatChangedQuorumParameters = (change: object): string =>
 export function withQuorumConfig(scenario: QuorumScenario, change: Partial<QuorumConfig>): QuorumScenario {
   const old = scenario.config
   const config: QuorumConfig = { ...old, ...change }
-  const isMarkValid = (action: ScenarioAction) => isMarkStillValid(action, config, config.scheme !== old.scheme)
-  return {
-    ...scenario,
-    config,
-    actions: scenario.actions.map((action) =>
-      withPossibleLevel(isMarkValid(action) ? action : withoutMark(action), config),
-    ),
-  }
+  const actions = scenario.actions.map((action) => {
+    const isValid = isMarkStillValid(action, config, config.scheme !== old.scheme)
+    return withPossibleLevel(isValid ? action : withoutTimelineLabel(action), config)
+  })
+  return { ...scenario, config, actions }
 }
 
 /**
  * Whether an action's label on the timeline (`mark`) is still true after the quorum sizes or policies have changed. The
- * label of a refused write may name a write quorum that is now different. The label of a get is wrong if the get must
- * now ask more replicas than it lists.
+ * label of a `refuse` action may name the old write quorum, so it is always removed. The label of a get names the
+ * replicas in `from`, so it is wrong if R is now larger than that list.
  */
 function isMarkStillValid({ do: verb, from }: ScenarioAction, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
   if (verb === 'put') return true
@@ -51,7 +50,9 @@ function isMarkStillValid({ do: verb, from }: ScenarioAction, { r }: QuorumConfi
   return verb !== 'get' || from === undefined || (from as readonly string[]).length >= r
 }
 
-/** Lowers a request's own W or R to the largest possible size. Removes it in the leader scheme, which has no quorums. */
+/**
+ * Lowers a request's own W or R to the largest possible size. Removes it in the leader scheme, which has no quorums.
+ */
 function withPossibleLevel(action: ScenarioAction, config: QuorumConfig): ScenarioAction {
   const field = action.do === 'put' ? 'w' : 'r'
   const { [field]: level, ...rest } = action
@@ -60,9 +61,8 @@ function withPossibleLevel(action: ScenarioAction, config: QuorumConfig): Scenar
   return typeof level === 'number' ? { ...action, [field]: Math.min(level, totalVotesOf(config)) } : action
 }
 
-function withoutMark(marked: ScenarioAction): ScenarioAction {
-  const { mark: _mark, mark_id: _markId, ...action } = marked
-  return action as ScenarioAction
+export function withoutTimelineLabel({ mark: _mark, mark_id: _markId, ...action }: ScenarioAction): ScenarioAction {
+  return action
 }
 
 /**
@@ -71,13 +71,10 @@ function withoutMark(marked: ScenarioAction): ScenarioAction {
  */
 export function withReplicaCount(scenario: QuorumScenario, n: number): QuorumScenario {
   const old = scenario.config
-  const clients = new Set(scenario.actions.flatMap(({ client }) => (typeof client === 'string' ? [client] : [])))
+  const clients = scenario.actions.map(({ client }) => client)
   const nodes = withMinimumNodeCount(old.nodes, n, clients)
   const placement = Object.fromEntries(
-    Object.entries(old.placement).map(([key, replicas]) => {
-      const others = nodes.filter((name) => !replicas.includes(name))
-      return [key, [...replicas, ...others].slice(0, n)]
-    }),
+    Object.entries(old.placement).map(([key, replicas]) => [key, [...new Set([...replicas, ...nodes])].slice(0, n)]),
   )
   const config: QuorumConfig = { ...old, nodes, n, w: Math.min(old.w, n), r: Math.min(old.r, n), placement }
   const replicasOf = createReplicaPlacement(config)
@@ -86,11 +83,11 @@ export function withReplicaCount(scenario: QuorumScenario, n: number): QuorumSce
 }
 
 /** Adds nodes with unused names (N1, N2 and so on) until there are at least `count`. */
-function withMinimumNodeCount(nodes: readonly string[], count: number, taken: ReadonlySet<string>): string[] {
+function withMinimumNodeCount(nodes: readonly string[], count: number, taken: readonly unknown[]): string[] {
   const names = [...nodes]
   for (let i = 1; names.length < count; i++) {
     const name = `N${i}`
-    if (!names.includes(name) && !taken.has(name)) names.push(name)
+    if (!names.includes(name) && !taken.includes(name)) names.push(name)
   }
   return names
 }
@@ -105,6 +102,6 @@ function withinPlacement(action: ScenarioAction, replicasOf: (key: string) => re
   const replicas = replicasOf(action.key as string)
   const kept = from.filter((name) => replicas.includes(name))
   if (kept.length === from.length) return action
-  const { from: _from, mark: _mark, mark_id: _markId, ...rest } = action
+  const { from: _from, ...rest } = withoutTimelineLabel(action)
   return kept.length === 0 ? rest : { ...rest, from: kept }
 }

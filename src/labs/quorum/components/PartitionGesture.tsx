@@ -1,20 +1,18 @@
 import { type PointerEvent, useState } from 'react'
-import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { useSessionStore } from '../../../store/session/session.ts'
 import { usePartitionDrawingMode } from '../actions/usePartitionDrawingMode.ts'
 import { splitNodesByLine } from '../layout/splitByLine.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
+import { quorumClientsOf } from '../model/typedFrame.ts'
 import styles from './PartitionGesture.module.css'
 
 /**
  * An overlay on which the user draws a line to partition the network. It is active while the partition form is open.
  */
-export function PartitionDrawingOverlay({ layout }: { layout: QuorumStageLayout }) {
-  const armed = usePartitionDrawingMode((gesture) => gesture.armed)
-  const arm = usePartitionDrawingMode((gesture) => gesture.arm)
-  const session = useSessionStore()
+export function PartitionDrawingOverlay({ layout, frame }: { layout: QuorumStageLayout; frame: Frame<unknown> }) {
+  const armed = usePartitionDrawingMode()
   const [line, setLine] = useState<{ from: Point; to: Point }>()
   if (!armed && line === undefined) return null
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {
@@ -22,13 +20,11 @@ export function PartitionDrawingOverlay({ layout }: { layout: QuorumStageLayout 
     return { x: clientX - left, y: clientY - top }
   }
   const finish = (to: Point) => {
-    const { frame } = session.getState().opened ?? {}
     setLine(undefined)
-    if (line === undefined || frame === undefined) return
-    const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !layout.positions.has(name))
-    const groups = splitNodesByLine(line.from, to, layout, clients)
+    if (line === undefined) return
+    const groups = splitNodesByLine(line.from, to, layout, quorumClientsOf(frame, layout.row))
     if (groups !== undefined) performAction({ do: 'partition', groups })
-    arm(false)
+    usePartitionDrawingMode.setState(false)
   }
   return (
     <div

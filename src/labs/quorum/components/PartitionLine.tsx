@@ -1,7 +1,7 @@
 import type { PartitionLineShape } from '../layout/partitionLines.ts'
 import styles from './PartitionLine.module.css'
 
-/** Draws the zigzag line of a network partition, with the labels of the two sides. */
+/** Draws the zigzag line of a network partition, with the labels of its two sides. */
 export function QuorumPartitionLine({ cut, size, zoom }: { cut: PartitionLineShape; size: number; zoom: number }) {
   const { x, y } = cut.labelAt
   return (

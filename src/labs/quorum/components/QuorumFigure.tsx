@@ -77,10 +77,10 @@ export const QuorumFigure = memo(function QuorumFigure({
       <g>
         {marks.pastMessages.map(
           (arrow) =>
-            arrow.label !== '' && (
+            arrow.label && (
               <text
                 key={arrow.name}
-                className={`${styles.arrowLabel} ${styles[arrow.labelTone]} ${arrow.tone === 'lost' ? styles.afterCross : ''}`}
+                className={`${styles.arrowLabel} ${styles[arrow.reply ?? arrow.tone]} ${arrow.tone === 'lost' ? styles.afterCross : ''}`}
                 x={arrow.labelAt.x + (arrow.tone === 'lost' ? 13 * zoom : 0)}
                 y={arrow.labelAt.y}
                 fontSize={small}
@@ -113,13 +113,14 @@ function PastMessageArrow({ way, zoom }: { way: PastMessageArrowShape; zoom: num
   return (
     <g className={styles.lostArrow} strokeWidth={1.75 * zoom} data-way={way.name} data-lost="true" data-marked={marked}>
       <path className={styles.lostLine} d={`M${formatSvgPoint(curve.from)}L${formatSvgPoint(labelAt)}`} />
-      <path className={styles.lostCross} strokeWidth={2.5 * zoom} d={crossPath(labelAt, 5.5 * zoom)} />
+      <path className={styles.cross} strokeWidth={2.5 * zoom} d={crossPath(labelAt, 5.5 * zoom)} />
     </g>
   )
 }
 
 function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
   const { at, width, height, name, call, outcome, tone, changed, active, selected } = box
+  const bounds = rectAround(ORIGIN_POINT, width, height)
   const size = Math.max(13, 15 * zoom)
   const outcomeTone = `${changed ? styles.changed : ''} ${tone === 'failed' ? styles.failedText : ''}`
   return (
@@ -132,27 +133,22 @@ function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
     >
       <title>{box.title}</title>
       {selected && (
-        <rect
-          className={styles.halo}
-          {...padRect(rectAround(ORIGIN_POINT, width, height), 4.5 * zoom)}
-          rx={11 * zoom}
-          strokeWidth={2.5 * zoom}
-        />
+        <rect className={styles.halo} {...padRect(bounds, 4.5 * zoom)} rx={11 * zoom} strokeWidth={2.5 * zoom} />
       )}
       <rect
         className={styles.frame}
-        {...rectAround(ORIGIN_POINT, width, height)}
+        {...bounds}
         rx={8 * zoom}
         strokeWidth={(active || selected ? 2.25 : 1.75) * zoom}
       />
       <text className={styles.client} x={-width / 2 + box.inset} fontSize={size} dy="0.34em">
         <tspan className={styles.bold}>{box.shortName}</tspan>
-        {call !== '' && (
+        {call && (
           <tspan className={styles.call} dx="0.5em">
             {call}
           </tspan>
         )}
-        {outcome !== '' && (
+        {outcome && (
           <tspan className={`${styles.outcome} ${outcomeTone}`} dx="0.45em">
             {/* The arrow is a separate element, so that it stays between the call and the outcome even if the outcome is in a right-to-left script. */}
             <tspan>→</tspan> <tspan>{outcome}</tspan>

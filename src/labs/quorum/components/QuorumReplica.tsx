@@ -1,11 +1,14 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { ORIGIN_POINT, rectAround } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { HandoffHintShape } from '../layout/hintShapes.ts'
-import { type QuorumReplicaShape, TEXT_WIDTH_TO_RADIUS_RATIO } from '../layout/replicaShapes.ts'
+import type { QuorumReplicaShape } from '../layout/quorumShapes.ts'
+import { TEXT_WIDTH_TO_RADIUS_RATIO } from '../layout/replicaShapes.ts'
 import styles from './QuorumFigure.module.css'
 
 /** Draws a replica: a circle with its value, its name and its status label. */
 export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; zoom: number }) {
-  const { name, at, radius, look, word, active, selected, before, lines, hint } = replica
+  const { name, at, radius, look, word, active, selected, before, lines, hint, note, statusPosition } = replica
   const isLarge = radius >= 26 * zoom
   const minFontSize = Math.max(13, 13 * zoom)
   // A long value uses a smaller font, so that it fits in the circle.
@@ -15,9 +18,9 @@ export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; 
   )
   const labelSize = isLarge ? Math.max(14, 16 * zoom) : minFontSize
   const isTiny = radius < 11
-  const { note } = replica
+  const valueY = before !== undefined && isLarge ? 0.34 * size : 0
   const wordTone = replica.missed || note?.differs ? styles.missed : undefined
-  const noteAt = radius + labelSize * 1.25 + (replica.words === 'under' && word !== '' ? 34 : 19) * zoom
+  const noteAt = radius + labelSize * 1.25 + (statusPosition === 'under' && word ? 34 : 19) * zoom
   return (
     <g
       className={`${styles.replica} ${styles[look]}`}
@@ -35,52 +38,49 @@ export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; 
       {replica.rings.map((ring) => (
         <circle key={ring} className={styles[ring]} r={radius + (ring === 'write' ? 3 : 6)} strokeWidth={2} />
       ))}
-      {look === 'down' ? (
-        <DownSymbol radius={radius} zoom={zoom} />
-      ) : (
-        look !== 'other' &&
-        !isTiny && (
-          <>
-            {lines.length > 1 && <Siblings replica={replica} zoom={zoom} />}
-            {before !== undefined && (
-              <>
-                <Highlight text={replica.value} size={size} zoom={zoom} dy={isLarge ? 0.34 * size : 0} />
-                {isLarge && (
-                  <text
-                    className={styles.before}
-                    data-value-is="old"
-                    y={-radius * 0.36}
-                    fontSize={Math.max(minFontSize, size * 0.68)}
-                    dy="0.34em"
-                  >
-                    {before}
-                  </text>
-                )}
-              </>
-            )}
-            {lines.length === 1 && (
-              <text
-                className={styles.copy}
-                data-value-is={before === undefined ? undefined : 'new'}
-                y={before !== undefined && isLarge ? 0.34 * size : 0}
-                fontSize={size}
-                dy="0.35em"
-              >
-                {replica.value}
-              </text>
-            )}
-          </>
-        )
+      {look === 'down' && <DownSymbol radius={radius} zoom={zoom} />}
+      {(look === 'nil' || look === 'value') && !isTiny && (
+        <>
+          {lines.length > 1 && <Siblings replica={replica} zoom={zoom} />}
+          {before !== undefined && (
+            <Highlight
+              y={valueY}
+              width={estimateTextWidth(replica.value, size) + 12 * zoom}
+              height={size * 1.35}
+              zoom={zoom}
+            />
+          )}
+          {before !== undefined && isLarge && (
+            <text
+              className={styles.before}
+              data-value-is="old"
+              y={-radius * 0.36}
+              fontSize={Math.max(minFontSize, size * 0.68)}
+              dy="0.34em"
+            >
+              {before}
+            </text>
+          )}
+          {lines.length === 1 && (
+            <text
+              className={styles.copy}
+              data-value-is={before === undefined ? undefined : 'new'}
+              y={valueY}
+              fontSize={size}
+              dy="0.35em"
+            >
+              {replica.value}
+            </text>
+          )}
+        </>
       )}
       <text className={styles.name} y={radius + labelSize * (isLarge ? 1.25 : 1.35)} fontSize={labelSize}>
         <tspan className={styles.bold}>{replica.label}</tspan>
-        {replica.words === 'beside' && word !== '' && (
-          <tspan className={wordTone} dx="0.35em">
-            {word}
-          </tspan>
-        )}
-        {replica.words === 'under' && word !== '' && (
-          <tspan className={wordTone} x={0} dy="1.1em" fontSize={minFontSize}>
+        {statusPosition !== 'none' && word && (
+          <tspan
+            className={wordTone}
+            {...(statusPosition === 'beside' ? { dx: '0.35em' } : { x: 0, dy: '1.1em', fontSize: minFontSize })}
+          >
             {word}
           </tspan>
         )}
@@ -110,15 +110,10 @@ export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; 
 function Siblings({ replica: { lines, radius, changed }, zoom }: { replica: QuorumReplicaShape; zoom: number }) {
   const longest = Math.max(...lines.map((line) => line.length))
   const size = Math.max(zoom > 1 ? 13 * zoom : 11, Math.min(17 * zoom, radius * 0.42, (2.5 * radius) / longest))
-  const width = longest * size * 0.62 + 10 * zoom
+
   return (
     <>
-      {changed && (
-        <g className={styles.highlight}>
-          <rect x={-width / 2} y={-1.25 * size} width={width} height={2.5 * size} rx={3 * zoom} />
-          <path d={`M${-width / 2} ${1.25 * size}h${width}`} strokeWidth={2 * zoom} />
-        </g>
-      )}
+      {changed && <Highlight y={0} width={longest * size * 0.62 + 10 * zoom} height={2.5 * size} zoom={zoom} />}
       <path className={styles.between} d={`M${-radius * 0.5} 0h${radius}`} strokeWidth={1.25 * zoom} />
       {lines.map((line, i) => (
         <text key={line} className={styles.copy} y={(i - 0.5) * 1.2 * size} fontSize={size} dy="0.35em">
@@ -150,13 +145,11 @@ function HintTicket({ hint, zoom, y }: { hint: HandoffHintShape; zoom: number; y
 }
 
 /** Draws the highlight behind a value that has just changed. */
-function Highlight({ text, size, zoom, dy }: { text: string; size: number; zoom: number; dy: number }) {
-  const width = estimateTextWidth(text, size) + 12 * zoom
-  const height = size * 1.35
+function Highlight({ y, width, height, zoom }: ElementSize & { y: number; zoom: number }) {
   return (
     <g className={styles.highlight}>
-      <rect x={-width / 2} y={dy - height / 2} width={width} height={height} rx={3 * zoom} />
-      <path d={`M${-width / 2} ${dy + height / 2}h${width}`} strokeWidth={2 * zoom} />
+      <rect {...rectAround({ x: 0, y }, width, height)} rx={3 * zoom} />
+      <path d={`M${-width / 2} ${y + height / 2}h${width}`} strokeWidth={2 * zoom} />
     </g>
   )
 }
@@ -167,14 +160,7 @@ function DownSymbol({ radius, zoom }: { radius: number; zoom: number }) {
   return (
     <>
       {radius > 18 && (
-        <rect
-          className={styles.downBox}
-          x={-half}
-          y={-half * 0.75}
-          width={2 * half}
-          height={1.5 * half}
-          rx={3 * zoom}
-        />
+        <rect className={styles.downBox} {...rectAround(ORIGIN_POINT, 2 * half, 1.5 * half)} rx={3 * zoom} />
       )}
       <path
         className={styles.cross}

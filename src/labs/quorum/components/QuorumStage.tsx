@@ -20,7 +20,7 @@ import { layOutQuorumForPresenterMode, merkleTreesSizeInPresenterMode } from '..
 import { layOutQuorumShapes } from '../layout/quorumShapes.ts'
 import { layOutQuorumStage, type QuorumStageLayout, SHORT_SCREEN_MEDIA_QUERY } from '../layout/stageLayout.ts'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
-import { createStoredByBothPredicate, merkleComparisonAt } from '../merkle/merkleComparison.ts'
+import { merkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { positionMerkleTrees } from '../merkle/treesPosition.ts'
 import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
@@ -52,7 +52,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
   const asTabs = useMediaQuery(TABBED_SIDEBAR_QUERY)
   const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
-  const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
+
   const shown = useMemo(() => {
     const found = displayedOperationsAt(frame)
     return { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
@@ -61,7 +61,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
     () => quorumParticipantsOf(frame, config, scenario.actions, shown.key),
     [frame, config, shown, scenario],
   )
-  // Recomputed when the recording grows, not at every step.
+  // Whether any step of the run violates an invariant. This is recomputed only when the recording grows.
   const hasViolation = useMemo(
     () =>
       findViolationRanges(
@@ -72,7 +72,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
       ).length > 0,
     [recording, length, protocol, config],
   )
-  // The scenario of the current branch includes the user's actions.
+  // Look for partitions and anti-entropy in the current branch's scenario, because it includes the user's actions.
   const branch = opened.tree.branch(opened.branch).scenario
   const hasAction = (action: string) => branch.actions.some((candidate) => candidate.do === action)
   const hasPartition = hasAction('partition')
@@ -84,47 +84,33 @@ function Stage({ opened }: { opened: QuorumRun }) {
   // Whether the figure takes the full height. When two runs are compared side by side, the table of replies is hidden
   // and the figure uses its space.
   const fills = use(ComparedRunNameContext) !== undefined && !hasAntiEntropy
-  const drawnHeight = size ? (fills ? size.height - 8 : figureHeight(size, zoom, presenting, asTabs)) : 0
+  const heightAboveFooter = size ? figureHeight(size, zoom, presenting, asTabs) : 0
+  const drawnHeight = size && fills ? size.height - 8 : heightAboveFooter
   // The height reserved for the explanation of a wrong result. If the run has a violation at any step, it is reserved
   // from the start, so that the figure does not move.
   const strip = hasViolation && size && !isLow && !presenterLayout ? stripHeight(size) : 0
   const comparison = useMemo(
-    () => merkleComparisonAt(frame, selected as QuorumNodeName | undefined, createStoredByBothPredicate(config)),
+    () => merkleComparisonAt(frame, selected as QuorumNodeName | undefined, config),
     [frame, config, selected],
   )
-  const trees = useMemo(() => {
-    if (!comparison || !size || presenterLayout) return undefined
-    const footerHeight = size.height - figureHeight(size, zoom, presenting, asTabs)
-    return positionMerkleTrees(comparison, size, footerHeight, { zoom, presenting, asTabs })
-  }, [comparison, size, zoom, presenting, asTabs, presenterLayout])
+  const trees =
+    comparison && size && !presenterLayout
+      ? positionMerkleTrees(size, size.height - heightAboveFooter, { zoom, presenting, asTabs })
+      : undefined
   const hasTrees = trees !== undefined || (presenterLayout?.trees === true && comparison !== undefined)
   const { width, height } = presenterLayout?.figure ?? {
     width: size?.width,
     height: drawnHeight - (trees?.over ?? strip),
   }
-  const layout = useMemo(
-    () => (width === undefined ? undefined : layOutQuorumStage(participants, width, height, zoom, presenting)),
-    [participants, width, height, zoom, presenting],
-  )
   const shapes = useMemo(() => {
-    if (layout === undefined) return undefined
-    const { read, scheme, votes } = config
+    if (width === undefined) return undefined
+    const layout = layOutQuorumStage(participants, width, height, zoom, presenting)
+    const focus = getDisplayedStepDetails(frame)
     return layOutQuorumShapes(
-      {
-        frame,
-        focus,
-        shown,
-        cast: participants,
-        layout,
-        selected: chosen,
-        read,
-        scheme,
-        votes,
-        labelled: hasPartition,
-      },
-      hasTrees ? { ...toggles, sets: false, ways: false } : toggles,
+      { ...config, frame, focus, shown, cast: participants, layout, selected: chosen, labelled: hasPartition },
+      hasTrees ? { sets: false, ways: false } : toggles,
     )
-  }, [frame, focus, shown, participants, layout, chosen, toggles, hasTrees, config, hasPartition])
+  }, [frame, shown, participants, width, height, zoom, presenting, chosen, toggles, hasTrees, config, hasPartition])
 
   const ids = frame.addresses
   const hasCorner = !participants.isPartitioned && shapes && size && isCornerFree(shapes.layout, size, shown.key)
@@ -133,7 +119,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const hasReason = presenterLayout
     ? !hasTrees
     : (hasFreeCorners && !isLow && size && size.width >= MIN_SIDE_EXPLANATION_WIDTH) || hasStrip
-  // A projected key step explains the wrong result in its headline.
+  // In presenter mode, a key step's headline already explains the wrong result, so the figure does not repeat it.
   const isExplainedByHeadline = presenting && isKeyStepMode && currentKeyStepHeadline(opened) !== undefined
   const anomaly = hasReason && !isExplainedByHeadline ? consistencyAnomalyAt(opened, shown) : undefined
   const placed = shown.key === undefined ? undefined : participants.replicas
@@ -145,7 +131,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const reason = anomaly && !toggles.table && (
     <p
       className={hasStrip ? styles.strip : styles.problem}
-      style={hasStrip && size ? { top: drawnHeight - strip } : undefined}
+      style={hasStrip ? { top: drawnHeight - strip } : undefined}
       data-trouble={anomaly.kind}
     >
       <b>{anomaly.label}:</b> {anomaly.why}
@@ -180,11 +166,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
         <div
           className={styles.notes}
           data-notes={presenterLayout.notes}
-          style={
-            presenterLayout.notes === 'beside'
-              ? { left: presenterLayout.figure.width }
-              : { top: presenterLayout.figure.height }
-          }
+          style={presenterLayout.notes === 'beside' ? { left: width } : { top: height }}
         >
           {subject}
           {hasTrees && comparison ? (
@@ -210,12 +192,12 @@ function Stage({ opened }: { opened: QuorumRun }) {
         </div>
       )}
       {!presenterLayout && !fills && trees === undefined && answers}
-      {trees !== undefined && !toggles.table && (
+      {trees && comparison && !toggles.table && (
         <div className={styles.comparison} style={{ left: trees.left, bottom: trees.bottom }}>
-          <MerkleTrees shown={trees.shown} zoom={zoom} width={trees.width} height={trees.height} />
+          <MerkleTrees shown={comparison} zoom={zoom} {...trees} />
         </div>
       )}
-      {shapes && !toggles.table && <PartitionDrawingOverlay layout={shapes.layout} />}
+      {shapes && !toggles.table && <PartitionDrawingOverlay layout={shapes.layout} frame={frame} />}
     </StageFigure>
   )
 }
@@ -224,14 +206,14 @@ function Stage({ opened }: { opened: QuorumRun }) {
 const MAX_KEY_LENGTH = 10
 /** Matches screens on which the sidebar becomes tabs below the stage. The code is then one of the tabs. */
 const TABBED_SIDEBAR_QUERY = 'screen and (max-width: 899px) and (min-height: 600px)'
-/** From this stage height, the code and the replies fit below the figure. */
+/** If the stage is at least this high, both the code and the table of replies fit below the figure. */
 const MIN_FULL_FOOTER_HEIGHT = 480
 
-/** From this width, the explanation of a wrong result fits beside the writer's box. */
+/** If the stage is at least this wide, the explanation of a wrong result fits beside the writer's box. */
 const MIN_SIDE_EXPLANATION_WIDTH = 860
 
-/** The caption in the corner: its margin and font size. */
-const CORNER = { margin: 36, fontSize: 15 } as const
+/** The margin and font size of the caption "Replicas of KEY" in the upper right corner. */
+const CORNER = { margin: 36, fontSize: 15 }
 
 /** Whether the upper right corner, which shows the key, is free of client boxes. */
 function isCornerFree({ boxes, height }: QuorumStageLayout, { width }: ElementSize, key = ''): boolean {

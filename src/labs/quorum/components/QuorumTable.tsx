@@ -1,13 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatQuorumSize } from '../../../narration/quorum/phrases.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import {
-  formatReplicaValue,
-  type QuorumNodeName,
-  type QuorumNodeState,
-  type QuorumReplicaState,
-} from '../../../protocols/quorum/messages.ts'
+import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { formatHandoffHint } from '../layout/hintShapes.ts'
 import { MerkleComparisonTable } from '../merkle/MerkleComparisonTable.tsx'
 import type { MerkleComparisonView } from '../merkle/merkleComparison.ts'
 import {
@@ -21,10 +17,9 @@ import {
 import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
 import { findPartitionSide, getLabeledPartitionSides } from '../model/partitionSides.ts'
 import { buildReplicaCaptions } from '../model/schemeNotes.ts'
+import { asQuorumReplicaState } from '../model/typedFrame.ts'
 import { formatGetResult, formatPutStatus } from '../text.ts'
 import styles from './QuorumTable.module.css'
-
-const hintsOf = (state: unknown) => (state as Partial<QuorumReplicaState> | undefined)?.hints ?? []
 
 interface QuorumTableProps {
   frame: Frame<unknown>
@@ -42,8 +37,8 @@ export function QuorumTable({ frame, shown, config, placed, comparison }: Quorum
   const missed = findWriteMissedByRead(frame, get)
   const sides = getLabeledPartitionSides(frame)
   const notes = buildReplicaCaptions(frame, config.scheme, placed ?? [], key, config.votes)
-  const hasHints = config.nodes.some((name) => hintsOf(frame.state(name)).length > 0)
-  const [inWrite, inRead] = [writeQuorumOf(put), readQuorumOf(get)]
+  const hasHints = config.nodes.some((name) => asQuorumReplicaState(frame.state(name))?.hints.length)
+
   const putRow = put && [
     put.client,
     `put(${put.key}, ${put.value})`,
@@ -74,18 +69,17 @@ export function QuorumTable({ frame, shown, config, placed, comparison }: Quorum
           notes.size > 0 && (config.votes ? 'Votes' : 'Order of writes'),
         ]}
         rows={config.nodes.map((name) => {
-          const state = frame.state(name) as QuorumNodeState | undefined
+          const state = asQuorumReplicaState(frame.state(name))
           const isOther = placed !== undefined && !placed.includes(name)
-          const copy = state?.role === 'replica' && key !== undefined ? state.copies[key] : undefined
-          const hints = hintsOf(state).map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
+          const copy = key === undefined ? undefined : state?.copies[key]
           const cells = [
             name,
             frame.status(name) === 'up' ? 'up' : 'down',
             isOther ? '' : formatReplicaValue(copy),
             isOther ? 'not in the replica set' : formatReplicaFreshness(replicaFreshnessOf(copy, latest)),
-            inWrite.includes(name) ? '✓' : '',
-            inRead.includes(name) ? '✓' : '',
-            hints.join(', '),
+            writeQuorumOf(put).includes(name) && '✓',
+            readQuorumOf(get).includes(name) && '✓',
+            state?.hints.map(formatHandoffHint).join(', '),
             findPartitionSide(sides, name)?.letter,
             notes.get(name)?.text,
           ]

@@ -1,5 +1,4 @@
 import type { CSSProperties, ReactNode } from 'react'
-import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatQuorumProgress } from '../../../narration/quorum/phrases.ts'
 import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
@@ -9,102 +8,82 @@ import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import type { DisplayedOperations, ReadViewModel, WriteViewModel } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead } from '../model/missedPut.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
-import { formatPutStatus } from '../text.ts'
 import styles from './RepliesTable.module.css'
 
-/** More replies than this do not fit in one row. */
+/** The table has columns for this many replies. It only counts further replies, because they do not fit. */
 const MAX_COLUMNS = 6
 
 interface QuorumRepliesTableProps {
   frame: Frame<unknown>
   shown: DisplayedOperations
   /** The replicas that get a column even before they reply. */
-  replicas?: readonly QuorumNodeName[] | undefined
+  replicas?: readonly QuorumNodeName[]
 }
 
-/** Shows the replicas' replies to the current operation, and the operation's result. */
-export function QuorumRepliesTable({ frame, shown, replicas = [] }: QuorumRepliesTableProps) {
-  const { put, get, current } = shown
-  if (current === 'get' && get !== undefined) return <GetReplies frame={frame} get={get} replicas={replicas} />
-  return put === undefined ? null : <PutReplies frame={frame} put={put} replicas={replicas} />
+/** The contents of the table for one put or get. */
+interface ReplySummary {
+  readonly senderTitle: string
+  readonly replyTitle: string
+  readonly replies: readonly { readonly from: QuorumNodeName; readonly text: string }[]
+  readonly outcomeTitle: string
+  readonly outcome: ReactNode
 }
 
-interface OperationRepliesProps {
-  frame: Frame<unknown>
-  replicas: readonly QuorumNodeName[]
-}
-
-function GetReplies({ frame, get, replicas }: OperationRepliesProps & { get: ReadViewModel }) {
+function summarizeGet(frame: Frame<unknown>, get: ReadViewModel): ReplySummary {
   const copies = get.answers.map(({ copy }) => copy)
   const best = formatReplicaValue(mergeNewestVersions(copies))
   const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
-  const hasJustChanged = arrivedNow(frame, get.id) && copies.length > 1 && best !== before
-  const missed = findWriteMissedByRead(frame, get)
+  const hasJustChanged = arrivedNow(frame, get) && copies.length > 1 && best !== before
+  const { status, repair, votes } = get
   // The get is writing the newest value to outdated replicas before it returns.
-  const isRepairing = get.status === 'pending' && (get.repair?.need ?? 0) > 0
-  const outcome = get.status === 'unavailable' ? 'unavailable' : copies.length === 0 ? 'waiting' : best
-  return (
-    <Replies
-      title="Response from"
-      row="Value"
-      replicas={replicas}
-      replies={get.answers.map(({ from, copy }) => ({ from, text: formatReplicaValue(copy) }))}
-      result={isRepairing ? 'Newest value on' : get.status === 'pending' ? 'Newest so far' : 'Read returns'}
-      outcome={
-        isRepairing ? (
-          <b>
-            {formatQuorumProgress(get.repair?.acks ?? [], { need: get.repair?.need ?? 0, votes: get.votes }, 'replica')}
-          </b>
-        ) : missed ? (
-          <b className={styles.stale}>{truncateLabel(best, 12)}, stale</b>
-        ) : hasJustChanged ? (
-          <ValueDiff before={truncateLabel(before, 12)} after={truncateLabel(best, 12)} />
-        ) : (
-          <b>{truncateLabel(outcome, 16)}</b>
-        )
-      }
-    />
-  )
+  const isRepairing = status === 'pending' && repair?.need
+  const outcome = status === 'unavailable' ? status : copies.length === 0 ? 'waiting' : best
+  return {
+    senderTitle: 'Response from',
+    replyTitle: 'Value',
+    replies: get.answers.map(({ from, copy }) => ({ from, text: formatReplicaValue(copy) })),
+    outcomeTitle: isRepairing ? 'Newest value on' : status === 'pending' ? 'Newest so far' : 'Read returns',
+    outcome: isRepairing ? (
+      <b>{formatQuorumProgress(repair.acks, { need: repair.need, votes }, 'replica')}</b>
+    ) : findWriteMissedByRead(frame, get) ? (
+      <b className={styles.stale}>{truncateLabel(best, 12)}, stale</b>
+    ) : hasJustChanged ? (
+      <ValueDiff before={truncateLabel(before, 12)} after={truncateLabel(best, 12)} />
+    ) : (
+      <b>{truncateLabel(outcome, 16)}</b>
+    ),
+  }
 }
 
-function PutReplies({ frame, put, replicas }: OperationRepliesProps & { put: WriteViewModel }) {
+function summarizePut(frame: Frame<unknown>, put: WriteViewModel): ReplySummary {
   const replies = [
     ...put.acks.map((from) => ({ from, text: '✓' })),
     ...put.refused.map((from) => ({ from, text: 'refused' })),
   ]
-  const hasJustChanged =
-    put.status !== 'pending' && arrivedNow(frame, put.id) && put.acks.length + put.refused.length > 0
-  const text = put.status === 'pending' ? formatQuorumProgress(put.acks, put, 'ack') : formatPutStatus(put.status)
-  return (
-    <Replies
-      title="Reply from"
-      row="Ack"
-      replicas={replicas}
-      replies={replies}
-      result={put.status === 'pending' ? 'Received' : 'Write returns'}
-      outcome={hasJustChanged ? <mark>{text}</mark> : <b>{text}</b>}
-    />
-  )
+  const isPending = put.status === 'pending'
+  const hasJustChanged = !isPending && arrivedNow(frame, put) && replies.length > 0
+  const text = isPending ? formatQuorumProgress(put.acks, put, 'ack') : put.status
+  return {
+    senderTitle: 'Reply from',
+    replyTitle: 'Ack',
+    replies,
+    outcomeTitle: isPending ? 'Received' : 'Write returns',
+    outcome: hasJustChanged ? <mark>{text}</mark> : <b>{text}</b>,
+  }
 }
 
 /** Whether the last step delivered one of an operation's messages to its client. */
-function arrivedNow(frame: Frame<unknown>, id: number): boolean {
-  const operation = findOperationById(frame.operations, id)
+function arrivedNow(frame: Frame<unknown>, { id, client }: ReadViewModel | WriteViewModel): boolean {
   return messagesOfQuorumOperation(frame, id).some(
-    ({ endStep, to, lost }) => endStep === frame.cursor && to === operation?.node && lost === undefined,
+    ({ endStep, to, lost }) => endStep === frame.cursor && to === client && lost === undefined,
   )
 }
 
-interface RepliesProps {
-  title: string
-  row: string
-  replicas: readonly QuorumNodeName[]
-  replies: readonly { readonly from: QuorumNodeName; readonly text: string }[]
-  result: string
-  outcome: ReactNode
-}
-
-function Replies({ title, row, replicas, replies, result, outcome }: RepliesProps) {
+/** Shows the replicas' replies to the current operation, and the operation's result. */
+export function QuorumRepliesTable({ frame, shown: { put, get, current }, replicas = [] }: QuorumRepliesTableProps) {
+  const summary = current === 'get' && get ? summarizeGet(frame, get) : put && summarizePut(frame, put)
+  if (summary === undefined) return null
+  const { senderTitle, replyTitle, replies, outcomeTitle, outcome } = summary
   const others = replies.filter(({ from }) => !replicas.includes(from))
   const all = [...replicas.map((from) => replies.find((reply) => reply.from === from) ?? { from, text: '' }), ...others]
   const listed = all.slice(0, MAX_COLUMNS)
@@ -116,19 +95,19 @@ function Replies({ title, row, replicas, replies, result, outcome }: RepliesProp
     >
       <thead>
         <tr>
-          <th scope="row">{title}</th>
+          <th scope="row">{senderTitle}</th>
           {listed.map(({ from }) => (
             <th key={from} scope="col">
               {truncateLabel(from, 10)}
             </th>
           ))}
           {all.length > MAX_COLUMNS && <th scope="col">+{all.length - MAX_COLUMNS}</th>}
-          <th scope="col">{result}</th>
+          <th scope="col">{outcomeTitle}</th>
         </tr>
       </thead>
       <tbody>
         <tr>
-          <th scope="row">{row}</th>
+          <th scope="row">{replyTitle}</th>
           {listed.map(({ from, text }) => (
             <td key={from}>{truncateLabel(text, 10)}</td>
           ))}

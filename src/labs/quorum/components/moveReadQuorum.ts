@@ -9,8 +9,8 @@ export function nextOrPreviousReadQuorum(
   set: readonly QuorumNodeName[],
   side: -1 | 1,
 ): readonly QuorumNodeName[] {
-  // Marks the members of the quorum. To move backward, marks the non-members instead: moving the non-members forward
-  // moves the members backward.
+  // The steps below move the flagged replicas to the right. So flag the members to get the next quorum, and flag the
+  // non-members to get the previous quorum.
   const flags = row.map((name) => set.includes(name) === side > 0)
   const last = flags.findLastIndex((flag, i) => flag && flags[i + 1] === false)
   if (last < 0) return set

@@ -15,13 +15,14 @@ import type { DragBehavior } from '../../../ui/stage/drag/dragBehavior.ts'
 import { layOutQuorumOutline } from '../layout/quorumOutline.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
 import { type DisplayedOperations, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
+import { ENGLISH_LIST_FORMAT } from '../text.ts'
 import { nextOrPreviousReadQuorum, readQuorumAfterDrag } from './moveReadQuorum.ts'
 
 /** More replicas than this are shown as a count instead of by name. */
 const MAX_LISTED_NAMES = 5
-const LIST = new Intl.ListFormat('en-GB')
+
 const formatNames = (names: readonly QuorumNodeName[]) =>
-  names.length > MAX_LISTED_NAMES ? `${names.length} replicas` : LIST.format(names)
+  names.length > MAX_LISTED_NAMES ? `${names.length} replicas` : ENGLISH_LIST_FORMAT.format(names)
 
 /** The item in the reader's menu that starts moving the read quorum. */
 export const MOVE_READ_QUORUM_MENU_ITEM: MenuItem = {
@@ -41,7 +42,7 @@ export function createReadQuorumDragBehavior(
 ): DragBehavior<readonly QuorumNodeName[]> | undefined {
   const row = layout.row.filter((name) => replicas.includes(name))
   const start = row.filter((name) => readQuorumOf(get).includes(name))
-  // With weighted voting, another set of the same size may have too few votes.
+  // Dragging is not offered with weighted voting, because another set of the same size may have too few votes.
   if (get === undefined || get.votes || start.length < get.need || start.length === row.length) return undefined
   const { zoom, radius } = layout
   const at = (name: QuorumNodeName) => layout.positions.get(name) as Point

@@ -12,28 +12,26 @@ const SCROLL_MARGIN = 60
 /** The distance from the top of a row to the middle of its bar. */
 const BAR_MIDDLE = HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2
 
-/**
- * Draws a history of operations as bars, with one row per client. The Tab key focuses the figure as a whole. The up and
- * down keys move between operations, and Enter selects one.
- */
-export function OperationHistoryFigure({
-  marks,
-  available,
-  label,
-  selected,
-  onSelect,
-  onPoint,
-}: {
+interface OperationSelectionProps {
+  selected: OperationId | undefined
+  onSelect: (id: OperationId) => void
+  /** Called with the operation that is hovered or focused. */
+  onPoint?: (id: OperationId | undefined) => void
+}
+
+interface OperationHistoryFigureProps extends OperationSelectionProps {
   marks: KeyHistoryShapes
   /** The visible width, in pixels. It is 0 while the pane is hidden. */
   available: number
   /** The figure's name for screen readers. */
   label: string
-  selected: OperationId | undefined
-  onSelect: (id: OperationId) => void
-  /** Called with the operation that is hovered or focused. */
-  onPoint: (id: OperationId | undefined) => void
-}) {
+}
+
+/**
+ * Draws a history of operations as bars, with one row per client. The Tab key focuses the figure as a whole. The up and
+ * down keys move between operations, and Enter selects one.
+ */
+export function OperationHistoryFigure({ marks, available, label, ...selection }: OperationHistoryFigureProps) {
   const scroll = useRef<HTMLDivElement>(null)
   const { width, height, now, operations } = marks
   useEffect(() => {
@@ -45,13 +43,13 @@ export function OperationHistoryFigure({
     // A hidden pane cannot scroll, so the effect runs again when the pane gets a width.
   }, [now, available])
   // Scroll to the lane of the latest operation, which may be out of view if there are many clients. Do not scroll if
-  // there is a violation, so that its explanation above the figure stays visible.
+  // there is a violation, because the explanation above the figure must stay visible.
   const hasNoViolation = !operations.some(({ violates }) => violates)
   const row = operations.findLast(({ status }) => status !== 'future')?.y ?? 0
   useEffect(() => {
     if (scroll.current !== null && available > 0 && hasNoViolation) scrollRowIntoView(scroll.current, row)
   }, [row, available, hasNoViolation])
-  const tabStop = operations.some(({ id }) => id === selected) ? selected : operations[0]?.id
+  const tabStop = operations.find(({ id }) => id === selection.selected) ?? operations[0]
   return (
     <div className={styles.figure}>
       <svg className={styles.names} width={CLIENT_COLUMN_WIDTH} height={height} aria-hidden="true">
@@ -67,20 +65,13 @@ export function OperationHistoryFigure({
           height={height}
           role="group"
           aria-label={`${label}. Use the up and down arrow keys to move between operations, and Enter to show details.`}
-          onKeyDown={(event) => handleKeyDown(event, operations, onSelect)}
+          onKeyDown={(event) => handleKeyDown(event, operations, selection)}
         >
           {marks.lanes.slice(1).map(({ name, y }) => (
             <path key={name} className={styles.lane} d={`M0 ${y - 0.5}H${width}`} />
           ))}
           {operations.map((shape) => (
-            <OperationBar
-              key={shape.id}
-              mark={shape}
-              isStop={shape.id === tabStop}
-              isSelected={shape.id === selected}
-              onSelect={onSelect}
-              onPoint={onPoint}
-            />
+            <OperationBar key={shape.id} mark={shape} isStop={shape === tabStop} {...selection} />
           ))}
           <path className={styles.now} d={`M${now.toFixed(1)} 0V${height}`} />
           {operations.map(
@@ -116,7 +107,10 @@ const CLIENT_COLUMN_WIDTH = 62
 const FONT = '600 13px "JetBrains Mono"'
 const LABEL_PADDING = 10
 
-/** Measures the width that the intervals can use within the element `box`, and the width of their labels. */
+/**
+ * Attach the returned `box` ref to the figure's container. `available` is the width for the bars, and `widthOf`
+ * measures a bar's label.
+ */
 export function useHistoryFigureWidths() {
   const box = useRef<HTMLDivElement>(null)
   const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
@@ -125,24 +119,22 @@ export function useHistoryFigureWidths() {
   return { box, available, widthOf }
 }
 
-interface OperationBarProps {
+interface OperationBarProps extends OperationSelectionProps {
   mark: HistoryOperationShape
+  /** Whether the Tab key focuses this bar. */
   isStop: boolean
-  isSelected: boolean
-  onSelect: (id: OperationId) => void
-  onPoint: (id: OperationId | undefined) => void
 }
 
-function OperationBar({ mark, isStop, isSelected, onSelect, onPoint }: OperationBarProps) {
+function OperationBar({ mark, isStop, selected, onSelect, onPoint = () => {} }: OperationBarProps) {
   const { id, x1, x2, labelX, y, status, label, title, tailTo, violates, isNow, point } = mark
   const description = violates ? `${title}, part of the linearizability violation` : title
-  const barPath = status === 'pending' ? openBar : closedBar
+
   return (
     <g
       role="button"
       tabIndex={isStop ? 0 : -1}
       aria-label={point ? `${description}, position ${point.number} in the linearization order` : description}
-      aria-pressed={isSelected}
+      aria-pressed={id === selected}
       className={styles.operation}
       data-operation={id}
       data-standing={status}
@@ -168,35 +160,31 @@ function OperationBar({ mark, isStop, isSelected, onSelect, onPoint }: Operation
       {tailTo !== undefined && tailTo > x2 && (
         <path className={styles.tail} d={`M${x2.toFixed(1)} ${y + BAR_MIDDLE}H${tailTo.toFixed(1)}`} />
       )}
-      <path className={styles.bar} d={barPath(x1, x2, y + HISTORY_ROW_DIMENSIONS.bar)} />
+      <path className={styles.bar} d={barPath(mark)} />
     </g>
   )
 }
 
 const CORNER = 3
 
-function closedBar(x1: number, x2: number, y: number): string {
-  const [c, h] = [CORNER, HISTORY_ROW_DIMENSIONS.barHeight]
+/** Returns the SVG path of a bar with rounded corners. The bar of a pending operation is open on the right. */
+function barPath({ x1, x2, y: rowTop, status }: HistoryOperationShape): string {
+  const [c, h, y] = [CORNER, HISTORY_ROW_DIMENSIONS.barHeight, rowTop + HISTORY_ROW_DIMENSIONS.bar]
+  if (status === 'pending') return `M${x2} ${y}H${x1 + c}q${-c} 0 ${-c} ${c}V${y + h - c}q0 ${c} ${c} ${c}H${x2}`
   return `M${x1 + c} ${y}H${x2 - c}q${c} 0 ${c} ${c}V${y + h - c}q0 ${c} ${-c} ${c}H${x1 + c}q${-c} 0 ${-c} ${-c}V${y + c}q0 ${-c} ${c} ${-c}Z`
-}
-
-/** The bar of a pending operation is open on the right. */
-function openBar(x1: number, x2: number, y: number): string {
-  const [c, h] = [CORNER, HISTORY_ROW_DIMENSIONS.barHeight]
-  return `M${x2} ${y}H${x1 + c}q${-c} 0 ${-c} ${c}V${y + h - c}q0 ${c} ${c} ${c}H${x2}`
 }
 
 function handleKeyDown(
   event: KeyboardEvent<SVGSVGElement>,
   operations: readonly HistoryOperationShape[],
-  onSelect: (id: OperationId) => void,
+  { onSelect }: OperationSelectionProps,
 ): void {
   const focused = (event.target as Element).closest<SVGElement>('[data-operation]')
   const here = operations.findIndex(({ id }) => String(id) === focused?.dataset.operation)
   const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
   if (move !== 0) {
     event.preventDefault()
-    const next = operations[(here + move + operations.length) % operations.length]
+    const next = operations.at((here + move) % operations.length)
     event.currentTarget.querySelector<SVGElement>(`[data-operation="${next?.id}"]`)?.focus()
   } else if ((event.key === 'Enter' || event.key === ' ') && here >= 0) {
     event.preventDefault()

@@ -1,14 +1,16 @@
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import { formatQuorumMessage, type QuorumMessage } from '../../../protocols/quorum/messages.ts'
+import { formatQuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
+import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
+import type { QuorumMessageRecord } from '../model/typedFrame.ts'
 import styles from './OperationMessages.module.css'
 
 interface OperationMessagesTableProps {
   title: string
-  messages: readonly MessageRecord[]
+  messages: readonly QuorumMessageRecord[]
   cursor: number
 }
 
@@ -20,14 +22,7 @@ export function OperationMessagesTable({ title, messages, cursor }: OperationMes
   return (
     <table className={styles.table}>
       <caption>{title}</caption>
-      <thead>
-        <tr>
-          <th scope="col">Message</th>
-          <th scope="col">From, to</th>
-          <th scope="col">Sent</th>
-          <th scope="col">Arrived</th>
-        </tr>
-      </thead>
+      <ColumnHeaderRow titles={['Message', 'From, to', 'Sent', 'Arrived']} />
       <tbody>
         {messages.map((record) => (
           <tr
@@ -38,10 +33,10 @@ export function OperationMessagesTable({ title, messages, cursor }: OperationMes
             onPointerLeave={() => hoverMessage(undefined)}
           >
             <th scope="row">
-              <code>{truncateLabel(formatQuorumMessage(record.message as QuorumMessage), 10)}</code>
+              <code>{truncateLabel(formatQuorumMessage(record.message), 10)}</code>
             </th>
             <td>
-              {truncateLabel(String(record.from), 9)} → {truncateLabel(String(record.to), 9)}
+              {truncateLabel(record.from, 9)} → {truncateLabel(record.to, 9)}
             </td>
             <td>
               <GoToStepButton step={record.sentStep} what="where the message is sent" />
@@ -60,11 +55,8 @@ function MessageOutcome({ record: { endStep, lost } }: { record: MessageRecord }
   if (!Number.isFinite(endStep)) return <span className={styles.none}>in flight</span>
   return (
     <>
-      <GoToStepButton
-        step={endStep}
-        what={lost === undefined ? 'where the message arrives' : 'where the message is lost'}
-      />
-      {lost !== undefined && <span className={styles.lost}> ✕ lost</span>}
+      <GoToStepButton step={endStep} what={`where the message ${lost ? 'is lost' : 'arrives'}`} />
+      {lost && <span className={styles.lost}> ✕ lost</span>}
     </>
   )
 }

@@ -1,7 +1,10 @@
 import { greatest, group, least } from 'd3-array'
 import type { OperationOnKey } from './historyOperations.ts'
 
-/** The fields needed to explain a violation. A put that did not return ok has an infinite `end`. */
+/**
+ * An operation in a linearizability violation. A failed put may take effect at any later time, so its `end` is
+ * infinite.
+ */
 export type ConflictingOperation = Pick<
   OperationOnKey,
   'client' | 'verb' | 'place' | 'value' | 'valueText' | 'call' | 'end'
@@ -33,8 +36,8 @@ export interface RealTimePrecedence {
  */
 interface ValueCluster {
   readonly put: ConflictingOperation | undefined
-  readonly gets: readonly ConflictingOperation[]
-  /** The operation that returns first. `last` is the operation that is called last. */
+
+  /** Of the operations on this value, `first` returned first and `last` was called last. */
   readonly first: ConflictingOperation
   readonly last: ConflictingOperation
 }
@@ -54,14 +57,14 @@ export function findLinearizabilityConflict(
   if (operations.some(({ verb }) => verb === 'cas')) return undefined
   const clusters: ValueCluster[] = []
   for (const [value, members] of group(operations, ({ value }) => value)) {
-    const puts = members.filter(({ verb }) => verb === 'put')
-    if (puts.length > 1) return undefined
-    const cluster = clusterOf(members)
-    if (value !== null) {
-      const conflict = findReadWithoutWrite(cluster)
-      if (conflict !== undefined) return conflict
+    const [put, secondPut] = members.filter(({ verb }) => verb === 'put')
+    if (secondPut !== undefined) return undefined
+    const get = firstToReturn(members.filter(({ verb }) => verb === 'get'))
+    if (value !== null && get !== undefined) {
+      if (put === undefined) return { kind: 'invented', get }
+      if (get.end < put.call) return { kind: 'early', get, put }
     }
-    clusters.push(cluster)
+    clusters.push({ put, first: firstToReturn(members), last: greatest(members, ({ call }) => call) } as ValueCluster)
   }
   const nil = clusters.find(({ put }) => put === undefined)
   const others = clusters.filter((cluster) => cluster !== nil)
@@ -83,22 +86,6 @@ export function findLinearizabilityConflict(
     }
   }
   return undefined
-}
-
-function clusterOf(members: readonly ConflictingOperation[]): ValueCluster {
-  return {
-    put: members.find(({ verb }) => verb === 'put'),
-    gets: members.filter(({ verb }) => verb === 'get'),
-    first: firstToReturn(members) as ConflictingOperation,
-    last: greatest(members, ({ call }) => call) as ConflictingOperation,
-  }
-}
-
-function findReadWithoutWrite({ put, gets }: ValueCluster): LinearizabilityConflict | undefined {
-  const get = firstToReturn(gets)
-  if (get === undefined) return undefined
-  if (put === undefined) return { kind: 'invented', get }
-  return get.end < put.call ? { kind: 'early', get, put } : undefined
 }
 
 const firstToReturn = (members: readonly ConflictingOperation[]) => least(members, ({ end }) => end)

@@ -1,6 +1,5 @@
 import { group } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { OperationRecord, Recording } from '../../../engine/record/recording.ts'
 import { didOperationSucceed, singleValueOfReadResult } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import {
@@ -10,6 +9,8 @@ import {
   type QuorumRequest,
 } from '../../../protocols/quorum/messages.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { createIndexOfGrowingList } from '../model/growingIndex.ts'
+import type { QuorumOperation } from '../model/typedFrame.ts'
 import { formatOrdinal } from '../text.ts'
 
 /** An operation of a recording, as an interval in the history of its key. */
@@ -19,7 +20,7 @@ export interface OperationOnKey {
   readonly key: string
   /** Only user-supplied histories can contain a compare-and-set. */
   readonly verb: 'put' | 'get' | 'cas'
-  /** The get's ordinal, such as "2nd", if its client reads the key more than once. */
+  /** If a client reads the key more than once, this says which of its reads this is, such as "2nd". */
   readonly place?: string | undefined
   /**
    * The value that was written or read, or `null` for NIL. If a get returned several concurrent values, this is the one
@@ -40,83 +41,58 @@ export interface OperationOnKey {
   readonly label: string
 }
 
-/** Longer values are truncated. */
+/** An operation's label shows at most this many characters of its value. */
 const MAX_VALUE_LENGTH = 12
 
-/** The operations of a recording, grouped by key. The index is extended as the recording grows. */
-interface Index {
-  sorted: number
-  readonly byKey: Map<string, OperationRecord[]>
-}
-
-const indices = new WeakMap<Recording<unknown>, Index>()
-
-function indexOf(recording: Recording<unknown>): Index['byKey'] {
-  const index: Index = indices.get(recording) ?? { sorted: 0, byKey: new Map() }
-  indices.set(recording, index)
-  const { operationRecords } = recording
-  for (; index.sorted < operationRecords.length; index.sorted++) {
-    const record = operationRecords[index.sorted] as OperationRecord
-    const { key } = record.operation.description as QuorumRequest
-    const known = index.byKey.get(key)
-    if (known === undefined) index.byKey.set(key, [record])
-    else known.push(record)
-  }
-  return index.byKey
-}
+const indexByKey = createIndexOfGrowingList(
+  ({ operation }: OperationRecord) => (operation.description as QuorumRequest).key,
+)
 
 /** Returns the recorded operations on one key, in call order. */
-export function operationRecordsOfKey(recording: Recording<unknown>, key: string): readonly OperationRecord[] {
-  return indexOf(recording).get(key) ?? []
+export function operationRecordsOfKey({ operationRecords }: Recording<unknown>, key: string): OperationRecord[] {
+  return (indexByKey(operationRecords).get(key) ?? []).map((position) => operationRecords[position] as OperationRecord)
 }
 
 /** Returns the operations on one key as history intervals, in call order. */
 export function historyOperationsOfKey(recording: Recording<unknown>, key: string): OperationOnKey[] {
   const records = operationRecordsOfKey(recording, key)
-  const all = records.map(({ operation }) => operation)
+  const all = records.map(({ operation }) => operation as QuorumOperation)
   const ordinals = ordinalsOfGets(all)
   return records.map(({ operation, invokedStep, returnedStep }) => {
     const request = operation.description as QuorumRequest
     const ok = didOperationSucceed(operation)
-    const copy = (operation.result as Partial<QuorumGetResult> | undefined)?.copy
-    const call = request.do === 'put' ? `put ${truncateLabel(request.value, MAX_VALUE_LENGTH)}` : 'get'
-    const answer = request.do === 'get' ? truncateLabel(formatReplicaValue(copy), MAX_VALUE_LENGTH) : undefined
+    const { status, copy = null } = (operation.result ?? {}) as Partial<QuorumGetResult>
+    const asked = request.do === 'put' ? `put ${truncateLabel(request.value, MAX_VALUE_LENGTH)}` : 'get'
+    const success = request.do === 'put' ? asked : `get → ${truncateLabel(formatReplicaValue(copy), MAX_VALUE_LENGTH)}`
     return {
       id: operation.id,
       client: operation.node as QuorumNodeName,
       key,
       verb: request.do,
       place: ordinals.get(operation.id),
-      value: request.do === 'put' ? request.value : singleValueOfReadResult(copy ?? null, all),
+      value: request.do === 'put' ? request.value : singleValueOfReadResult(copy, all),
       call: invokedStep,
       end: returnedStep,
       ok,
-      asked: call,
-      label: labelOf(call, operation, ok, answer),
+      asked,
+      label: status === undefined ? asked : ok ? success : `${asked} ${status}`,
     }
   })
 }
 
 /** Numbers the gets of each client that has more than one get. */
-function ordinalsOfGets(operations: readonly UserOperation[]): Map<OperationId, string> {
-  const gets = operations.filter(({ description }) => (description as QuorumRequest).do === 'get')
+function ordinalsOfGets(operations: readonly QuorumOperation[]): Map<OperationId, string> {
+  const gets = operations.filter(({ description }) => description.do === 'get')
   const several = [...group(gets, ({ node }) => node).values()].filter((own) => own.length > 1)
   return new Map(several.flatMap((own) => own.map(({ id }, i) => [id, formatOrdinal(i + 1)] as const)))
 }
 
-function labelOf(call: string, operation: UserOperation, ok: boolean, answer: string | undefined): string {
-  const { result } = operation
-  if (result === undefined) return call
-  if (!ok) return `${call} ${(result as QuorumGetResult).status}`
-  return answer === undefined ? call : `${call} → ${answer}`
-}
-
 /** Returns the keys of a recording's operations, in order of first use. */
 export function keysUsedInRecording(recording: Recording<unknown>): string[] {
-  return [...indexOf(recording).keys()]
+  return [...indexByKey(recording.operationRecords).keys()]
 }
 
-/** The status of an operation at a given step. */
+/** The status of an operation at a given step. `unknown` means that it failed, but may still have taken effect. */
 export type HistoryOperationStatus = 'future' | 'pending' | 'ok' | 'unknown'
 
 export function operationStatusAt({ call, end, ok }: OperationOnKey, cursor: number): HistoryOperationStatus {

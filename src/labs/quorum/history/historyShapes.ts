@@ -3,18 +3,19 @@ import { linearizationPoints } from '../../../engine/linearizability/linearizati
 import { type HistoryOperationStatus, type OperationOnKey, operationStatusAt } from './historyOperations.ts'
 import { type IntervalLayout, layOutIntervals } from './intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
+import { violatingOperationIds } from './keyVerdict.ts'
 
-/** An operation in the history figure. */
+/** The bar and label of one operation in the history figure. */
 export type HistoryOperationShape = KeyHistoryShapes['operations'][number]
 
-/** The shapes for the history of one key. `now` is the x coordinate of the cursor. */
+/** Everything that the history figure draws for one key. `now` is the x coordinate of the current step. */
 export type KeyHistoryShapes = ReturnType<typeof buildKeyHistoryShapes>
 
 /** The height of a row, and the vertical offsets of its label and its bar. */
 export const HISTORY_ROW_DIMENSIONS = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
 
-/** `drawn` is the most operations that are drawn. `ahead` is how many of them may start after the current step. */
-const MAX_OPERATIONS = { drawn: 60, ahead: 12 } as const
+/** The figure draws at most `drawn` operations. At most `ahead` of those operations start after the current step. */
+const MAX_OPERATIONS = { drawn: 60, ahead: 12 }
 /** The minimum width of a pending operation, in pixels. */
 const MIN_PENDING_WIDTH = 12
 
@@ -26,13 +27,13 @@ const MIN_CONTEXT_OPERATIONS = 8
  * linearizability violation. If there is a violation, only about `fit` operations are selected, so that it is visible
  * without scrolling. `operations` must be sorted by call time.
  */
-export function selectVisibleOperations(
-  operations: readonly OperationOnKey[],
+export function selectVisibleOperations<Operation extends OperationOnKey>(
+  operations: readonly Operation[],
   verdict: KeyLinearizabilityVerdict,
   cursor: number,
-  fit: number = MAX_OPERATIONS.drawn,
-): readonly OperationOnKey[] {
-  const kept = new Set(verdict.linearizable === false ? verdict.violation : [])
+  fit = MAX_OPERATIONS.drawn,
+): readonly Operation[] {
+  const kept = violatingOperationIds(verdict)
   const near =
     kept.size > 0 && fit < operations.length ? Math.max(MIN_CONTEXT_OPERATIONS, fit - kept.size) : MAX_OPERATIONS.drawn
   const maxCount = Math.min(MAX_OPERATIONS.drawn, near)
@@ -74,23 +75,19 @@ export function buildKeyHistoryShapes(
 ) {
   const now = layout.x(cursor)
   const points = layOutLinearizationPoints(operations, layout, verdict)
-  const violation = new Set(verdict.linearizable === false ? verdict.violation : [])
+  const violation = violatingOperationIds(verdict)
   const marks = operations.flatMap((operation) => {
     const mark = layout.marks.get(operation.id)
     if (mark === undefined) return []
     const status = operationStatusAt(operation, cursor)
     return {
-      id: operation.id,
-      client: operation.client,
+      ...mark,
       label: status === 'future' || status === 'pending' ? operation.asked : operation.label,
       /** The description for screen readers, including the step numbers. */
       title: describe(operation, status),
       status,
-      x1: mark.x1,
       x2: status === 'pending' ? Math.max(mark.x1 + MIN_PENDING_WIDTH, Math.min(now, mark.x2)) : mark.x2,
-      /** The x coordinate at which the label starts. */
-      labelX: mark.labelX,
-      y: mark.y,
+
       /**
        * A put with an unknown outcome may still take effect later. A line after its bar shows this, and `tailTo` is the
        * x coordinate at which the line ends.
@@ -107,8 +104,7 @@ export function buildKeyHistoryShapes(
       isNow: cursor > 0 && (operation.call === cursor || operation.end === cursor),
     }
   })
-  const { width, height, lanes } = layout
-  return { width, height, lanes, operations: marks, now }
+  return { ...layout, operations: marks, now }
 }
 
 /** Returns the linearization point of each operation, numbered in linearization order. */
@@ -120,8 +116,8 @@ function layOutLinearizationPoints(
   if (verdict.linearizable !== true) return new Map()
   const byId = new Map(operations.map((operation) => [operation.id, operation]))
   const order = verdict.order.flatMap((id, i) => {
-    const operation = byId.get(id)
-    return operation === undefined ? [] : [{ one: operation, number: i + 1 }]
+    const one = byId.get(id)
+    return one ? { one, number: i + 1 } : []
   })
   const positions = linearizationPoints(
     order.map(({ one }) => ({ call: layout.rankOf(one.call), return: one.ok ? layout.rankOf(one.end) : null })),

@@ -10,12 +10,11 @@ import type { HistoryOperationStatus, OperationOnKey } from './historyOperations
 /** Longer names and values are truncated in a sentence. */
 const MAX_NAME_LENGTH = 14
 
-const textOf = ({ value, valueText }: DescribedOperation) => truncateLabel(valueText ?? value ?? 'NIL', MAX_NAME_LENGTH)
+const textOf = ({ value, valueText }: ConflictingOperation) =>
+  truncateLabel(valueText ?? value ?? 'NIL', MAX_NAME_LENGTH)
 
-const clientText = ({ client }: DescribedOperation) =>
+const clientText = ({ client }: ConflictingOperation) =>
   sentenceToText(clientInSentence(truncateLabel(client, MAX_NAME_LENGTH)))
-
-type DescribedOperation = Pick<ConflictingOperation, 'client' | 'verb' | 'place' | 'value' | 'valueText'>
 
 /**
  * Names an operation in a sentence, such as "the write of 1 by client alice" or "the 2nd read by client bob".
@@ -23,7 +22,7 @@ type DescribedOperation = Pick<ConflictingOperation, 'client' | 'verb' | 'place'
  * `earlier` holds the operations that the sentence has already mentioned. If it has reads by the same client, a read
  * without a number becomes "the later read" or "the last read".
  */
-function describeOperation(one: DescribedOperation, ...earlier: readonly DescribedOperation[]): string {
+function describeOperation(one: ConflictingOperation, ...earlier: readonly ConflictingOperation[]): string {
   const client = clientText(one)
   if (one.verb === 'put') return `the write of ${textOf(one)} by ${client}`
   if (one.place !== undefined) return `the ${one.place} read by ${client}`
@@ -31,9 +30,9 @@ function describeOperation(one: DescribedOperation, ...earlier: readonly Describ
   return `the ${gets === 0 ? '' : gets === 1 ? 'later ' : 'last '}read by ${client}`
 }
 
-/** "the write of 1 by client alice completed", "the read by client bob returned 1". */
-const describeCompletion = (one: DescribedOperation) =>
-  one.verb === 'put' ? `${describeOperation(one)} completed` : `${describeOperation(one)} returned ${textOf(one)}`
+/** Returns a clause such as "the write of 1 by client alice completed" or "the read by client bob returned 1". */
+const describeCompletion = (one: ConflictingOperation) =>
+  `${describeOperation(one)} ${one.verb === 'put' ? 'completed' : `returned ${textOf(one)}`}`
 
 const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
@@ -42,11 +41,10 @@ export function explainHistoryViolation(
   violation: readonly OperationId[],
   operations: readonly OperationOnKey[],
 ): string {
-  const set = new Set(violation)
   return explainConflictingOperations(
     // An operation that did not return ok may take effect at any later time.
     operations
-      .filter(({ id }) => set.has(id))
+      .filter(({ id }) => violation.includes(id))
       .map((operation) => (operation.ok ? operation : { ...operation, end: Infinity })),
   )
 }
@@ -63,17 +61,15 @@ export function explainConflictingOperations(operations: readonly ConflictingOpe
       const get = describeOperation(conflict.get, conflict.done)
       return `${capitalize(describeCompletion(conflict.done))} before ${get} began. Yet the later read returned the older value ${textOf(conflict.get)}.`
     }
-    case 'crossed':
-      return explainContradiction(conflict.one, conflict.other)
+    case 'crossed': {
+      const { one, other } = conflict
+      if (one.next === other.done) return explainOverwrittenValue(one, other)
+      if (other.next === one.done) return explainOverwrittenValue(other, one)
+      return `${explainValueOrder(one)} ${explainValueOrder(other)} These two orders contradict each other.`
+    }
     case undefined:
       return `The marked operations are not linearizable. In every order that fits their start and end times, at least one operation returns a wrong result.`
   }
-}
-
-function explainContradiction(one: RealTimePrecedence, other: RealTimePrecedence): string {
-  if (one.next === other.done) return explainOverwrittenValue(one, other)
-  if (other.next === one.done) return explainOverwrittenValue(other, one)
-  return `${explainValueOrder(one)} ${explainValueOrder(other)} These two orders contradict each other.`
 }
 
 /**

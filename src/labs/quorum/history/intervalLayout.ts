@@ -1,4 +1,4 @@
-import { group } from 'd3-array'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import { assignBarRows } from '../../../scene/timeline/gantt.ts'
 
 /** An operation that lasts from one step to another, drawn on the lane of the client that waits for it. */
@@ -43,7 +43,7 @@ export interface IntervalLayout {
    * two of them gets a fractional position, such as 1.5.
    */
   rankOf(step: number): number
-  /** Returns the x coordinate of a rank. */
+  /** Returns the x coordinate for a position that `rankOf` has returned. */
   xOfRank(rank: number): number
 }
 
@@ -66,12 +66,11 @@ export function layOutIntervals(
   { available, rowHeight }: { readonly available: number; readonly rowHeight: number },
 ): IntervalLayout {
   const ends = [...new Set(intervals.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
-  const ranks = new Map(ends.map((step, rank) => [step, rank]))
-  const rankAt = (step: number) => ranks.get(step) as number
-  const beside = positionEndpoints(intervals, ends, rankAt, available)
+
+  const beside = positionEndpoints(intervals, ends, available)
   const fits = (beside.at(-1) ?? 0) + MARGIN <= available
   const narrow = intervals.map((interval) => ({ ...interval, labelWidth: 0 }))
-  const xs = fits ? beside : positionEndpoints(narrow, ends, rankAt, available)
+  const xs = fits ? beside : positionEndpoints(narrow, ends, available)
   const widest = Math.max(0, ...intervals.map(({ labelWidth }) => labelWidth))
   const width = Math.max(available, (xs.at(-1) ?? 0) + MARGIN, widest + 2 * MARGIN)
   const marks = new Map<number, IntervalShape>()
@@ -81,35 +80,33 @@ export function layOutIntervals(
     const own = intervals
       .filter(({ lane }) => lane === name)
       .map(({ id, from, to, labelWidth }) => {
-        const [x1, x2] = [xs[rankAt(from)] as number, xs[rankAt(to)] as number]
+        const [x1, x2] = [xs[ends.indexOf(from)] as number, xs[ends.indexOf(to)] as number]
         const labelX = Math.min(x1, width - labelWidth)
-        return { id, x1, x2, labelX, end: Math.max(x2, labelX + labelWidth) }
+        return { mark: { id, x1, x2, labelX }, from: labelX, to: Math.max(x2, labelX + labelWidth) }
       })
-    const rows = assignBarRows(own.map(({ labelX, end }) => ({ from: labelX, to: end })))
-    own.forEach(({ end: _end, ...mark }, i) => {
-      marks.set(mark.id, { ...mark, y: y + (rows[i]?.row ?? 0) * rowHeight })
-    })
+    const rows = assignBarRows(own)
+    for (const [i, { mark }] of own.entries()) marks.set(mark.id, { ...mark, y: y + (rows[i]?.row ?? 0) * rowHeight })
     const count = Math.max(1, ...rows.map(({ row }) => row + 1))
     lanes.push({ name, y, rows: count })
     y += count * rowHeight
   }
-  const placeOf = (step: number) => rankAmong(ends, step)
-  const xOfPlace = (rank: number) => interpolate([0, ...xs, width], rank + 1)
-  return { width, height: y, lanes, marks, rankOf: placeOf, xOfRank: xOfPlace, x: (step) => xOfPlace(placeOf(step)) }
+  const rankOf = (step: number) => rankAmong(ends, step)
+  const xOfRank = (rank: number) => interpolate([0, ...xs, width], rank + 1)
+  return { width, height: y, lanes, marks, rankOf, xOfRank, x: (step) => xOfRank(rankOf(step)) }
 }
 
 /** Returns the x coordinate of each endpoint, from left to right. */
 function positionEndpoints(
   intervals: readonly HistoryInterval[],
   ends: readonly number[],
-  rankAt: (step: number) => number,
   available: number,
 ): number[] {
-  const ending = group(intervals, ({ to }) => to)
   const xs: number[] = []
   for (const step of ends) {
-    const least = (ending.get(step) ?? []).map(({ from, labelWidth }) => (xs[rankAt(from)] ?? 0) + labelWidth)
-    xs.push(Math.max(xs.length === 0 ? MARGIN : (xs.at(-1) as number) + GAP, ...least))
+    const labelEnds = intervals
+      .filter(({ to }) => to === step)
+      .map(({ from, labelWidth }) => (xs[ends.indexOf(from)] ?? 0) + labelWidth)
+    xs.push(Math.max((xs.at(-1) ?? MARGIN - GAP) + GAP, ...labelEnds))
   }
   const needed = (xs.at(-1) ?? 0) - MARGIN
   const usableWidth = available - 2 * MARGIN
@@ -120,15 +117,15 @@ function positionEndpoints(
 function rankAmong(ends: readonly number[], step: number): number {
   const after = ends.findIndex((end) => end > step)
   if (after < 0) return ends.at(-1) === step ? ends.length - 1 : ends.length
-  const [low, high] = [after === 0 ? 0 : (ends[after - 1] as number), ends[after] as number]
+  const [low, high] = [ends[after - 1] ?? 0, ends[after] as number]
   const share = Number.isFinite(high) ? (step - low) / (high - low || 1) : step === low ? 0 : 0.5
   return after - 1 + share
 }
 
 /** Interpolates linearly between the values of a list at a fractional index. */
 function interpolate(values: readonly number[], rank: number): number {
-  const low = Math.max(0, Math.min(values.length - 1, Math.floor(rank)))
-  const high = Math.min(values.length - 1, low + 1)
-  const [from, to] = [values[low] as number, values[high] as number]
+  const low = clamp(Math.floor(rank), 0, values.length - 1)
+  const from = values[low] as number
+  const to = values[low + 1] ?? from
   return from + (to - from) * (rank - low)
 }

@@ -5,7 +5,7 @@ import {
   checkQuorumLinearizability,
   MAX_LINEARIZABILITY_STATES_PER_KEY,
 } from '../../../protocols/quorum/invariants/linearizability.ts'
-import type { QuorumRequest } from '../../../protocols/quorum/messages.ts'
+import { quorumOperationsOnKey } from '../model/typedFrame.ts'
 import { operationRecordsOfKey } from './historyOperations.ts'
 
 /** The result of checking the history of one key. */
@@ -17,26 +17,15 @@ export type KeyLinearizabilityVerdict =
    * operation made the history non-linearizable.
    */
   | { readonly linearizable: false; readonly violation: readonly OperationId[]; readonly since: number }
-  /** The search stopped after `bound` search states. */
+  /** There is no verdict, because the check gave up after it had explored `bound` states. */
   | { readonly linearizable: null; readonly bound: number }
 
-type Violated = Extract<KeyLinearizabilityVerdict, { linearizable: false }>
+/** Returns the ids of the operations that violate linearizability. The set is empty for any other verdict. */
+export const violatingOperationIds = (verdict: KeyLinearizabilityVerdict): Set<OperationId> =>
+  new Set(verdict.linearizable === false ? verdict.violation : [])
 
-/** The verdicts computed for a recording. They stay valid as the recording grows. */
-interface VerdictCache {
-  /** Keyed by step and key. */
-  readonly verdicts: Map<string, KeyLinearizabilityVerdict>
-  /** The first violation of each key, once it is known. */
-  readonly broken: Map<string, Violated>
-}
-
-const verdictCaches = new WeakMap<Recording<unknown>, VerdictCache>()
-
-function verdictCacheOf(recording: Recording<unknown>): VerdictCache {
-  const known = verdictCaches.get(recording) ?? { verdicts: new Map(), broken: new Map() }
-  verdictCaches.set(recording, known)
-  return known
-}
+/** The verdicts computed for each recording, by step and key. They stay valid as the recording grows. */
+const verdictCaches = new WeakMap<object, Map<string, KeyLinearizabilityVerdict>>()
 
 const EMPTY_HISTORY_VERDICT: KeyLinearizabilityVerdict = { linearizable: true, order: [] }
 
@@ -50,35 +39,31 @@ export function linearizabilityVerdictAt(
   key: string,
   cursor: number,
 ): KeyLinearizabilityVerdict {
-  const known = verdictCacheOf(recording).broken.get(key)
-  if (known !== undefined && known.since <= cursor) return known
+  const cache = verdictCaches.get(recording) ?? new Map<string, KeyLinearizabilityVerdict>()
+  verdictCaches.set(recording, cache)
+  const verdictAt = (step: number) => {
+    const found = cache.get(`${step} ${key}`) ?? checkKey(recording, key, step)
+    cache.set(`${step} ${key}`, found)
+    return found
+  }
+  const known = cache.get(`violation ${key}`)
+  if (known?.linearizable === false && known.since <= cursor) return known
   const returns = operationRecordsOfKey(recording, key)
-    .filter(({ returnedStep }) => returnedStep <= cursor)
     .map(({ returnedStep }) => returnedStep)
+    .filter((step) => step <= cursor)
     .sort((a, b) => a - b)
   const last = returns.at(-1)
   if (last === undefined) return EMPTY_HISTORY_VERDICT
-  const now = cachedVerdictAt(recording, key, last)
-  if (now.linearizable === true) return now
-  const first = firstWhere(returns, (step) => cachedVerdictAt(recording, key, step).linearizable !== true)
-  const violation = cachedVerdictAt(recording, key, first)
+  const now = verdictAt(last)
+  if (now.linearizable) return now
+  const violation = verdictAt(firstWhere(returns, (step) => !verdictAt(step).linearizable))
   if (violation.linearizable !== false) return now
-  verdictCacheOf(recording).broken.set(key, violation)
+  cache.set(`violation ${key}`, violation)
   return violation
 }
 
-function cachedVerdictAt(recording: Recording<unknown>, key: string, step: number): KeyLinearizabilityVerdict {
-  const { verdicts } = verdictCacheOf(recording)
-  const cacheKey = `${step} ${key}`
-  const found = verdicts.get(cacheKey) ?? checkKey(recording, key, step)
-  verdicts.set(cacheKey, found)
-  return found
-}
-
 function checkKey(recording: Recording<unknown>, key: string, step: number): KeyLinearizabilityVerdict {
-  const operations = recording
-    .operationsAt(step)
-    .filter(({ description }) => (description as QuorumRequest).key === key)
+  const operations = quorumOperationsOnKey(recording.frame(step), key)
   const { verdict, witness } = checkQuorumLinearizability(operations, MAX_LINEARIZABILITY_STATES_PER_KEY)
   const ids = witness.map(({ operation }) => operation.id)
   if (verdict === null) return { linearizable: null, bound: MAX_LINEARIZABILITY_STATES_PER_KEY }

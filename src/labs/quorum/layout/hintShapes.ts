@@ -15,11 +15,12 @@ const PADDING = 22
 /** If replicas are closer together than this, the label for hints shows only a symbol. */
 const MIN_TICKET_SPACING = 60
 
-/** Returns the ticket for a node's hints, or undefined if it has none. */
+export const formatHandoffHint = ({ home, copy }: HandoffHint): string => `${formatReplicaValue(copy)} for ${home}`
+
+/** Lays out the label that lists a node's hints, or returns undefined if the node has no hints. */
 export function layOutHandoffHint(hints: readonly HandoffHint[], { spacing, dense, zoom }: QuorumStageLayout) {
-  const [first] = hints
-  if (first === undefined) return undefined
-  const all = hints.map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
+  if (hints.length === 0) return undefined
+  const all = hints.map(formatHandoffHint)
   const more = hints.length > 1 ? ` +${hints.length - 1}` : ''
   const maxWidth = spacing / zoom - PADDING - estimateTextWidth(more, FONT_SIZE)
   const isSmall = dense || spacing < MIN_TICKET_SPACING * zoom

@@ -22,7 +22,7 @@ export function quorumMessagePath(
   if (start !== undefined && end !== undefined) return arcBetween(start, end, layout)
   const fromClient = boxes.has(from)
   const box = boxes.get(fromClient ? from : to)
-  const replica = positions.get(fromClient ? to : from)
+  const replica = start ?? end
   if (box === undefined || replica === undefined) return undefined
   const clientPoint = clientAnchor(box, replica)
   const replicaPoint = replicaAnchor(replica, clientPoint, layout)
@@ -30,7 +30,9 @@ export function quorumMessagePath(
   return { from: first, control: interpolatePoints(first, last, 0.5), to: last }
 }
 
-/** The height of an arc between neighboring replicas, and the extra height for each replica in between. */
+/**
+ * `least` is the height of an arc between neighboring replicas. `each` is added for every replica that an arc skips.
+ */
 const RISE = { least: 46, each: 22 } as const
 
 /** Half the height of a message's label, including its margin. */

@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import type { LabeledPartitionSide } from '../model/partitionSides.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
@@ -7,7 +8,7 @@ export type PartitionLineShape = ReturnType<typeof layOutPartitionLines>[number]
 
 /** The size of one tooth of the zigzag line, before zoom. */
 const TOOTH = { height: 11, width: 4 } as const
-/** The gap between the labels and the client boxes below them. */
+/** The gap between the labels of the two sides and the lower row of client boxes. */
 const LABEL_GAP = 16
 
 /** Returns one line between each pair of neighboring sides of the partition. */
@@ -32,7 +33,7 @@ const nameOf = (side: LabeledPartitionSide | undefined): string => (side === und
 
 function zigzagPath(x: number, height: number, zoom: number): string {
   const teeth = Math.max(2, Math.round(height / (TOOTH.height * zoom)))
-  const points = Array.from({ length: teeth + 1 }, (_, i) => ({
+  const points = range(teeth + 1).map((i) => ({
     x: x + (i % 2 === 0 ? -1 : 1) * TOOTH.width * zoom,
     y: (i / teeth) * height,
   }))

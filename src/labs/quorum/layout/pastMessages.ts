@@ -1,11 +1,11 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
-import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
+  isRectFree,
   type PixelRect,
   type Point,
   pointOnCurve,
@@ -14,6 +14,7 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 import type { DisplayedOperations } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
+import type { QuorumMessageRecord } from '../model/typedFrame.ts'
 import { type ReadRepairPolicy, shortQuorumMessageLabel } from '../text.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import { maxQuorumOutlinePadding } from './outlinePadding.ts'
@@ -30,18 +31,18 @@ export interface PastMessageArrowShape {
    * The label on the arrow: whether a write was acknowledged or refused, the returned value, or the message that was
    * lost.
    */
-  readonly label: string
+  label: string
   readonly labelAt: Point
-  readonly labelTone: 'plain' | 'refused' | 'lost'
+
   /** The replica's reply to a write, once the client has received it. */
   readonly reply?: 'acked' | 'refused'
   /** Whether the message is a read repair. */
-  readonly repairs?: true
+  readonly repairs?: boolean
 }
 
 const REPLY_SYMBOLS = { acked: '✓', refused: '✕' } as const
 
-/** The positions of the labels and of the end of a lost message, as fractions of the path. */
+/** Where an ack's label, a response's label and the cross of a lost message appear, as fractions of the arrow. */
 const ACK_AT = 0.5
 const ANSWER_AT = 0.55
 const LOST_AFTER = 0.4
@@ -56,45 +57,86 @@ export function layOutPastMessages(
   frame: Frame<unknown>,
   { put, get }: DisplayedOperations,
   layout: QuorumStageLayout,
-  read: ReadRepairPolicy,
+  read: ReadRepairPolicy | undefined,
   taken: readonly PixelRect[],
 ): PastMessageArrowShape[] {
   const showsText =
     layout.spacing >= MIN_SPACING_FOR_LABELS * layout.zoom && layout.clientGap >= MIN_LENGTH_FOR_LABELS * layout.zoom
   const records = [put, get].flatMap((item) => (item === undefined ? [] : messagesOfQuorumOperation(frame, item.id)))
-  const replies = repliesTo(records, frame)
+  const hasArrived = ({ endStep, lost }: MessageRecord) => endStep <= frame.cursor && lost === undefined
+
+  /** Returns the replica's reply to a write, if the client has received that reply. */
+  function replyTo(write: QuorumMessageRecord): PastMessageArrowShape['reply'] {
+    const reply = records.findLast(
+      (other) =>
+        other.from === write.to &&
+        other.message.operation === write.message.operation &&
+        ['ack', 'refused'].includes(other.message.kind) &&
+        hasArrived(other),
+    )
+    return reply && (reply.message.kind === 'ack' ? 'acked' : 'refused')
+  }
+
+  /** Only lost messages, writes, requests and responses get an arrow. An ack appears as the label of its write. */
+  function labelArrow(record: QuorumMessageRecord, curve: BezierCurve): ArrowLabel | undefined {
+    const { message, lost, endStep } = record
+    const { kind } = message
+    const pointNear = (fraction: number) =>
+      pointOnCurve(curve, pathFractionOutsideOutlines(curve, fraction, record, layout))
+    const crossing = partitionCrossingFraction(curve, layout)
+    // Hide a message that was delivered before the partition began. Its arrow would appear to cross the partition.
+    if (crossing !== undefined && lost !== 'partition') return undefined
+    // A message that was lost in the last step is still drawn like a message in flight.
+    if (lost !== undefined && endStep < frame.cursor) {
+      // The partition's zigzag line already explains the loss, so no label is needed.
+      if (crossing !== undefined) return { label: '', labelAt: pointOnCurve(curve, crossing) }
+      const text = kind === 'request' ? 'request' : shortQuorumMessageLabel(message)
+      return { label: showsText ? `${text} lost` : '', labelAt: pointNear(LOST_AFTER) }
+    }
+    if (!hasArrived(record) || layout.dense) return undefined
+    if (kind === 'request') return { label: '', labelAt: pointOnCurve(curve, ACK_AT) }
+    if (kind === 'answer' || kind === 'reply')
+      return { label: shortQuorumMessageLabel(message), labelAt: pointNear(ANSWER_AT) }
+    if (kind !== 'write' && kind !== 'repair') return undefined
+    const reply = replyTo(record)
+    const done = kind === 'write' ? 'acked' : read === 'writeBack' ? 'written back' : 'repaired'
+    const word = showsText ? ` ${reply === 'acked' ? done : 'refused'}` : ''
+    return {
+      label: reply ? REPLY_SYMBOLS[reply] + word : '',
+      labelAt: pointNear(ACK_AT),
+      reply,
+      repairs: kind === 'repair',
+    }
+  }
   // If one client has done both the put and the get, their arrows use the same paths. There is space for only one label
   // on each, so the labels of a finished, earlier put are hidden.
   const isOver = put !== undefined && put.status !== 'pending' && put.client === get?.client
-  const hidden = isOver && put.id < get.id ? put.id : undefined
+  const isHidden = ({ operation }: QuorumMessage) => isOver && put.id < get.id && operation === put.id
   // A message in flight draws its own line, so skip its path.
   const busy = new Set(frame.inFlight.map(undirectedLinkId))
   const shapes = new Map<string, PastMessageArrowShape>()
   for (const record of records) {
-    const name = `${record.from} ${record.to} ${(record.message as QuorumMessage).kind}`
-    const curve = quorumMessagePath(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
+    const { id, from, to, message, lost } = record
+    const name = `${from} ${to} ${message.kind}`
+    const curve = quorumMessagePath(from, to, layout)
     if (curve === undefined || !isToOrFromClient(record, layout)) continue
     if (shapes.has(name) || busy.has(undirectedLinkId(record))) continue
-    // Hide a message that was delivered before the partition began. Its arrow would appear to cross the partition.
-    if (record.lost !== 'partition' && partitionCrossingFraction(curve, layout) !== undefined) continue
-    const shape = isLost(record, frame)
-      ? lostMessageShape(record, curve, layout, showsText)
-      : hasArrived(record, frame) && !layout.dense
-        ? deliveredMessageShape(record, curve, layout, showsText, replies.get(replyKey(record, record.to)), read)
-        : undefined
+    const shape = labelArrow(record, curve)
     if (shape === undefined) continue
-    const isPast = hidden !== undefined && (record.message as QuorumMessage).operation === hidden
-    shapes.set(name, { name, message: record.id, curve, ...shape, ...(isPast ? { label: '' } : {}) })
+    const label = isHidden(message) ? '' : shape.label
+    shapes.set(name, { ...shape, name, message: id, curve, tone: lost ? 'lost' : 'plain', label })
   }
   // If a get repaired a replica, the repair's label replaces the label of that replica's response.
   for (const { name, repairs } of shapes.values()) {
-    const answer = repairs && shapes.get(`${name.split(' ').slice(0, 2).reverse().join(' ')} answer`)
-    if (answer) shapes.set(answer.name, { ...answer, label: '' })
+    const [client, replica] = name.split(' ')
+    const answer = repairs && shapes.get(`${replica} ${client} answer`)
+    if (answer) answer.label = ''
   }
-  removeOverlappingLabels(shapes, layout, taken)
-  // Hide the labels while messages between replicas are in flight, because their arcs cross the labels.
-  const isQuiet = frame.inFlight.some((record) => !isToOrFromClient(record, layout))
-  return [...shapes.values()].map((shape) => (isQuiet ? { ...shape, label: '' } : shape))
+  const arrows = [...shapes.values()]
+  // Hide the labels while messages between replicas are in flight, because the arcs of those messages cross the labels.
+  if (frame.inFlight.some((record) => !isToOrFromClient(record, layout))) for (const arrow of arrows) arrow.label = ''
+  removeOverlappingLabels(arrows, layout, taken)
+  return arrows
 }
 
 /** The font size and height of a label, and the minimum gap between two labels, before zoom. */
@@ -107,23 +149,21 @@ const LINE_HEIGHT = 17
  * Labels also avoid the `taken` areas.
  */
 function removeOverlappingLabels(
-  shapes: Map<string, PastMessageArrowShape>,
-  layout: QuorumStageLayout,
+  arrows: readonly PastMessageArrowShape[],
+  { zoom }: QuorumStageLayout,
   taken: readonly PixelRect[],
 ): void {
   const kept: PastMessageArrowShape[] = []
   const boundsOf = ({ label, labelAt }: PastMessageArrowShape, gap = 0) =>
-    rectAround(labelAt, estimateTextWidth(label, FONT_SIZE * layout.zoom) + gap, LINE_HEIGHT * layout.zoom)
+    rectAround(labelAt, estimateTextWidth(label, FONT_SIZE * zoom) + gap, LINE_HEIGHT * zoom)
   const isCrowded = (shape: PastMessageArrowShape) =>
-    taken.some((bounds) => rectsOverlap(bounds, boundsOf(shape))) ||
+    !isRectFree(boundsOf(shape), taken) ||
     kept.some((other) => rectsOverlap(boundsOf(other, LABEL_GAP), boundsOf(shape, LABEL_GAP)))
-  for (const shape of [...shapes.values()].reverse()) {
-    if (shape.label === '') continue
-    const shorter = [shape.label, ...(shape.reply ? [REPLY_SYMBOLS[shape.reply]] : []), '']
-    const label = shorter.find((text) => text === '' || !isCrowded({ ...shape, label: text })) as string
-    const thinned = { ...shape, label }
-    if (label !== shape.label) shapes.set(shape.name, thinned)
-    if (label !== '') kept.push(thinned)
+  for (const arrow of arrows.toReversed()) {
+    if (arrow.label === '') continue
+    if (arrow.reply && isCrowded(arrow)) arrow.label = REPLY_SYMBOLS[arrow.reply]
+    if (isCrowded(arrow)) arrow.label = ''
+    else kept.push(arrow)
   }
 }
 
@@ -134,21 +174,7 @@ export const isToOrFromClient = ({ from, to }: MessageRecord, { boxes }: QuorumS
 /** Returns a string that identifies the two nodes of a message. It is the same for both directions. */
 export const undirectedLinkId = ({ from, to }: MessageRecord): string => [from, to].map(String).sort().join(' ')
 
-/** Returns each replica's ack or refusal, if the client has received it. */
-function repliesTo(records: readonly MessageRecord[], frame: Frame<unknown>): Map<string, 'acked' | 'refused'> {
-  return new Map(
-    records.flatMap((record) => {
-      const { kind } = record.message as QuorumMessage
-      const isReply = (kind === 'ack' || kind === 'refused') && hasArrived(record, frame)
-      return isReply ? [[replyKey(record, record.from), kind === 'ack' ? 'acked' : kind] as const] : []
-    }),
-  )
-}
-
-/** Returns a string that identifies one replica's reply to one operation, for use as a map key. */
-const replyKey = ({ message }: MessageRecord, replica: Address) => `${(message as QuorumMessage).operation} ${replica}`
-
-type ShapeDetails = Omit<PastMessageArrowShape, 'name' | 'message' | 'curve'>
+type ArrowLabel = Pick<PastMessageArrowShape, 'label' | 'labelAt' | 'reply' | 'repairs'>
 
 /** Returns the fraction of a path at which it crosses a line of the current partition, if any. */
 export function partitionCrossingFraction({ from, to }: BezierCurve, layout: QuorumStageLayout): number | undefined {
@@ -156,45 +182,19 @@ export function partitionCrossingFraction({ from, to }: BezierCurve, layout: Quo
   return x && (x - from.x) / (to.x - from.x)
 }
 
-function lostMessageShape(
-  record: MessageRecord,
-  curve: BezierCurve,
-  layout: QuorumStageLayout,
-  showsText: boolean,
-): ShapeDetails {
-  const fraction = partitionCrossingFraction(curve, layout)
-  // The zigzag line already explains the loss, so no label is needed.
-  if (fraction !== undefined && record.lost === 'partition')
-    return { tone: 'lost', label: '', labelAt: pointOnCurve(curve, fraction), labelTone: 'lost' }
-  const message = record.message as QuorumMessage
-  const text = message.kind === 'request' ? 'request' : shortQuorumMessageLabel(message)
-  const label = showsText ? `${text} lost` : ''
-  const labelAt = clearOfOutline(curve, LOST_AFTER, replicaInvolvedInMessage(record, layout), layout)
-  return { tone: 'lost', label, labelAt, labelTone: 'lost' }
-}
-
-/** Returns the point on the path at the fraction that `pathFractionOutsideOutlines` computes. */
-function clearOfOutline(
-  curve: BezierCurve,
-  fraction: number,
-  replica: QuorumNodeName,
-  layout: QuorumStageLayout,
-): Point {
-  return pointOnCurve(curve, pathFractionOutsideOutlines(curve, fraction, replica, layout))
-}
-
 /**
- * Adjusts a position on a path between a client and a replica. The position moves toward the client until an item there
- * is clear of the quorum outlines. `half` is half the item's height.
+ * Returns the position for a label on the path between a client and a replica, as a fraction of the path. It is the
+ * preferred `fraction`, moved toward the client if the label would cover a quorum outline. `half` is half the label's
+ * height.
  */
 export function pathFractionOutsideOutlines(
   { from, to }: BezierCurve,
   fraction: number,
-  replica: QuorumNodeName,
+  record: QuorumMessageRecord,
   { positions, radius, below, zoom, low }: QuorumStageLayout,
-  half: number = LABEL_CLEARANCE,
+  half = LABEL_CLEARANCE,
 ): number {
-  const { y } = positions.get(replica) as Point
+  const { y } = (positions.get(record.to) ?? positions.get(record.from)) as Point
   const outline = maxQuorumOutlinePadding(low)
   const isBelow = Math.max(from.y, to.y) > y + radius
   const edge = isBelow ? y + radius + below + (outline.below + half) * zoom : y - radius - (outline.above + half) * zoom
@@ -202,50 +202,3 @@ export function pathFractionOutsideOutlines(
   const isFromReplica = isBelow === from.y < to.y
   return isFromReplica ? Math.min(0.9, Math.max(fraction, limit)) : Math.max(0.1, Math.min(fraction, limit))
 }
-
-export const replicaInvolvedInMessage = ({ from, to }: MessageRecord, { positions }: QuorumStageLayout) =>
-  (positions.has(to as QuorumNodeName) ? to : from) as QuorumNodeName
-
-/**
- * Returns the arrow for a write with its outcome, a request, or a response with its value. Other messages, such as
- * acks, get no arrow of their own.
- */
-function deliveredMessageShape(
-  record: MessageRecord,
-  curve: BezierCurve,
-  layout: QuorumStageLayout,
-  showsText: boolean,
-  reply: 'acked' | 'refused' | undefined,
-  read: ReadRepairPolicy,
-): ShapeDetails | undefined {
-  const message = record.message as QuorumMessage
-  if (message.kind === 'write' || message.kind === 'repair') {
-    const isRepair = message.kind === 'repair'
-    const done = !isRepair ? 'acked' : read === 'writeBack' ? 'written back' : 'repaired'
-    const word = showsText ? ` ${reply === 'acked' ? done : 'refused'}` : ''
-    const label = reply === undefined ? '' : `${REPLY_SYMBOLS[reply]}${word}`
-    const labelTone = reply === 'refused' ? 'refused' : 'plain'
-    return {
-      tone: 'plain',
-      label,
-      labelAt: clearOfOutline(curve, ACK_AT, record.to as QuorumNodeName, layout),
-      labelTone,
-      ...(reply && { reply }),
-      ...(isRepair ? { repairs: true as const } : {}),
-    }
-  }
-  if (message.kind === 'request')
-    return { tone: 'plain', label: '', labelAt: pointOnCurve(curve, ACK_AT), labelTone: 'plain' }
-  if (message.kind !== 'answer' && message.kind !== 'reply') return undefined
-  const labelAt = clearOfOutline(curve, ANSWER_AT, record.from as QuorumNodeName, layout)
-  return { tone: 'plain', label: shortQuorumMessageLabel(message), labelAt, labelTone: 'plain' }
-}
-
-const hasArrived = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>) =>
-  endStep <= cursor && lost === undefined
-
-/**
- * Whether the message was lost before the last step. A message that was lost in the last step is still drawn like a
- * message in flight.
- */
-const isLost = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>) => lost !== undefined && endStep < cursor

@@ -17,7 +17,10 @@ export interface QuorumPresenterModeLayout {
   readonly trees: boolean
 }
 
-/** This layout applies to stages at least `MIN_WIDTH` wide and shorter than `MAX_HEIGHT`, in pixels before zoom. */
+/**
+ * Presenter mode divides a stage only if the stage is at least `MIN_WIDTH` wide and shorter than `MAX_HEIGHT`, in
+ * pixels before zoom.
+ */
 const MIN_WIDTH = 800
 const MAX_HEIGHT = 480
 /** The width of the notes beside the figure, and their height below it. */

@@ -1,5 +1,5 @@
 import { distance, formatSvgPoint, interpolatePoints, type Point } from '../../../scene/graphics/geometry.ts'
-import { quorumOutlinePadding } from './outlinePadding.ts'
+import { QUORUM_OUTLINE_HALF_WIDTH, quorumOutlinePadding } from './outlinePadding.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The outline around a quorum of replicas in a row: its SVG path and its outer edges. */
@@ -22,8 +22,8 @@ export function layOutQuorumOutline(
   const ranges = contiguousMemberRanges(row.length, isMember)
   const first = row[0]
   if (first === undefined || ranges.length === 0) return undefined
-  const { above, below, side } = quorumOutlinePadding(low)[kind]
-  const half = spacing * side
+  const { above, below } = quorumOutlinePadding(low)[kind]
+  const half = spacing * QUORUM_OUTLINE_HALF_WIDTH[kind]
   const top = first.y - radius - above * zoom
   const bottom = first.y + radius + name + below * zoom
   const spans = ranges.map(([from, to]) => ({
@@ -35,19 +35,21 @@ export function layOutQuorumOutline(
   const corner = Math.min(CORNER * zoom, half / 2)
   const [straight, dipping] = kind === 'write' ? [top, bottom] : [bottom, top]
   const corridor = straight + (kind === 'write' ? CORRIDOR : -CORRIDOR) * zoom
+  // The uneven edge returns to the corridor beside each range of members, except at the two outer ends.
   const edge = spans
     .toReversed()
-    .flatMap(({ left: from, right: to }, i): Point[] => [
-      ...(i === 0 ? [] : [{ x: to, y: corridor }]),
-      { x: to, y: dipping },
-      { x: from, y: dipping },
-      ...(i === spans.length - 1 ? [] : [{ x: from, y: corridor }]),
+    .flatMap((span) => [
+      { x: span.right, y: corridor },
+      { x: span.right, y: dipping },
+      { x: span.left, y: dipping },
+      { x: span.left, y: corridor },
     ])
+    .slice(1, -1)
   const points = [{ x: left, y: straight }, { x: right, y: straight }, ...edge]
   return { path: roundedPolygonPath(points, corner), left, right, top, bottom }
 }
 
-/** Returns the first and last index of each range of neighboring members. */
+/** Returns the first and last index of each unbroken range of members. Members 0, 1 and 3 give [0, 1] and [3, 3]. */
 export function contiguousMemberRanges(count: number, isMember: (index: number) => boolean): [number, number][] {
   const ranges: [number, number][] = []
   for (let i = 0; i < count; i++) {
@@ -62,7 +64,7 @@ export function contiguousMemberRanges(count: number, isMember: (index: number) 
 /** Returns a closed SVG path through the points, with corners rounded as far as space allows. */
 function roundedPolygonPath(points: readonly Point[], radius: number): string {
   const parts = points.map((point, i) => {
-    const before = points[(i - 1 + points.length) % points.length] as Point
+    const before = points.at(i - 1) as Point
     const after = points[(i + 1) % points.length] as Point
     const start = pointToward(point, before, radius)
     return `${i === 0 ? 'M' : 'L'}${formatSvgPoint(start)}Q${formatSvgPoint(point)} ${formatSvgPoint(pointToward(point, after, radius))}`

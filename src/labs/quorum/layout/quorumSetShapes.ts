@@ -1,21 +1,19 @@
+import { least, range } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { countVotes } from '../../../protocols/quorum/votes.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import {
-  type DisplayedOperations,
-  type ReadViewModel,
-  readQuorumOf,
-  type WriteViewModel,
-} from '../model/displayedOperations.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
+import { type DisplayedOperations, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { quorumMessagePath } from './messagePath.ts'
+import { QUORUM_OUTLINE_HALF_WIDTH } from './outlinePadding.ts'
 import { contiguousMemberRanges, layOutQuorumOutline, type QuorumOutline } from './quorumOutline.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 interface LabeledQuorumOutline extends QuorumOutline {
   readonly kind: 'write' | 'read'
-  /** The votes of the replicas that have replied or were asked. `needed` is the quorum size, W or R. */
+  /** The number of replicas in the quorum so far, or their votes with weighted voting. `needed` is W or R. */
   readonly members: number
   readonly needed: number
   readonly label: string
@@ -29,28 +27,30 @@ interface LabeledQuorumOutline extends QuorumOutline {
 /** Returns the outlines of the write quorum and the read quorum. A quorum without members is omitted. */
 export function layOutWriteAndReadQuorums(
   { put, get }: DisplayedOperations,
-  inWrite: ReadonlySet<QuorumNodeName>,
-  inRead: ReadonlySet<QuorumNodeName>,
   layout: QuorumStageLayout,
 ): LabeledQuorumOutline[] {
   // Fallback nodes can be members too, so the row includes all storage nodes.
   const row = layout.row.map((name) => layout.positions.get(name) as Point)
   const quorums = [
-    { kind: 'write', operation: put, members: inWrite, name: 'Write quorum', letter: 'W', end: 'left' },
-    { kind: 'read', operation: get, members: inRead, name: 'Read quorum', letter: 'R', end: 'right' },
+    { kind: 'write', operation: put, names: writeQuorumOf(put), title: 'Write quorum', letter: 'W' },
+    { kind: 'read', operation: get, names: readQuorumOf(get), title: 'Read quorum', letter: 'R' },
   ] as const
-  return quorums.flatMap(({ kind, operation, members, name, letter, end }) => {
-    const outline = layOutQuorumOutline(kind, row, (i) => members.has(layout.row[i] as QuorumNodeName), layout)
+  return quorums.flatMap(({ kind, operation, names, title, letter }) => {
+    const outline = layOutQuorumOutline(kind, row, (i) => names.includes(layout.row[i] as QuorumNodeName), layout)
     if (outline === undefined || operation === undefined) return []
-    const label = positionLabel(outline, labelOf(outline, name, letter, operation, layout), end, layout)
-    return { ...outline, kind, members: memberCount(operation), needed: operation.need, ...label }
+    const { need: needed, votes } = operation
+    const members = countVotes(names, votes)
+    const size = `${letter} = ${votes ? formatCount(needed, 'vote') : needed}`
+    const fullLabel = `${title}, ${size}`
+    const fits =
+      !layout.low &&
+      (estimateTextWidth(fullLabel, FONT_SIZE) + LABEL_MARGIN) * layout.zoom <= outline.right - outline.left
+    const label = members < needed ? `${members} of ${size}` : fits ? fullLabel : size
+    return { ...outline, kind, members, needed, label, labelAt: positionLabel(outline, label, kind, layout) }
   })
 }
 
-const memberCount = (operation: WriteViewModel | ReadViewModel): number =>
-  countVotes('acks' in operation ? operation.acks : readQuorumOf(operation), operation.votes)
-
-/** The distance from the corner of an outline to its label. */
+/** The horizontal distance from the corner of a quorum's outline to the quorum's label. */
 const INSET = 26
 /**
  * The font size of a label, and the length of outline that must stay visible beside the label, before
@@ -72,22 +72,20 @@ const MAX_OVERHANG = 12
 function positionLabel(
   { left, right, top, bottom }: QuorumOutline,
   label: string,
-  end: 'left' | 'right',
+  kind: 'write' | 'read',
   layout: QuorumStageLayout,
-): Pick<LabeledQuorumOutline, 'label' | 'labelAt'> {
+): LabeledQuorumOutline['labelAt'] {
   const { zoom } = layout
   const [width, height] = [(estimateTextWidth(label, FONT_SIZE) + GAP) * zoom, LABEL_HEIGHT * zoom]
-  const [y, edge, inwards] = end === 'left' ? [bottom, left, 1] : [top, right, -1]
+  const [y, edge, inwards] = kind === 'write' ? [bottom, left, 1] : [top, right, -1]
   const defaultX = edge + inwards * Math.min((right - left) / 2, INSET * zoom + width / 2)
   const count = layout.low ? Math.ceil(Math.max(0, right - left - width + 2 * MAX_OVERHANG * zoom)) : 0
-  const others = Array.from({ length: count }, (_, i) => edge + inwards * (width / 2 - MAX_OVERHANG * zoom + i))
+  const others = range(count).map((i) => edge + inwards * (width / 2 - MAX_OVERHANG * zoom + i))
   const passing = pathCrossingsAt(y, height, layout)
   const covered = (x: number) =>
     Math.max(0, ...passing.map((path) => (width + path.width) / 2 + ARROW * zoom - Math.abs(path.x - x)))
-  const x = others
-    .sort((a, b) => Math.abs(a - defaultX) - Math.abs(b - defaultX))
-    .reduce((best, one) => (covered(one) < covered(best) ? one : best), defaultX)
-  return { label, labelAt: { x, y, width, height } }
+  others.sort((a, b) => Math.abs(a - defaultX) - Math.abs(b - defaultX))
+  return { x: least([defaultX, ...others], covered) as number, y, width, height }
 }
 
 /** Returns the horizontal ranges in which the paths between clients and replicas cross a line of text at `y`. */
@@ -99,54 +97,25 @@ function pathCrossingsAt(y: number, height: number, layout: QuorumStageLayout): 
       const { from, to } = path
       const [high, low] = [Math.min(from.y, to.y), Math.max(from.y, to.y)]
       if (y + height / 2 < high || y - height / 2 > low) return []
-      const xAt = (at: number) =>
-        from.x + ((Math.max(high, Math.min(low, at)) - from.y) / (to.y - from.y || 1)) * (to.x - from.x)
+      const xAt = (at: number) => from.x + ((clamp(at, high, low) - from.y) / (to.y - from.y || 1)) * (to.x - from.x)
       const [a, b] = [xAt(y - height / 2), xAt(y + height / 2)]
       return [{ x: (a + b) / 2, width: Math.abs(a - b) }]
     }),
   )
 }
 
-/**
- * Returns a label such as "Write quorum, W = 3", or only "W = 3" if space is short. An incomplete quorum shows its
- * progress.
- */
-function labelOf(
-  { left, right }: QuorumOutline,
-  name: string,
-  letter: string,
-  operation: WriteViewModel | ReadViewModel,
-  { zoom, low }: QuorumStageLayout,
-): string {
-  const { need } = operation
-  const have = memberCount(operation)
-  const size = `${letter} = ${operation.votes ? formatCount(need, 'vote') : need}`
-  if (have < need) return `${have} of ${size}`
-  const fullLabel = `${name}, ${size}`
-  const fits = !low && (estimateTextWidth(fullLabel, FONT_SIZE) + LABEL_MARGIN) * zoom <= right - left
-  return fits ? fullLabel : size
-}
-
-/**
- * Returns the shaded areas where the write and read quorums overlap. `effectiveReadQuorum` is the read quorum without
- * the replicas that responded before they had the new value.
- */
+/** Returns the shaded areas where the write and read quorums overlap. `shared` lists the replicas in that overlap. */
 export function layOutQuorumOverlaps(
-  sets: readonly LabeledQuorumOutline[],
-  inWrite: ReadonlySet<QuorumNodeName>,
-  effectiveReadQuorum: ReadonlySet<QuorumNodeName>,
-  layout: QuorumStageLayout,
+  [write, read]: readonly LabeledQuorumOutline[],
+  shared: readonly QuorumNodeName[],
+  { row, positions, spacing }: QuorumStageLayout,
 ) {
-  const write = sets.find(({ kind }) => kind === 'write')
-  const read = sets.find(({ kind }) => kind === 'read')
   if (write === undefined || read === undefined) return []
-  const { row } = layout
-  const isInBoth = (i: number) =>
-    inWrite.has(row[i] as QuorumNodeName) && effectiveReadQuorum.has(row[i] as QuorumNodeName)
-  const half = layout.spacing * 0.43
-  return contiguousMemberRanges(row.length, isInBoth).map(([from, to]) => ({
-    left: (layout.positions.get(row[from] as QuorumNodeName) as Point).x - half,
-    right: (layout.positions.get(row[to] as QuorumNodeName) as Point).x + half,
+  const xOf = (i: number) => (positions.get(row[i] as QuorumNodeName) as Point).x
+  const half = spacing * QUORUM_OUTLINE_HALF_WIDTH.read
+  return contiguousMemberRanges(row.length, (i) => shared.includes(row[i] as QuorumNodeName)).map(([from, to]) => ({
+    left: xOf(from) - half,
+    right: xOf(to) + half,
     top: read.top,
     bottom: write.bottom,
   }))

@@ -1,4 +1,4 @@
-import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { typedKeys } from '../../../engine/text/collections.ts'
 import { rectAround } from '../../../scene/graphics/geometry.ts'
 import { stationaryMessageRect } from '../../../scene/graphics/messagePlacement.ts'
 import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
@@ -9,24 +9,20 @@ import { layOutQuorumMessages } from './messageCapsules.ts'
 import { layOutPartitionLines } from './partitionLines.ts'
 import { layOutPastMessages } from './pastMessages.ts'
 import { layOutQuorumOverlaps, layOutWriteAndReadQuorums } from './quorumSetShapes.ts'
-import { layOutQuorumReplica, type QuorumDrawingContext, type QuorumReplicaShape } from './replicaShapes.ts'
+import { layOutQuorumReplica, type QuorumDrawingContext } from './replicaShapes.ts'
 
 export type QuorumShapes = ReturnType<typeof layOutQuorumShapes>
 
-export interface QuorumFigureToggles {
-  readonly sets: boolean
-  readonly ways: boolean
-}
+export type QuorumReplicaShape = QuorumShapes['replicas'][number]
 
 /** Messages may overlap the border of a client's box by this amount. */
 const BORDER = 4
 
 /** Returns all shapes on the stage for one frame. */
-export function layOutQuorumShapes(scene: QuorumDrawingContext, toggles: QuorumFigureToggles) {
-  const { frame, shown, cast, layout, read = 'none', scheme = 'quorum' } = scene
-  const inWrite = new Set(writeQuorumOf(shown.put))
-  const inRead = new Set(readQuorumOf(shown.get))
-  const sets = toggles.sets && !layout.dense ? layOutWriteAndReadQuorums(shown, inWrite, inRead, layout) : []
+export function layOutQuorumShapes(scene: QuorumDrawingContext, toggles: Record<'sets' | 'ways', boolean>) {
+  const { frame, shown, cast, layout, read, scheme = 'quorum' } = scene
+  const quorums = { write: writeQuorumOf(shown.put), read: readQuorumOf(shown.get) }
+  const sets = toggles.sets && !layout.dense ? layOutWriteAndReadQuorums(shown, layout) : []
   // Messages and their labels must avoid the quorum labels and the client boxes.
   const taken = [
     ...sets.map(({ labelAt }) => rectAround(labelAt, labelAt.width, labelAt.height)),
@@ -36,24 +32,27 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, toggles: QuorumF
   const latest = latestVersionsOfKey(frame, shown.key)
   const missed = findWriteMissedByRead(frame, shown.get)
   const notes = buildReplicaCaptions(frame, scheme, cast.replicas, shown.key, scene.votes)
-  const ringsOf = (name: QuorumNodeName): QuorumReplicaShape['rings'] => {
-    if (!toggles.sets || !layout.dense) return []
-    return [...(inWrite.has(name) ? (['write'] as const) : []), ...(inRead.has(name) ? (['read'] as const) : [])]
-  }
+  const ringKinds = toggles.sets && layout.dense ? typedKeys(quorums) : []
   const replicas = [...cast.replicas, ...cast.others].map((name) => ({
     ...layOutQuorumReplica(name, scene, latest, missed, notes.get(name)),
-    rings: ringsOf(name),
+    /**
+     * The rings that mark the replica as a member of the write or read quorum. They replace the quorum outlines when
+     * there are too many replicas for one row.
+     */
+    rings: ringKinds.filter((kind) => quorums[kind].includes(name)),
   }))
-  // The read quorum without the replicas that responded before they stored the put. Such a replica may be in both
-  // quorums, but the get did not see the new value there.
-  const effectiveReadQuorum = new Set(
-    replicas.flatMap(({ name, readStatus }) => (inRead.has(name) && readStatus !== 'updatedSince' ? [name] : [])),
+  // A replica that responded before it stored the put may be in both quorums. It is not shaded as overlap, because the
+  // get did not see the new value there.
+  const shared = quorums.write.filter(
+    (name) =>
+      quorums.read.includes(name) &&
+      replicas.some((replica) => replica.name === name && replica.readStatus !== 'updatedSince'),
   )
   return {
     replicas,
     boxes: [...layout.boxes].map(([name, place]) => layOutQuorumClient(name, place, scene)),
     sets,
-    overlaps: layOutQuorumOverlaps(sets, inWrite, effectiveReadQuorum, layout),
+    overlaps: layOutQuorumOverlaps(sets, shared, layout),
     pastMessages: toggles.ways
       ? layOutPastMessages(frame, shown, layout, read, [
           ...taken,

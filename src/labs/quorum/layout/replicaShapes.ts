@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { listVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
 import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
@@ -10,18 +10,10 @@ import { type DisplayedOperations, formatReplicaFreshness, replicaFreshnessOf } 
 import type { WriteMissedByRead } from '../model/missedPut.ts'
 import { findWhyReplicaWasNotRead, NOT_READ_REASON_LABELS } from '../model/replicaReadStatus.ts'
 import type { ReplicaCaption } from '../model/schemeNotes.ts'
-import type { ReadRepairPolicy } from '../text.ts'
+import { asQuorumReplicaState } from '../model/typedFrame.ts'
 import { layOutHandoffHint } from './hintShapes.ts'
 import type { QuorumParticipants } from './replicaRow.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
-
-export type QuorumReplicaShape = ReturnType<typeof layOutQuorumReplica> & {
-  /**
-   * The rings that mark the replica as a member of the write or read quorum. They replace the quorum outlines when
-   * there are too many replicas for one row.
-   */
-  readonly rings: readonly ('write' | 'read')[]
-}
 
 /** The smallest font size of a value, and the value's maximum width as a multiple of the circle's radius. */
 const MIN_FONT_SIZE = 13
@@ -30,19 +22,15 @@ export const TEXT_WIDTH_TO_RADIUS_RATIO = 1.8
 const NAME_WIDTH = 0.86
 const NOTE_FONT_SIZE = 13
 
-/** The state at one step (`frame`), with the data derived from it that all shapes need. */
-export interface QuorumDrawingContext {
+/** The input for laying out the figure: the system at one step (`frame`), and data derived from that frame. */
+export interface QuorumDrawingContext extends Partial<Pick<QuorumConfig, 'read' | 'scheme' | 'votes'>> {
   readonly frame: Frame<unknown>
   readonly focus: DisplayedStepDetails
   readonly shown: DisplayedOperations
   readonly cast: QuorumParticipants
   readonly layout: QuorumStageLayout
-  readonly selected: Address | undefined
-  /** The read repair policy, which determines the labels of repair messages. */
-  readonly read?: ReadRepairPolicy
-  /** The replication scheme. */
-  readonly scheme?: QuorumConfig['scheme']
-  readonly votes?: QuorumConfig['votes']
+  readonly selected?: Address
+
   /** Whether outcomes get a badge such as fresh, stale, NIL or refused. True if the run has a network partition. */
   readonly labelled?: boolean
 }
@@ -55,13 +43,13 @@ export function layOutQuorumReplica(
   note: ReplicaCaption | undefined,
 ) {
   const { key } = shown
-  const state = frame.state(name) as QuorumReplicaState | undefined
+  const state = asQuorumReplicaState(frame.state(name))
   const isOther = !cast.replicas.includes(name)
   const isDown = frame.status(name) === 'crashed'
   const copy = key === undefined ? undefined : state?.copies[key]
   const readStatus = isDown || isOther ? undefined : findWhyReplicaWasNotRead(frame, shown.get, missed, name, copy)
   const age = replicaFreshnessOf(copy, latest)
-  const isMissed = readStatus?.isMissed ?? false
+  const isMissed = readStatus !== undefined && readStatus !== 'updatedSince'
   const change = isOther ? undefined : findFieldChangeInDisplayedStep(focus, name, 'copies')
   const old = key === undefined ? undefined : (change?.before as Record<string, ReplicaValue> | undefined)?.[key]
   const hint = layOutHandoffHint(state?.hints ?? [], layout)
@@ -73,19 +61,22 @@ export function layOutQuorumReplica(
     label: truncateTextToWidth(name, NAME_WIDTH * layout.spacing, 16 * Math.max(1, layout.zoom)),
     title: [
       `${name}: ${isDown ? 'down, ' : ''}${isOther ? 'not in the replica set of this key' : formatReplicaValue(copy)}`,
-      ...(isMissed ? ['not in the read quorum'] : []),
-      ...(note && note.text !== '' ? [note.text] : []),
-      ...(hint ? [hint.title] : []),
-    ].join(', '),
+      isMissed && 'not in the read quorum',
+      note?.text,
+      hint?.title,
+    ]
+      .filter(Boolean)
+      .join(', '),
     at: layout.positions.get(name) as Point,
     radius: isOther ? layout.radius * 0.62 : layout.radius,
     value: fitted(formatReplicaValue(copy)),
     /** The text in the circle: the value, or one line per sibling. */
-    lines: linesOf(copy, fitted),
+    lines: linesOf(listVersions(copy).map(({ value }) => fitted(value))),
     /** The writes that the node stores for hinted handoff. */
     hint,
     /**
-     * The caption that names the replica's role and the updates that it has applied, or else its votes.
+     * The caption below the replica. It shows either the replica's votes, or its role and the updates that it has
+     * applied.
      */
     note:
       note && !layout.dense && (!isDown || votes !== undefined)
@@ -104,7 +95,7 @@ export function layOutQuorumReplica(
           ? 'fallback'
           : 'other keys'
         : readStatus
-          ? NOT_READ_REASON_LABELS[readStatus.kind]
+          ? NOT_READ_REASON_LABELS[readStatus]
           : note?.differs
             ? 'differs'
             : scheme === 'everyone'
@@ -112,22 +103,17 @@ export function layOutQuorumReplica(
               : formatReplicaFreshness(age),
     age: age?.kind,
     /** Why the displayed get did not return this replica's value. */
-    readStatus: readStatus?.kind,
+    readStatus,
     /** Whether the replica had the value that the get should have returned, but no response from it arrived in time. */
     missed: isMissed,
-    words: layout.statusPosition,
+    statusPosition: layout.statusPosition,
     refuses: !isDown && (state?.refusing ?? 0) > 0,
     active: focus.nodes.includes(name),
     selected: name === selected,
   } as const
 }
 
-/** More siblings than this do not fit in a circle. */
-const MAX_LINES = 2
-
-/** Returns one line for each sibling. If there are too many, the last line is a count such as "+2". */
-function linesOf(copy: ReplicaValue | undefined, fitted: (value: string) => string): string[] {
-  const values = listVersions(copy).map(({ value }) => fitted(value))
-  if (values.length === 0) return ['NIL']
-  return values.length <= MAX_LINES ? values : [...values.slice(0, MAX_LINES - 1), `+${values.length - MAX_LINES + 1}`]
+/** Returns one line for each sibling. A circle fits only two lines, so the second may be a count such as "+2". */
+function linesOf([first = 'NIL', ...others]: readonly string[]): string[] {
+  return [first, ...(others.length > 1 ? [`+${others.length}`] : others)]
 }

@@ -2,7 +2,7 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
-/** A shorter line is treated as accidental. */
+/** A line shorter than this many pixels was probably drawn by accident, so it does not partition the network. */
 const MIN_LINE_LENGTH = 40
 
 /**
@@ -14,20 +14,18 @@ const MIN_LINE_LENGTH = 40
 export function splitNodesByLine(
   from: Point,
   to: Point,
-  { positions, boxes }: Pick<QuorumStageLayout, 'positions' | 'boxes'>,
+  { positions, boxes }: QuorumStageLayout,
   clients: readonly QuorumNodeName[],
 ): [QuorumNodeName[], QuorumNodeName[]] | undefined {
   if (distance(from, to) < MIN_LINE_LENGTH) return undefined
   // Orient the line downward, so that the first group is on the left.
   const [top, end] = from.y <= to.y ? [from, to] : [to, from]
   const isLeft = ({ x, y }: Point) => (end.x - top.x) * (y - top.y) - (end.y - top.y) * (x - top.x) >= 0
-  const nodes: [QuorumNodeName, Point][] = [
-    ...positions,
-    ...[...boxes].map(([name, { at }]): [QuorumNodeName, Point] => [name, at]),
-  ]
+  const nodes = [...positions, ...Array.from(boxes, ([name, { at }]) => [name, at] as const)]
   const hidden = clients.filter((name) => !boxes.has(name))
   const left = nodes.flatMap(([name, at]) => (isLeft(at) ? [name] : []))
   const right = nodes.flatMap(([name, at]) => (isLeft(at) ? [] : [name]))
-  const hasReplica = (names: readonly QuorumNodeName[]) => names.some((name) => positions.has(name))
-  return hasReplica(left) && hasReplica(right) ? [[...left, ...hidden], right] : undefined
+  return [left, right].every((side) => side.some((name) => positions.has(name)))
+    ? [[...left, ...hidden], right]
+    : undefined
 }

@@ -7,8 +7,6 @@ import {
   layOutClientPlacementAreas,
   layOutReplicaRow,
   type QuorumParticipants,
-  replicaRowPositions,
-  replicaSlotLeftEdge,
 } from './replicaRow.ts'
 
 /** Matches screens so short that the explanation of a wrong result moves from the stage to the sidebar. */
@@ -55,11 +53,11 @@ const MIN_SPACING_FOR_INLINE_STATUS = 104
 const NAME_FONT_SIZE = 16
 const STATUS_WIDTH = 66
 const LABEL = { one: 29, two: 44, note: 18, small: 21 } as const
-/** The empty space below the text of a name. */
+/** The height reserved for a replica's name includes this much empty space below the text. */
 const SLACK = 5
-/** The largest and smallest radius in a dense layout. At the largest radius, the name still uses the small font. */
+/** The range of a replica's radius in a dense layout. A larger circle would get a larger name, which would not fit. */
 const DENSE_RADIUS = { most: 24, least: 5 } as const
-/** The distance that the quorum rings extend beyond a circle in a dense layout. */
+/** In a dense layout, rings mark the members of a quorum. They extend this far beyond a replica's circle. */
 const RINGS = 7
 /** How far the ring around a selected client extends beyond its box. */
 const HALO = 7
@@ -88,13 +86,13 @@ export function layOutQuorumStage(
   const margin = (width < 560 ? 10 : 28) * zoom
   const usable = width - 2 * margin
   const row = layOutReplicaRow(participants)
-  const names = row.names
+  const names = [...row.slotOf.keys()]
   const { slots } = row
   const boxHeight = clamp(height * 0.13, BOX.lowest * zoom, BOX.height * zoom)
   const edge = 8 * zoom
   const below = participants.bottom.length === 0 && height < MIN_HEIGHT_FOR_EMPTY_ROW * zoom ? 0 : boxHeight
-  // The badge on an upper client's box extends above the box, and must not touch a projected headline. With
-  // clients below the replicas too, there is no height to spare.
+  // In presenter mode, leave space for the badge above an upper client's box, so that it does not touch the headline.
+  // This space is only available if there are no clients below the replicas.
   const top = edge + (isPresenting && participants.bottom.length === 0 ? BADGE_CLEARANCE * zoom : 0)
   const availableHeight = height - top - edge - boxHeight - below
   const singleRowSpacing = Math.min(MAX_SPACING * zoom, usable / Math.max(slots, 1))
@@ -105,9 +103,11 @@ export function layOutQuorumStage(
     ? gridOf(names.length, usable, availableHeight - 2 * HALO * zoom, MIN_SPACING * zoom)
     : { columns: names.length, rows: 1, spacing: singleRowSpacing, pitch: availableHeight }
   const maxRadius = Math.min((dense ? DENSE_RADIUS.most : MAX_RADIUS) * zoom, grid.spacing * 0.36)
+  // On a short stage, the circles shrink to leave space for messages, as long as their values stay readable.
+  const lowRadius = Math.max(READABLE_RADIUS * zoom, availableHeight * 0.13)
   const radius = dense
     ? clamp((grid.pitch - label - RINGS) / 2, DENSE_RADIUS.least, maxRadius)
-    : clamp(low ? lowRadius(availableHeight, zoom) : availableHeight * 0.16, MIN_RADIUS, maxRadius)
+    : clamp(Math.min(availableHeight * 0.16, low ? lowRadius : Infinity), MIN_RADIUS, maxRadius)
   const statusPosition = dense
     ? 'none'
     : !isPresenting && singleRowSpacing >= minSpacingForInlineStatus(names) * zoom
@@ -118,12 +118,18 @@ export function layOutQuorumStage(
   const { above, below: under } = maxQuorumOutlinePadding(low)
   const lift = dense ? (label - RINGS) / 2 : low ? (name + (under - above - SLACK) * zoom) / 2 : 8 * zoom
   const middle = { x: width / 2, y: top + boxHeight + availableHeight / 2 - lift }
-  const areas = layOutClientPlacementAreas(
-    participants,
-    row,
-    dense ? undefined : { spacing: singleRowSpacing, middle },
-    width,
-  )
+  const xOfSlot = (slot: number) => middle.x + (slot - slots / 2) * singleRowSpacing
+  const areas =
+    dense || participants.sides.length === 0
+      ? [{ left: 0, right: width, holds: () => true }]
+      : layOutClientPlacementAreas(participants.sides, row, xOfSlot, singleRowSpacing, width)
+  const positionOf = (slot: number, index: number): Point =>
+    dense
+      ? {
+          x: middle.x + ((index % grid.columns) - (grid.columns - 1) / 2) * grid.spacing,
+          y: middle.y + (Math.floor(index / grid.columns) - (grid.rows - 1) / 2) * grid.pitch,
+        }
+      : { x: xOfSlot(slot + 0.5), y: middle.y }
   const clientRow = (clients: readonly QuorumNodeName[], y: number) =>
     areas.flatMap((area) => boxRow(clients.filter(area.holds), area, y, boxHeight, zoom))
   return {
@@ -137,11 +143,8 @@ export function layOutQuorumStage(
     height,
     low,
     row: names,
-    partitionXs:
-      dense || !participants.isPartitioned
-        ? []
-        : row.partitionSlots.map((slot) => replicaSlotLeftEdge(slot, row, singleRowSpacing, middle)),
-    positions: dense ? gridPositions(names, grid, middle) : replicaRowPositions(row, singleRowSpacing, middle),
+    partitionXs: dense || !participants.isPartitioned ? [] : row.partitionSlots.map(xOfSlot),
+    positions: new Map(Array.from(row.slotOf, ([name, slot], index) => [name, positionOf(slot, index)])),
     boxes: new Map([
       ...clientRow(participants.top, top + boxHeight / 2),
       ...clientRow(participants.bottom, height - edge - boxHeight / 2),
@@ -151,13 +154,10 @@ export function layOutQuorumStage(
 
 /** Returns the spacing at which a status label fits beside the longest name. */
 function minSpacingForInlineStatus(names: readonly QuorumNodeName[]): number {
-  const longest = Math.max(0, ...names.map((name) => estimateTextWidth(name, NAME_FONT_SIZE)))
-  return Math.max(MIN_SPACING_FOR_INLINE_STATUS, longest + STATUS_WIDTH)
-}
-
-/** On a short stage, shrinks the circles to leave space for messages, as long as their values stay readable. */
-function lowRadius(availableHeight: number, zoom: number): number {
-  return Math.min(availableHeight * 0.16, Math.max(READABLE_RADIUS * zoom, availableHeight * 0.13))
+  return Math.max(
+    MIN_SPACING_FOR_INLINE_STATUS,
+    ...names.map((name) => estimateTextWidth(name, NAME_FONT_SIZE) + STATUS_WIDTH),
+  )
 }
 
 interface Grid {
@@ -176,23 +176,9 @@ function gridOf(count: number, usable: number, availableHeight: number, closest:
   return { columns, rows, spacing, pitch: Math.min(availableHeight / rows, spacing * 1.25) }
 }
 
-function gridPositions(
-  names: readonly QuorumNodeName[],
-  { columns, rows, spacing, pitch }: Grid,
-  middle: Point,
-): Map<QuorumNodeName, Point> {
-  return new Map(
-    names.map((name, i) => {
-      const x = middle.x + ((i % columns) - (columns - 1) / 2) * spacing
-      const y = middle.y + (Math.floor(i / columns) - (rows - 1) / 2) * pitch
-      return [name, { x, y }]
-    }),
-  )
-}
-
 function boxRow(
   names: readonly QuorumNodeName[],
-  { left, right }: Pick<ClientPlacementArea, 'left' | 'right'>,
+  { left, right }: ClientPlacementArea,
   y: number,
   height: number,
   zoom: number,

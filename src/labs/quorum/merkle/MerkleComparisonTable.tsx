@@ -1,3 +1,4 @@
+import { sort } from 'd3-array'
 import { getMerkleLevel } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from './costText.ts'
@@ -9,8 +10,10 @@ const OUTCOMES = { same: '✓ equal', different: '≠ different', asked: 'in fli
 /** The table view of two Merkle trees. It lists each tree node with both hashes. */
 export function MerkleComparisonTable({ shown }: { shown: MerkleComparisonView }) {
   const nodes = layOutMerkleTrees(shown, 0, 0).trees[0]?.nodes ?? []
-  const ordered = nodes.toSorted(
-    (a, b) => getMerkleLevel(a.path) - getMerkleLevel(b.path) || (a.path < b.path ? -1 : 1),
+  const ordered = sort(
+    nodes,
+    ({ path }) => getMerkleLevel(path),
+    ({ path }) => path,
   )
   return (
     <DataTable

@@ -33,7 +33,7 @@ export function MerkleTrees({ shown, zoom, width, height }: MerkleTreesProps) {
           <g key={side}>
             {edges.map(({ from, to, seen }) => (
               <path
-                key={`${formatSvgPoint(to)}`}
+                key={formatSvgPoint(to)}
                 className={seen ? styles.seen : styles.edge}
                 d={`M${formatSvgPoint(from)}L${formatSvgPoint(to)}`}
               />
@@ -44,7 +44,7 @@ export function MerkleTrees({ shown, zoom, width, height }: MerkleTreesProps) {
           </g>
         ))}
         {keys.map(({ path, at, text, differs }) => (
-          <text key={path} className={`${styles.key} ${differs ? styles.differs : ''}`} x={at.x} y={at.y} dy="0.34em">
+          <text key={path} className={`${styles.key} ${differs ? styles.differs : ''}`} {...at} dy="0.34em">
             {text}
           </text>
         ))}

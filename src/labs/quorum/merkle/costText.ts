@@ -6,6 +6,6 @@ export function formatAntiEntropyCost({ hashes, copies, messages }: MerkleCompar
   return `${formatCount(hashes, 'hash', 'hashes')} and ${formatCount(copies, 'value')} in ${formatCount(messages, 'message')}`
 }
 
-/** Describes the number of values that a full exchange would send. */
+/** Returns a text such as "instead of 8 values": the cost of exchanging all values without Merkle trees. */
 export const formatCostOfSendingAllValues = ({ keys }: MerkleComparisonView): string =>
   `instead of ${formatCount(keys, 'value')}`

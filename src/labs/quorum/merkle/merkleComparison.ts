@@ -3,8 +3,9 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { getMerkleLeafPathForKey } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import type { MerkleComparison } from '../../../protocols/quorum/anti-entropy/messages.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { QuorumNodeName, QuorumNodeState, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
+import { asQuorumReplicaState } from '../model/typedFrame.ts'
 
 /** The result of comparing one tree node. `asked`: its hash is in flight. `unseen`: it has not been compared. */
 type MerkleNodeComparisonStatus = 'same' | 'different' | 'asked' | 'unseen'
@@ -12,74 +13,65 @@ type MerkleNodeComparisonStatus = 'same' | 'different' | 'asked' | 'unseen'
 /** The view model of a Merkle tree comparison, combined from the states of both replicas. */
 export type MerkleComparisonView = ReturnType<typeof buildComparisonView>
 
-type StoredByBoth = (key: string, a: QuorumNodeName, b: QuorumNodeName) => boolean
-
 /**
- * Returns a function that tests whether a key belongs on both of two replicas. Anti-entropy compares only such keys.
- */
-export function createStoredByBothPredicate(config: QuorumConfig): StoredByBoth {
-  const replicasOf = createReplicaPlacement(config)
-  return (key, a, b) => [a, b].every((name) => replicasOf(key).includes(name))
-}
-
-/**
- * Returns the Merkle tree comparison to display: the one that the last step changed, or else the latest one of the
- * selected replica.
+ * Returns the Merkle tree comparison to display: the comparison that the last step changed, or else the selected
+ * replica's latest comparison.
  */
 export function merkleComparisonAt(
   frame: Frame<unknown>,
   selected: QuorumNodeName | undefined,
-  storeBoth: StoredByBoth,
+  config: QuorumConfig,
 ): MerkleComparisonView | undefined {
   const { last } = frame
   const [before, after] = [comparisonsOf(last?.before), comparisonsOf(last?.after)]
-  // Several comparisons can be active at once. A step belongs to the comparison that it changed.
+  // A replica can take part in several comparisons at once, so find the comparison that the last step changed.
   const changed = after.findLast((item) => !before.includes(item))
   const name = changed === undefined ? selected : (last?.node as QuorumNodeName)
   const mine = changed ?? comparisonsOf(name && frame.state(name)).at(-1)
-  return name === undefined || mine === undefined ? undefined : buildComparisonView(frame, name, mine, storeBoth)
+  return name === undefined || mine === undefined ? undefined : buildComparisonView(frame, name, mine, config)
 }
 
 function comparisonsOf(state: unknown): readonly MerkleComparison[] {
-  return (state as Partial<QuorumReplicaState> | undefined)?.comparisons ?? []
+  return asQuorumReplicaState(state)?.comparisons ?? []
 }
 
 function buildComparisonView(
   frame: Frame<unknown>,
   name: QuorumNodeName,
   mine: MerkleComparison,
-  storeBoth: StoredByBoth,
+  config: QuorumConfig,
 ) {
   const theirs = comparisonsOf(frame.state(mine.with)).find(
     (item) => item.by === mine.by && item.round === mine.round && item.with === name,
   )
   const sides = theirs === undefined ? [mine] : [mine, theirs]
-  const latest = sides.reduce((a, b) => (b.spent.messages > a.spent.messages ? b : a))
-  const by = mine.by
-  const other = mine.by === name ? mine.with : name
-  const copies = (of: QuorumNodeName) => (frame.state(of) as QuorumNodeState as QuorumReplicaState).copies
-  const [left, right] = [copies(by), copies(other)]
-  const keys = [...new Set([...Object.keys(left), ...Object.keys(right)])].filter((key) => storeBoth(key, by, other))
+  const latest = theirs && theirs.spent.messages > mine.spent.messages ? theirs : mine
+  const { by, depth } = mine
+  const other = by === name ? mine.with : name
+  const replicasOf = createReplicaPlacement(config)
+  const storedKeys = [by, other].flatMap((node) => Object.keys((frame.state(node) as QuorumReplicaState).copies))
+  // Anti-entropy compares only the keys that belong on both replicas.
+  const keys = [...new Set(storedKeys)].filter((key) => [by, other].every((node) => replicasOf(key).includes(node)))
   const done = sides.every((side) => side.done)
-  const leaves = group(keys.sort(), (key) => getMerkleLeafPathForKey(key, mine.depth))
+  const leaves = group(keys.sort(), (key) => getMerkleLeafPathForKey(key, depth))
   return {
     /** The replica that started the comparison. */
     by,
     other,
-    depth: mine.depth,
+    depth,
     done,
-    hashes: latest.spent.hashes,
-    copies: latest.spent.copies,
-    messages: latest.spent.messages,
+    ...latest.spent,
     /**
-     * The number of values that a full exchange would send. A replica knows this number only when the comparison is
-     * done. Until then, the keys in the frame are counted.
+     * The number of values that a full exchange would send. The replicas record this number when the comparison is
+     * done. Until then, it is the number of keys that they currently store.
      */
     keys: Math.max(...sides.map(({ keys }) => keys), done ? 0 : keys.length),
     outcome(path: string): MerkleNodeComparisonStatus {
-      const found = sides.map(({ compared }) => compared[path]).find((item) => item !== undefined)
-      if (found !== undefined) return found
-      return sides.some(({ asked }) => asked.includes(path)) ? 'asked' : 'unseen'
+      return (
+        mine.compared[path] ??
+        theirs?.compared[path] ??
+        (sides.some(({ asked }) => asked.includes(path)) ? 'asked' : 'unseen')
+      )
     },
     /** Returns a replica's hash for a tree node, or undefined if the replica has not joined the comparison yet. */
     hash: (path: string, of: QuorumNodeName) => (of === name ? mine : theirs)?.tree[path],

@@ -1,13 +1,12 @@
-import { sum } from 'd3-array'
+import { group, mean } from 'd3-array'
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
 import type { MerkleComparisonView } from './merkleComparison.ts'
 
-/** A node of one of the two trees. */
 export type MerkleNodeShape = ReturnType<typeof layOutMerkleTrees>['trees'][number]['nodes'][number]
 
-/** For deeper trees, only the compared parts are drawn. */
+/** A tree up to this depth is drawn in full. Of a deeper tree, only the compared parts are drawn. */
 const MAX_FULLY_DRAWN_DEPTH = 3
 const MAX_ROWS = 16
 /** The font size of a key, the width reserved for the keys, and the margin beside each root. */
@@ -29,7 +28,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, he
   const deepest = Math.max(1, ...rows.map(getMerkleLevel))
   const step = ((width - middle) / 2 - EDGE - radius) / deepest
   const yOf = new Map(rows.map((path, i) => [path, (i + 0.5) * pitch]))
-  const ys = nodeYPositions(yOf)
+  const ys = nodeYPositions(yOf, deepest)
   const placed = [...ys.keys()]
   const xOf = (path: string) => EDGE + getMerkleLevel(path) * step
   const keysWidth = middle - 2 * radius - 12
@@ -78,15 +77,12 @@ function rowsOf(shown: MerkleComparisonView): string[] {
 }
 
 /** Returns the y coordinate of each node, centered on its children. */
-function nodeYPositions(rows: ReadonlyMap<string, number>): Map<string, number> {
+function nodeYPositions(rows: ReadonlyMap<string, number>, deepest: number): Map<string, number> {
   const ys = new Map(rows)
-  const levels = Math.max(...[...rows.keys()].map(getMerkleLevel))
-  for (let level = levels; level > 0; level--) {
+  for (let level = deepest; level > 0; level--) {
     const here = [...ys.keys()].filter((path) => getMerkleLevel(path) === level)
-    for (const parent of new Set(here.map((path) => path.slice(0, -1)))) {
-      const children = here.filter((path) => path.startsWith(parent))
-      ys.set(parent, sum(children, (path) => ys.get(path) as number) / children.length)
-    }
+    for (const [parent, children] of group(here, (path) => path.slice(0, -1)))
+      ys.set(parent, mean(children, (path) => ys.get(path)) as number)
   }
   return ys
 }

@@ -1,16 +1,14 @@
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import type { MerkleComparisonView } from './merkleComparison.ts'
 
 /** The position of the two Merkle trees on the stage, in pixels. */
 export interface MerkleTreesPosition {
-  readonly shown: MerkleComparisonView
   readonly left: number
   /** The distance from the bottom of the stage. */
   readonly bottom: number
   /** The size of the trees, excluding their caption. */
   readonly width: number
   readonly height: number
-  /** The height that the trees take away from the main figure. */
+  /** The main figure must become shorter by this many pixels, to make space for the trees. */
   readonly over: number
 }
 
@@ -40,7 +38,6 @@ const HEIGHT = { beside: 176, low: 116, lowBelow: 480, above: 114, head: 30 } as
  * @returns Undefined if the trees do not fit. The state inspector then shows them.
  */
 export function positionMerkleTrees(
-  shown: MerkleComparisonView,
   { width, height }: ElementSize,
   footerHeight: number,
   { zoom, presenting, asTabs }: DisplayMode,
@@ -48,16 +45,16 @@ export function positionMerkleTrees(
   if (presenting) {
     const treeHeight = HEIGHT.beside * zoom
     const over = Math.max(0, treeHeight + (HEIGHT.head + 12) * zoom - footerHeight)
-    return { shown, left: 48, bottom: 12, width: Math.min(width - 96, 760 * zoom), height: treeHeight, over }
+    return { left: 48, bottom: 12, width: Math.min(width - 96, 760 * zoom), height: treeHeight, over }
   }
   if (width < ABOVE.from) return undefined
   if (width < BESIDE.from || asTabs) {
     const treeWidth = width - 2 * ABOVE.margin
     const over = HEIGHT.above + HEIGHT.head
-    return { shown, left: ABOVE.margin, bottom: footerHeight + 4, width: treeWidth, height: HEIGHT.above, over }
+    return { left: ABOVE.margin, bottom: footerHeight + 4, width: treeWidth, height: HEIGHT.above, over }
   }
   const treeHeight = height < HEIGHT.lowBelow ? HEIGHT.low : HEIGHT.beside
   const over = Math.max(0, treeHeight + HEIGHT.head + BESIDE.bottom - footerHeight)
   const { left, right, bottom } = BESIDE
-  return { shown, left, bottom, width: width - left - right, height: treeHeight, over }
+  return { left, bottom, width: width - left - right, height: treeHeight, over }
 }

@@ -1,6 +1,8 @@
+import { rollup, sum } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { haveSameVersions } from '../../../protocols/quorum/versions.ts'
+import { asQuorumReplicaState } from './typedFrame.ts'
 
 /** A change of a replica's value for a key. */
 interface Update {
@@ -18,16 +20,15 @@ interface Index {
 
 const indices = new WeakMap<object, Index>()
 
-function updatesOf(frame: Frame<unknown>): readonly Update[] {
-  const { recording, cursor } = frame
+function updatesOf({ recording, cursor }: Frame<unknown>): readonly Update[] {
   const index: Index = indices.get(recording) ?? { seen: 0, updates: [] }
   indices.set(recording, index)
   while (index.seen < cursor) {
     index.seen++
     const step = recording.step(index.seen)
-    const after = step?.after as QuorumReplicaState | undefined
-    const before = step?.before as QuorumReplicaState | undefined
-    if (after?.role !== 'replica' || after.copies === before?.copies) continue
+    const after = asQuorumReplicaState(step?.after)
+    const before = asQuorumReplicaState(step?.before)
+    if (after === undefined || after.copies === before?.copies) continue
     for (const [key, copy] of Object.entries(after.copies)) {
       if (before?.copies[key] === copy || haveSameVersions(before?.copies[key], copy)) continue
       index.updates.push({ step: index.seen, node: step?.node as QuorumNodeName, key, value: formatReplicaValue(copy) })
@@ -43,13 +44,12 @@ export function appliedValuesByReplica(
   frame: Frame<unknown>,
   key: string | undefined,
 ): ReadonlyMap<QuorumNodeName, readonly string[]> {
-  const applied = new Map<QuorumNodeName, string[]>()
-  for (const update of updatesOf(frame)) {
-    if (update.step > frame.cursor) break
-    if (update.key !== key) continue
-    applied.set(update.node, [...(applied.get(update.node) ?? []), update.value])
-  }
-  return applied
+  const updates = updatesOf(frame).filter((update) => update.step <= frame.cursor && update.key === key)
+  return rollup(
+    updates,
+    (own) => own.map(({ value }) => value),
+    ({ node }) => node,
+  )
 }
 
 /**
@@ -59,14 +59,10 @@ export function appliedValuesByReplica(
 export function replicasWithOtherUpdateOrder(
   applied: ReadonlyMap<QuorumNodeName, readonly string[]>,
 ): ReadonlySet<QuorumNodeName> {
-  const all = [...applied]
-  const conflicts = new Map(
-    all.map(([name, mine]) => [name, all.filter(([, other]) => hasOppositeOrder(mine, other)).length]),
-  )
-  const maxConflicts = Math.max(0, ...conflicts.values())
-  return new Set(
-    maxConflicts === 0 ? [] : all.flatMap(([name]) => (conflicts.get(name) === maxConflicts ? [name] : [])),
-  )
+  const countConflicts = (mine: readonly string[]) =>
+    sum(applied.values(), (other) => Number(hasOppositeOrder(mine, other)))
+  const maxConflicts = Math.max(1, ...Array.from(applied.values(), countConflicts))
+  return new Set([...applied].flatMap(([name, mine]) => (countConflicts(mine) === maxConflicts ? name : [])))
 }
 
 /** Whether two updates appear in both lists in opposite orders. */

@@ -5,13 +5,14 @@ import type { QuorumRun } from '../typedRun.ts'
 import type { DisplayedOperations } from './displayedOperations.ts'
 import { explainStaleRead, findWriteMissedByRead } from './missedPut.ts'
 
-/** Reports that the displayed get is stale, or else that the history of its key is not linearizable. */
+/** Explains a stale read or a non-linearizable history of the displayed key. Returns undefined if there is neither. */
 export function consistencyAnomalyAt({ frame, recording, cursor }: QuorumRun, { key, get }: DisplayedOperations) {
   const missed = findWriteMissedByRead(frame, get)
   if (missed !== undefined && get !== undefined)
     return { kind: 'stale', label: 'Stale read', why: explainStaleRead(get, missed, recording) }
-  const verdict = key === undefined ? undefined : linearizabilityVerdictAt(recording, key, cursor)
-  if (key === undefined || verdict?.linearizable !== false) return undefined
+  if (key === undefined) return undefined
+  const verdict = linearizabilityVerdictAt(recording, key, cursor)
+  if (verdict.linearizable !== false) return undefined
   const why = explainHistoryViolation(verdict.violation, historyOperationsOfKey(recording, key))
   return { kind: 'notLinearizable', label: 'Not linearizable', why }
 }

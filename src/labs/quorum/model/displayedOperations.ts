@@ -9,9 +9,9 @@ import type {
   QuorumMessage,
   QuorumNodeName,
   QuorumNodeState,
-  QuorumPutResult,
+  QuorumOperationState,
   QuorumPutState,
-  QuorumRequest,
+  QuorumReplicaState,
   QuorumTimer,
 } from '../../../protocols/quorum/messages.ts'
 import {
@@ -21,122 +21,109 @@ import {
   type WriteVersion,
 } from '../../../protocols/quorum/versions.ts'
 import { countVotes } from '../../../protocols/quorum/votes.ts'
+import type { QuorumOperation, QuorumPutOperation } from './typedFrame.ts'
+import { asQuorumReplicaState, isQuorumPut, quorumOperationsOf, quorumOperationsOnKey } from './typedFrame.ts'
 
-/** The view model of a put. */
+/** The data that the figure shows about one put: its value, its status and the replies so far. */
 export type WriteViewModel = ReturnType<typeof toDisplayedPut>
 
-/** The view model of a get. */
+/** The data that the figure shows about one get: its status, the responses so far and its result. */
 export type ReadViewModel = ReturnType<typeof toDisplayedGet>
 
 /** The operations that the figure shows: the current or latest put of a key, and the get that follows it. */
 export interface DisplayedOperations {
-  readonly key: string | undefined
-  readonly put: WriteViewModel | undefined
-  readonly get: ReadViewModel | undefined
+  readonly key?: string
+  readonly put?: WriteViewModel
+  readonly get?: ReadViewModel
   /**
-   * Which of the two operations the last step belongs to. If it belongs to neither, the operation that started later.
+   * Whether the last step belongs to the put or to the get. For any other step, this names the operation that started
+   * later.
    */
-  readonly current: 'put' | 'get' | undefined
+  readonly current?: 'put' | 'get'
 }
 
 export function displayedOperationsAt(frame: Frame<unknown>): DisplayedOperations {
-  const { operations } = frame
-  const event = eventOperation(frame)
-  const current = event ?? operations.at(-1)
-  if (current === undefined) return { key: undefined, put: undefined, get: undefined, current: undefined }
-  const { key } = current.description as QuorumRequest
-  const ofKey = operations.filter(({ description }) => (description as QuorumRequest).key === key)
-  const last = (verb: 'put' | 'get') => ofKey.findLast(({ description }) => (description as QuorumRequest).do === verb)
-  const isA = (verb: 'put' | 'get') => (current.description as QuorumRequest).do === verb
-  const put = isA('put') ? current : last('put')
-  const get = isA('get') ? current : last('get')
+  const current = operationOfLastStep(frame) ?? quorumOperationsOf(frame).at(-1)
+  if (current === undefined) return {}
+  const { key, do: verb } = current.description
+  const onKey = quorumOperationsOnKey(frame, key)
+  const put = isQuorumPut(current) ? current : onKey.findLast(isQuorumPut)
+  const get = verb === 'get' ? current : onKey.findLast(({ description }) => description.do === 'get')
   // A get that finished before the put started is irrelevant to that put.
-  const precedesPut = get !== current && put !== undefined && get !== undefined && get.id < put.id
-  const isObsolete = precedesPut && get.returned_us !== undefined
+  const isObsolete = verb === 'put' && get?.returned_us !== undefined && get.id < current.id
   return {
     key,
     put: put && toDisplayedPut(frame, put),
     get: get && !isObsolete ? toDisplayedGet(frame, get) : undefined,
-    current: isA('put') ? 'put' : 'get',
+    current: verb,
   }
 }
 
-/** Returns the operation that the last step belongs to. */
-function eventOperation(frame: Frame<unknown>): UserOperation | undefined {
+function operationOfLastStep(frame: Frame<unknown>): QuorumOperation | undefined {
   const step = frame.last
   if (step === undefined) return undefined
-  const id = operationOfStep(step)
-  if (id !== undefined) return findOperationById(frame.operations, id)
-  const newKey = step.kind === 'command' ? gainedKey(step as Step<QuorumNodeState>) : undefined
-  if (newKey !== undefined)
-    return frame.operations.find(({ description }) => (description as QuorumRequest).key === newKey)
-  const begun = step.kind === 'command' ? frame.operations.at(-1) : undefined
+  const id = operationIdOfStep(step)
+  if (id !== undefined) return findOperationById(frame.operations, id) as QuorumOperation | undefined
+  if (step.kind !== 'command') return undefined
+  const newKey = gainedKey(step)
+  if (newKey !== undefined) return quorumOperationsOnKey(frame, newKey)[0]
+  const begun = quorumOperationsOf(frame).at(-1)
   return begun?.node === step.node && begun?.invoked_us === step.time_us ? begun : undefined
 }
 
 /** Returns a key that the step added to its replica, if any. */
-function gainedKey({ before, after }: Step<QuorumNodeState>): string | undefined {
-  if (before?.role !== 'replica' || after?.role !== 'replica') return undefined
-  return Object.keys(after.copies).find((key) => !Object.hasOwn(before.copies, key))
+function gainedKey({ before, after }: Step<unknown>): string | undefined {
+  const old = asQuorumReplicaState(before)?.copies
+  return (
+    old && Object.keys((after as QuorumReplicaState | undefined)?.copies ?? {}).find((key) => !Object.hasOwn(old, key))
+  )
 }
 
-function operationOfStep(step: Step<unknown>): OperationId | undefined {
+function operationIdOfStep(step: Step<unknown>): OperationId | undefined {
   if (step.messageId === null && step.kind !== 'timer') return undefined
   return (step.input as QuorumMessage | QuorumTimer | null)?.operation
 }
 
-function clientStateOf(
-  frame: Frame<unknown>,
-  { id, node }: UserOperation,
-): QuorumPutState | QuorumGetState | undefined {
+function clientStateOf(frame: Frame<unknown>, { id, node }: UserOperation): QuorumOperationState | undefined {
   const state = frame.state(node) as QuorumNodeState | undefined
   return state?.role === 'client' ? state.operations.find((operation) => operation.id === id) : undefined
 }
 
-function toDisplayedPut(frame: Frame<unknown>, operation: UserOperation) {
-  const request = operation.description as QuorumRequest & { do: 'put' }
-  const result = operation.result as QuorumPutResult | undefined
+function toDisplayedPut(frame: Frame<unknown>, operation: QuorumPutOperation) {
+  const { id, node, description, result } = operation
   const state = clientStateOf(frame, operation) as QuorumPutState | undefined
   return {
-    id: operation.id,
-    client: operation.node as QuorumNodeName,
-    key: request.key,
-    value: request.value,
-    version: request.version,
+    ...description,
+    id,
+    client: node,
     status: result?.status ?? 'pending',
-    need: request.need,
-    votes: request.votes,
-    level: request.level,
-    /** The acks with which the put returned ok. For any other status, all acks so far, including late acks. */
+    /** If the put succeeded, the acks that formed its quorum. Otherwise all acks so far, including late acks. */
     acks: (result?.status === 'ok' ? result.acks : state?.acks) ?? result?.acks ?? [],
     refused: state?.refused ?? [],
   } as const
 }
 
-function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation) {
-  const request = operation.description as QuorumRequest
+function toDisplayedGet(frame: Frame<unknown>, operation: QuorumOperation) {
   const result = operation.result as QuorumGetResult | undefined
   const state = clientStateOf(frame, operation) as QuorumGetState | undefined
   const answers = result?.answers ?? state?.answers ?? []
   return {
+    ...operation.description,
+    do: 'get',
     id: operation.id,
-    client: operation.node as QuorumNodeName,
-    key: request.key,
+    client: operation.node,
     status: result?.status ?? 'pending',
-    need: request.need,
-    votes: request.votes,
-    level: request.level,
     asked: state?.asked ?? answers.map(({ from }) => from),
     /** The responses that the get used for its result. While the get is pending, the responses so far. */
     answers,
-    /** The value that the get returned. Undefined while it is pending. */
+    /** The value that the get returned. Undefined while the get is pending. */
     copy: result?.copy,
     /** The read repair that the get performs, if any. */
-    repair: state?.repair ?? null,
+    repair: state?.repair,
   } as const
 }
 
-/** Returns the replicas that have acknowledged the put so far. */
+/** Returns the write quorum: the replicas that have acknowledged the put so far. */
 export const writeQuorumOf = (put: WriteViewModel | undefined): readonly QuorumNodeName[] => put?.acks ?? []
 
 /**
@@ -152,11 +139,11 @@ export function readQuorumOf(get: ReadViewModel | undefined): readonly QuorumNod
 }
 
 /** How a replica's value compares with the newest put of the key, or with several concurrent newest puts. */
-type ReplicaFreshness =
-  | { readonly kind: 'missing' | 'old' }
-  /** The replica holds only `held` of the `latest` newest versions, which were written concurrently. */
-  | { readonly kind: 'partial'; readonly held: number; readonly latest: number }
-  | { readonly kind: 'current'; readonly siblings: number }
+interface ReplicaFreshness {
+  /** `partial` means that the newest versions were written concurrently, and the replica has only some of them. */
+  readonly kind: 'missing' | 'old' | 'partial' | 'current'
+  readonly siblings?: number
+}
 
 /** Returns the freshness of a replica's value, or undefined if the key has never been written. */
 export function replicaFreshnessOf(
@@ -167,32 +154,20 @@ export function replicaFreshnessOf(
   if (copy === undefined) return { kind: 'missing' }
   const held = latest.filter((version) => hasVersionOrNewer(copy, version)).length
   if (held === 0) return { kind: 'old' }
-  if (held < latest.length) return { kind: 'partial', held, latest: latest.length }
+  if (held < latest.length) return { kind: 'partial' }
   return { kind: 'current', siblings: listVersions(copy).length }
 }
 
 export function formatReplicaFreshness(freshness: ReplicaFreshness | undefined): string {
-  switch (freshness?.kind) {
-    case undefined:
-      return ''
-    case 'missing':
-      return 'no value'
-    case 'old':
-      return 'old'
-    case 'partial':
-      return 'conflict'
-    case 'current':
-      return freshness.siblings < 2 ? 'new' : freshness.siblings === 2 ? 'both' : `all ${freshness.siblings}`
-  }
+  if (freshness === undefined) return ''
+  const { kind, siblings = 1 } = freshness
+  if (siblings > 1) return siblings === 2 ? 'both' : `all ${siblings}`
+  return { missing: 'no value', old: 'old', partial: 'conflict', current: 'new' }[kind]
 }
 
 /** Returns the newest versions written to a key. There are several only if vector clocks detect concurrent writes. */
 export function latestVersionsOfKey(frame: Frame<unknown>, key: string | undefined): WriteVersion[] {
-  const puts = frame.operations.filter(({ description }) => {
-    const request = description as QuorumRequest
-    return request.do === 'put' && request.key === key
-  })
-  return findPutsNotSuperseded(puts).map(versionWrittenByPut)
+  return findPutsNotSuperseded(quorumOperationsOnKey(frame, key).filter(isQuorumPut)).map(versionWrittenByPut)
 }
 
 /** Returns the view model of a client's latest operation on a key. */
@@ -201,9 +176,6 @@ export function lastOperationOfClient(
   client: QuorumNodeName,
   key: string | undefined,
 ): WriteViewModel | ReadViewModel | undefined {
-  const last = frame.operations.findLast(
-    ({ node, description }) => node === client && (description as QuorumRequest).key === key,
-  )
-  if (last === undefined) return undefined
-  return (last.description as QuorumRequest).do === 'put' ? toDisplayedPut(frame, last) : toDisplayedGet(frame, last)
+  const last = quorumOperationsOnKey(frame, key).findLast(({ node }) => node === client)
+  return last && (isQuorumPut(last) ? toDisplayedPut(frame, last) : toDisplayedGet(frame, last))
 }

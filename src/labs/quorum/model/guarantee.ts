@@ -1,25 +1,23 @@
-import { findOperationById, type UserOperation } from '../../../engine/kernel/world.ts'
+import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import {
-  type QuorumOperationVerdict,
-  versionWrittenByPut,
-} from '../../../protocols/quorum/invariants/checkOperation.ts'
-import type { QuorumPutResult, QuorumReadResponse, QuorumRequest } from '../../../protocols/quorum/messages.ts'
+import { versionWrittenByPut } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import type { QuorumReadResponse } from '../../../protocols/quorum/messages.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
+import type { ReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatReplicaNames } from '../text.ts'
 import type { DisplayedOperations } from './displayedOperations.ts'
 import { describeQuorumGuarantee, describeWeightedQuorumGuarantee } from './stalenessText.ts'
+import { isQuorumPut, quorumOperationsOf, verdictOnQuorumGet } from './typedFrame.ts'
 
-type Sizes = Pick<QuorumConfig, 'scheme' | 'n' | 'w' | 'r' | 'ackAfter'> &
-  Partial<Pick<QuorumConfig, 'nodes' | 'votes'>>
+type Sizes = Pick<QuorumConfig, 'scheme' | 'n' | 'w' | 'r' | 'ackAfter'> & Partial<QuorumConfig>
 
 /**
- * The guarantee that a scenario's sizes give. `on` is the condition, such as "2 + 2 > 3", and `kept` is whether the
- * guarantee holds.
+ * The guarantee that N, W and R give. `on` is the condition with its numbers, such as "2 + 2 > 3". `text` explains the
+ * consequence, and `kept` says whether the guarantee holds.
  */
 export interface ReplicationGuarantee {
   readonly on: string
@@ -28,11 +26,11 @@ export interface ReplicationGuarantee {
 }
 
 /** Returns the number of followers that must store a put before the leader replies. It is at most N - 1. */
-export const requiredFollowerAcks = ({ n, ackAfter }: Pick<Sizes, 'n' | 'ackAfter'>): number =>
-  Math.min(ackAfter, n - 1)
+export const requiredFollowerAcks = ({ n, ackAfter }: Sizes): number => Math.min(ackAfter, n - 1)
 
 /**
- * Describes the guarantee of the sizes under the scenario's replication scheme, provided that the `conditions` hold.
+ * Describes what N, W and R guarantee under the scenario's replication scheme. `conditions` are further requirements,
+ * such as "no replica loses its disk".
  */
 export function replicationGuaranteeOf(sizes: Sizes, conditions: readonly string[] = []): ReplicationGuarantee {
   const { scheme, n, w, r } = sizes
@@ -52,14 +50,9 @@ export function replicationGuaranteeOf(sizes: Sizes, conditions: readonly string
   }
 }
 
-/** Names the displayed requests that set their own W or R. Returns undefined if both use the scenario's sizes. */
-export function describeOwnLevels({ put, get }: Pick<DisplayedOperations, 'put' | 'get'>): string | undefined {
-  const sentences = [
-    ...(put?.level ? [`This write uses W = ${put.need}.`] : []),
-    ...(get?.level ? [`This read uses R = ${get.need}.`] : []),
-  ]
-  return sentences.length === 0 ? undefined : sentences.join(' ')
-}
+/** Returns a sentence for each displayed request that overrides the scenario's W or R. Each ends with a space. */
+export const describeOwnLevels = ({ put, get }: DisplayedOperations): string =>
+  (put?.level ? `This write uses W = ${put.need}. ` : '') + (get?.level ? `This read uses R = ${get.need}. ` : '')
 
 /** Whether the quorums of the displayed put and get actually overlapped. */
 export interface QuorumOverlapOutcome {
@@ -81,69 +74,55 @@ export interface QuorumOverlapOutcome {
  * failed, because the guarantee does not cover it.
  */
 export function checkQuorumOverlap(
-  { operations }: Frame<unknown>,
-  { put: drawn, get }: Pick<DisplayedOperations, 'put' | 'get'>,
+  frame: Frame<unknown>,
+  { put: drawn, get }: DisplayedOperations,
   isGuaranteed: boolean,
 ): QuorumOverlapOutcome | undefined {
   if (isGuaranteed) {
     if (drawn === undefined || drawn.status === 'pending' || drawn.status === 'ok') return undefined
     return { kind: 'putNotOk', value: drawn.value, replies: [] }
   }
-  const operation = get && findOperationById(operations, get.id)
-  const evaluation = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
-  if (get === undefined || evaluation === undefined || evaluation.newest === null) return undefined
-  const { newest } = evaluation
-  const put = operations.find((operation) => isPut(operation) && isSamePut(versionWrittenByPut(operation), newest))
+  const newest = get && verdictOnQuorumGet(findOperationById(frame.operations, get.id))?.newest
+  if (!newest) return undefined
+  const put = quorumOperationsOf(frame)
+    .filter(isQuorumPut)
+    .find((other) => isSamePut(versionWrittenByPut(other), newest))
   if (put === undefined) return undefined
-  const { acks } = put.result as QuorumPutResult
-  const { value } = put.description as QuorumRequest & { do: 'put' }
-  const both = get.answers.filter(({ from }) => acks.includes(from))
+  const { value } = put.description
+  const both = get.answers.filter(({ from }) => put.result?.acks.includes(from))
   if (both.length > 0) return { kind: 'overlap', value, replies: both }
   const late = get.answers.filter(({ copy }) => copy !== null && isSamePut(copy.version, newest))
   return { kind: late.length > 0 ? 'disjointButFresh' : 'disjoint', value, replies: late }
 }
 
-/** @param total The name of the number that W + R is compared with. */
+/** @param total The word that the sentence compares W + R with: "N", or "total votes" for weighted voting. */
 export function formatOverlapOutcome(outcome: QuorumOverlapOutcome, total = 'N'): string {
   const value = truncateLabel(outcome.value, MAX_VALUE_LENGTH)
-  switch (outcome.kind) {
-    case 'putNotOk':
-      return `W + R > ${total} covers only successful writes, and the write of ${value} failed.`
-    case 'overlap':
-      return `W + R ≤ ${total}, but this time the quorums happen to overlap in ${formatResponders(outcome.replies)}.`
-    case 'disjointButFresh':
-      return `The quorums do not overlap, but ${formatResponders(outcome.replies)} got the value ${value} before responding.`
-    case 'disjoint':
-      return `W + R ≤ ${total}: this read quorum does not overlap the write quorum that stored ${value}.`
-  }
+  const names = outcome.replies.map(({ from }) => from)
+  const responders = names.length > 2 ? `${names.length} replicas` : formatReplicaNames(names)
+  return {
+    putNotOk: `W + R > ${total} covers only successful writes, and the write of ${value} failed.`,
+    overlap: `W + R ≤ ${total}, but this time the quorums happen to overlap in ${responders}.`,
+    disjointButFresh: `The quorums do not overlap, but ${responders} got the value ${value} before responding.`,
+    disjoint: `W + R ≤ ${total}: this read quorum does not overlap the write quorum that stored ${value}.`,
+  }[outcome.kind]
 }
 
-const formatResponders = (replies: readonly QuorumReadResponse[]) =>
-  replies.length > 2 ? `${replies.length} replicas` : formatReplicaNames(replies.map(({ from }) => from))
-
-/** A longer value would make the sentence exceed two lines. */
+/** Longer values are truncated, so that the sentence about the overlap fits in two lines. */
 const MAX_VALUE_LENGTH = 8
 
-const isPut = ({ description }: UserOperation) => (description as QuorumRequest).do === 'put'
-
 function leaderGuarantee(n: number, followers: number): ReplicationGuarantee {
-  const on = `F = ${followers}`
-  if (followers > 0) {
-    const text = `A completed write is on at least ${followers + 1} of ${formatCount(n, 'replica')}, so it survives a leader crash.`
-    return { on, text, kept: true }
-  }
-  const text =
-    n === 1
+  const kept = followers > 0
+  const text = kept
+    ? `A completed write is on at least ${followers + 1} of ${formatCount(n, 'replica')}, so it survives a leader crash.`
+    : n === 1
       ? 'There are no followers, so the data is unavailable if the leader crashes.'
       : 'The leader replies before it replicates a write, so a crash can lose the write.'
-  return { on, text, kept: false }
+  return { on: `F = ${followers}`, text, kept }
 }
 
 /** Explains why the chance of a stale read does not apply to a scheme. Returns undefined for quorums. */
-export function explainWhyNoStalenessTable(
-  scheme: QuorumConfig['scheme'],
-  votes?: QuorumConfig['votes'],
-): string | undefined {
+export function explainWhyNoStalenessTable(scheme: QuorumConfig['scheme'], votes?: ReplicaVotes): string | undefined {
   if (votes !== undefined)
     return 'This table assumes that every replica has one vote. With weighted voting, quorums have different numbers of replicas.'
   if (scheme === 'leader')

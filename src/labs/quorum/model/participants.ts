@@ -1,11 +1,12 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { QuorumNodeName, QuorumReplicaState, QuorumRequest } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { getClientsOfScriptedActions } from '../../../protocols/quorum/population.ts'
 import type { QuorumParticipants } from '../layout/replicaRow.ts'
 import { getLabeledPartitionSides } from './partitionSides.ts'
+import { isQuorumPut, quorumClientsOf, quorumOperationsOf, quorumOperationsOnKey } from './typedFrame.ts'
 
 const MAX_CLIENTS_PER_ROW = 4
 
@@ -20,7 +21,7 @@ export function quorumParticipantsOf(
   key: string | undefined,
 ): QuorumParticipants {
   const replicas = key === undefined ? config.nodes : replicasAt(frame, config, key)
-  const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))
+  const clients = quorumClientsOf(frame, config.nodes)
   const writers = findWriterClients(frame, actions)
   const writing = clients.filter((name) => writers.has(name))
   const reading = clients.filter((name) => !writers.has(name))
@@ -46,10 +47,10 @@ export function quorumParticipantsOf(
  * enough, because a Chord ring may choose the replicas during the run.
  */
 function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): readonly QuorumNodeName[] {
-  const last = frame.operations.findLast(({ description }) => (description as QuorumRequest).key === key)
+  const last = quorumOperationsOnKey(frame, key).at(-1)
   if (last === undefined) return createReplicaPlacement(config)(key)
   const holders = config.nodes.filter((name) => Object.hasOwn((frame.state(name) as QuorumReplicaState).copies, key))
-  return [...new Set([...(last.description as QuorumRequest).replicas, ...holders])]
+  return [...new Set([...last.description.replicas, ...holders])]
 }
 
 const plannedPartition = (actions: readonly ScenarioAction[]) =>
@@ -60,20 +61,18 @@ export function findWriterClients(
   frame: Frame<unknown>,
   actions: readonly ScenarioAction[],
 ): ReadonlySet<QuorumNodeName> {
-  const actualWriters = frame.operations.flatMap(({ node, description }) =>
-    isPut(description) ? [node as QuorumNodeName] : [],
-  )
+  const actualWriters = quorumOperationsOf(frame)
+    .filter(isQuorumPut)
+    .map(({ node }) => node)
   return new Set([...getClientsOfScriptedActions(actions).writers, ...actualWriters])
 }
 
-const isPut = (description: unknown) => (description as { do: string }).do === 'put'
-
 /** Returns the most recently active clients that fit in a row, in their original order. */
-function mostRecent(frame: Frame<unknown>, clients: readonly QuorumNodeName[]): QuorumNodeName[] {
-  if (clients.length <= MAX_CLIENTS_PER_ROW) return [...clients]
+function mostRecent(frame: Frame<unknown>, clients: QuorumNodeName[]): QuorumNodeName[] {
+  if (clients.length <= MAX_CLIENTS_PER_ROW) return clients
   const last = (name: QuorumNodeName) => frame.operations.findLastIndex(({ node }) => node === name)
-  const chosen = new Set([...clients].sort((a, b) => last(b) - last(a)).slice(0, MAX_CLIENTS_PER_ROW))
-  return clients.filter((name) => chosen.has(name))
+  const chosen = clients.toSorted((a, b) => last(b) - last(a)).slice(0, MAX_CLIENTS_PER_ROW)
+  return clients.filter((name) => chosen.includes(name))
 }
 
 /** Returns the key that the figure shows before the first operation. */

@@ -19,15 +19,14 @@ export function getLabeledPartitionSides({
 }: Pick<World<unknown>, 'networkPartition' | 'addresses'>): LabeledPartitionSide[] {
   if (networkPartition === undefined) return []
   const names = addresses as readonly QuorumNodeName[]
-  const named = new Set(networkPartition.flat())
-  const alone = names.filter((name) => !named.has(name)).map((name) => [name])
+  const alone = names.filter((name) => !networkPartition.flat().includes(name)).map((name) => [name])
   const groups = connectedComponents(networkPartition).map((group) => names.filter((name) => group.includes(name)))
   return [...groups, ...alone]
     .filter((members) => members.length > 0)
     .map((members, i) => ({ letter: letterOf(i), members }))
 }
 
-/** "A" … "Z", then numbers. */
+/** The first 26 sides are labeled "A" to "Z". Further sides get numbers. */
 const letterOf = (index: number): string => (index < 26 ? String.fromCharCode(65 + index) : String(index + 1))
 
 /** Returns the side that contains a node, or undefined if there is no partition. */

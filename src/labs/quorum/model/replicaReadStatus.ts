@@ -1,25 +1,17 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { compareVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import type { ReadViewModel } from './displayedOperations.ts'
 import type { WriteMissedByRead } from './missedPut.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 
-/** The reason why a completed get did not return the value that a replica now holds. */
-interface ReplicaNotReadReason {
-  readonly kind: 'notAsked' | 'messageLost' | 'answeredLate' | 'updatedSince'
-  /** Whether the replica had the value that the get should have returned. */
-  readonly isMissed: boolean
-}
-
-export const NOT_READ_REASON_LABELS: Readonly<Record<ReplicaNotReadReason['kind'], string>> = {
+/** The status label of a replica, for each reason why a completed get did not return the value that it now holds. */
+export const NOT_READ_REASON_LABELS = {
   notAsked: 'not asked',
   messageLost: 'no reply',
   answeredLate: 'too late',
   updatedSince: 'updated',
-}
-
-const UPDATED_SINCE: ReplicaNotReadReason = { kind: 'updatedSince', isMissed: false }
+} as const
 
 /**
  * Determines why a get did not return a replica's current value: the get never asked the replica, the response was lost
@@ -31,44 +23,29 @@ export function findWhyReplicaWasNotRead(
   missed: WriteMissedByRead | undefined,
   name: QuorumNodeName,
   copy: ReplicaValue | undefined,
-): ReplicaNotReadReason | undefined {
+): keyof typeof NOT_READ_REASON_LABELS | undefined {
   if (get?.status !== 'ok' || copy === undefined) return undefined
   const counted = get.answers.find(({ from }) => from === name)
-  if (counted !== undefined) return isNewer(copy, counted.copy) ? UPDATED_SINCE : undefined
+  if (counted !== undefined) return isNewer(copy, counted.copy) ? 'updatedSince' : undefined
   if (missed === undefined || missed.isDropped || compareVersions(copy.version, missed.version) < 0) return undefined
   const records = messagesOfQuorumOperation(frame, get.id)
-  const answer = records.find(({ from, message }) => from === name && kindOf(message) === 'answer')
-  const respondedCopy = answer && (answer.message as Extract<QuorumMessage, { kind: 'answer' }>).copy
-  if (respondedCopy !== undefined && isNewer(copy, respondedCopy)) return UPDATED_SINCE
-  if (!missed.acks.includes(name) && !hadReceivedWriteBy(returnStep(frame, get), frame, missed, name))
-    return UPDATED_SINCE
-  if (!get.asked.includes(name)) return { kind: 'notAsked', isMissed: true }
+  const [respondedCopy] = records.flatMap(({ from, message }) =>
+    from === name && message.kind === 'answer' ? [message.copy] : [],
+  )
+  if (respondedCopy !== undefined && isNewer(copy, respondedCopy)) return 'updatedSince'
+  const usedAnswers = records.filter(
+    ({ from, message }) => message.kind === 'answer' && get.answers.some((answer) => answer.from === from),
+  )
+  const returnStep = Math.max(...usedAnswers.map(({ endStep }) => endStep))
+  const hadWriteInTime = messagesOfQuorumOperation(frame, missed.id).some(
+    ({ to, message, endStep, lost }) =>
+      to === name && message.kind === 'write' && endStep <= returnStep && lost === undefined,
+  )
+  if (!missed.acks.includes(name) && !hadWriteInTime) return 'updatedSince'
+  if (!get.asked.includes(name)) return 'notAsked'
   const isLost = records.some(({ from, to, lost }) => (from === name || to === name) && lost !== undefined)
-  return { kind: isLost ? 'messageLost' : 'answeredLate', isMissed: true }
+  return isLost ? 'messageLost' : 'answeredLate'
 }
-
-const kindOf = (message: unknown) => (message as QuorumMessage).kind
 
 const isNewer = (copy: ReplicaValue, than: ReplicaValue | null) =>
   than === null || compareVersions(copy.version, than.version) > 0
-
-/** Whether a put's write had reached a replica by the given step. */
-function hadReceivedWriteBy(
-  step: number,
-  frame: Frame<unknown>,
-  { id }: WriteMissedByRead,
-  name: QuorumNodeName,
-): boolean {
-  return messagesOfQuorumOperation(frame, id).some(
-    ({ to, message, endStep, lost }) =>
-      to === name && kindOf(message) === 'write' && endStep <= step && lost === undefined,
-  )
-}
-
-/** Returns the step in which the last response used by a get arrived. */
-function returnStep(frame: Frame<unknown>, { id, answers }: ReadViewModel): number {
-  const ends = messagesOfQuorumOperation(frame, id).flatMap(({ from, message, endStep }) =>
-    kindOf(message) === 'answer' && answers.some((answer) => answer.from === from) ? [endStep] : [],
-  )
-  return Math.max(...ends)
-}

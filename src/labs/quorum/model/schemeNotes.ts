@@ -1,9 +1,11 @@
+import { greatest } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { countVotes, type ReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { appliedValuesByReplica, replicasWithOtherUpdateOrder } from './appliedUpdates.ts'
+import { asQuorumReplicaState } from './typedFrame.ts'
 
 /**
  * The caption below a replica, which shows its role and the updates that it has applied. In the `quorum` scheme, it
@@ -11,9 +13,9 @@ import { appliedValuesByReplica, replicasWithOtherUpdateOrder } from './appliedU
  */
 export interface ReplicaCaption {
   readonly text: string
-  readonly leads: boolean
+  readonly leads?: boolean
   /** Whether the replica applied updates in a different order from the others. */
-  readonly differs: boolean
+  readonly differs?: boolean
 }
 
 /**
@@ -26,14 +28,14 @@ export function leaderOfKeyAt(
   key: string | undefined,
 ): { readonly name: QuorumNodeName; readonly term: number } | undefined {
   const orders = replicas.flatMap((name) => {
-    const order = key === undefined ? undefined : (frame.state(name) as QuorumReplicaState | undefined)?.orders[key]
+    const order = key === undefined ? undefined : asQuorumReplicaState(frame.state(name))?.orders[key]
     return order?.leads ? [{ name, term: order.term }] : []
   })
   const [first] = replicas
-  return orders.toSorted((a, b) => b.term - a.term)[0] ?? (first === undefined ? undefined : { name: first, term: 1 })
+  return greatest(orders, ({ term }) => term) ?? (first === undefined ? undefined : { name: first, term: 1 })
 }
 
-/** Returns the notes below the replicas of a key. The quorum scheme has them only with weighted voting. */
+/** Returns the captions below the replicas of a key. The quorum scheme has them only with weighted voting. */
 export function buildReplicaCaptions(
   frame: Frame<unknown>,
   scheme: QuorumConfig['scheme'],
@@ -41,32 +43,22 @@ export function buildReplicaCaptions(
   key: string | undefined,
   votes?: ReplicaVotes,
 ): ReadonlyMap<QuorumNodeName, ReplicaCaption> {
-  if (votes !== undefined)
-    return new Map(
-      replicas.map((name) => [
-        name,
-        { text: formatCount(countVotes([name], votes), 'vote'), leads: false, differs: false },
-      ]),
-    )
-  if (scheme === 'quorum') return new Map()
+  if (scheme === 'quorum' && votes === undefined) return new Map()
   const applied = appliedValuesByReplica(frame, key)
-  const differing = scheme === 'everyone' ? replicasWithOtherUpdateOrder(applied) : new Set<QuorumNodeName>()
+  const differing = scheme === 'everyone' ? replicasWithOtherUpdateOrder(applied) : undefined
   const leader = scheme === 'leader' ? leaderOfKeyAt(frame, replicas, key) : undefined
-  return new Map(
-    replicas.map((name) => {
-      const leads = leader?.name === name
-      const role = leader === undefined ? '' : leads ? `leader, term ${leader.term}` : 'follower'
-      const values = applied.get(name) ?? []
-      const order = leader === undefined ? formatUpdateOrder(values) : formatValueChanges(values)
-      return [
-        name,
-        { text: [role, order].filter((part) => part !== '').join(': '), leads, differs: differing.has(name) },
-      ]
-    }),
-  )
+  function captionOf(name: QuorumNodeName): ReplicaCaption {
+    if (votes !== undefined) return { text: formatCount(countVotes([name], votes), 'vote') }
+    const values = applied.get(name) ?? []
+    if (leader === undefined) return { text: formatUpdateOrder(values), differs: differing?.has(name) }
+    const leads = leader.name === name
+    const role = leads ? `leader, term ${leader.term}` : 'follower'
+    return { text: [role, formatValueChanges(values)].filter(Boolean).join(': '), leads }
+  }
+  return new Map(replicas.map((name) => [name, captionOf(name)]))
 }
 
-/** Older updates are omitted. */
+/** A caption lists at most this many of a replica's updates, the newest ones. */
 const MAX_LISTED_UPDATES = 3
 
 /**
@@ -78,7 +70,10 @@ export function formatValueChanges(values: readonly string[]): string {
   return `${values.length > MAX_LISTED_UPDATES ? '… ' : ''}${values.slice(-MAX_LISTED_UPDATES).join(' → ')}`
 }
 
-/** Formats the numbered updates as "1 a, 2 b" or "… 4 d, 5 e, 6 f". */
+/**
+ * Lists the values that a replica applied, each after its position in the order, such as "1 a, 2 b" or "… 4 d, 5 e, 6
+ * f".
+ */
 export function formatUpdateOrder(values: readonly string[]): string {
   const first = Math.max(0, values.length - MAX_LISTED_UPDATES)
   const listed = values.slice(first).map((value, i) => `${first + i + 1} ${value}`)

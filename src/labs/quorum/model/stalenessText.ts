@@ -1,11 +1,10 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import { countQuorumPairs, quorumMissProbability } from '../../../protocols/quorum/combinatorics.ts'
+import { ENGLISH_LIST_FORMAT } from '../text.ts'
 import type { QuorumScenario } from '../typedRun.ts'
 
 /** Up to this N, all quorum pairs are enumerated. For larger N, the formula gives the same result. */
 const MAX_ENUMERATED_N = 7
-
-const LIST = new Intl.ListFormat('en-GB')
 
 /** Returns the additional conditions that the W + R > N guarantee needs in this scenario. */
 export function overlapGuaranteeConditions({ config, actions }: Pick<QuorumScenario, 'config' | 'actions'>): string[] {
@@ -17,10 +16,11 @@ export function overlapGuaranteeConditions({ config, actions }: Pick<QuorumScena
   ]
 }
 
-/** Describes the guarantee that the sizes give, provided that the `conditions` hold. */
+/** Says whether N, W and R guarantee fresh reads. `conditions` lists further requirements of that guarantee. */
 export function describeQuorumGuarantee(n: number, w: number, r: number, conditions: readonly string[] = []): string {
   const shared = w + r - n
-  if (shared > 0 && conditions.length > 0) return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
+  if (shared > 0 && conditions.length > 0)
+    return `W + R > N: reads see the latest write if ${ENGLISH_LIST_FORMAT.format(conditions)}.`
   if (shared > 0) return `W + R > N: the quorums overlap in at least ${formatCount(shared, 'replica')}.`
   return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
 }
@@ -28,9 +28,7 @@ export function describeQuorumGuarantee(n: number, w: number, r: number, conditi
 /** Like `describeQuorumGuarantee`, for weighted voting. */
 export function describeWeightedQuorumGuarantee(isGuaranteed: boolean, conditions: readonly string[]): string {
   if (!isGuaranteed) return 'W + R ≤ total votes: this rule does not guarantee an overlap.'
-  const guarantee =
-    conditions.length > 0 ? `reads see the latest write if ${LIST.format(conditions)}` : 'the quorums always overlap'
-  return `W + R > total votes: ${guarantee}.`
+  return `W + R > total votes: ${conditions.length > 0 ? `reads see the latest write if ${ENGLISH_LIST_FORMAT.format(conditions)}` : 'the quorums always overlap'}.`
 }
 
 /** Explains the chance of a stale read with the count of non-overlapping quorum pairs and the formula. */

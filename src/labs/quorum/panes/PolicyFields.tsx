@@ -1,8 +1,9 @@
+import { range } from 'd3-array'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
-import { withQuorumConfig } from '../actions/scenarioEdits.ts'
-import { editQuorumScenario } from '../typedRun.ts'
+import { editQuorumSettings } from '../actions/editSizes.ts'
 
 const READS = {
   none: 'Off',
@@ -20,12 +21,9 @@ const QUORUMS = {
 const UNREACHABLE = { refuse: 'Fail (consistent)', answerLocal: 'Respond (available)' } as const
 const SCHEMES = { quorum: 'Quorum consensus', leader: 'Single leader', everyone: 'Unordered writes' } as const
 
-/** Weighted voting needs strict quorums. */
+/** Weighted voting works only with strict quorums, so a scenario with votes offers fewer options. */
 const SCHEMES_WITH_VOTES = { quorum: SCHEMES.quorum } as typeof SCHEMES
 const QUORUMS_WITH_VOTES = { strict: QUORUMS.strict, hints: QUORUMS.hints } as typeof QUORUMS
-
-const edit = (description: string, change: Partial<QuorumConfig>) =>
-  editQuorumScenario(description, (old) => withQuorumConfig(old, change))
 
 /** Only the quorum scheme supports these policies. The other schemes require the values given here. */
 const NON_QUORUM_POLICIES = {
@@ -39,7 +37,7 @@ const NON_QUORUM_POLICIES = {
 /** Form fields for the policies of a quorum scenario. A change reruns the scenario immediately. */
 export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
   const { scheme, sloppy, hintedHandoff, votes } = config
-  const bind = createConfigFieldBinder(config, edit)
+  const bind = createConfigFieldBinder(config, editQuorumSettings)
   return (
     <>
       <LabeledSelect
@@ -47,10 +45,10 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
         options={votes ? SCHEMES_WITH_VOTES : SCHEMES}
         value={scheme}
         onChange={(chosen) =>
-          edit('the replication scheme', {
+          editQuorumSettings('the replication scheme', {
             scheme: chosen,
-            ...(chosen === 'quorum' ? {} : NON_QUORUM_POLICIES),
-            ...(chosen === 'leader' ? {} : { ackAfter: 0 }),
+            ...(chosen !== 'quorum' && NON_QUORUM_POLICIES),
+            ...(chosen !== 'leader' && { ackAfter: 0 }),
           })
         }
       />
@@ -63,7 +61,7 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
             options={votes ? QUORUMS_WITH_VOTES : QUORUMS}
             value={sloppy ? (hintedHandoff ? 'handoff' : 'sloppy') : hintedHandoff ? 'hints' : 'strict'}
             onChange={(chosen) =>
-              edit('the quorum type', {
+              editQuorumSettings('the quorum type', {
                 sloppy: chosen === 'sloppy' || chosen === 'handoff',
                 hintedHandoff: chosen === 'hints' || chosen === 'handoff',
               })
@@ -81,7 +79,7 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
           label="Leader replies"
           options={{ 0: 'Immediately', ...afterFollowers(config.n) }}
           value={String(config.ackAfter)}
-          onChange={(chosen) => edit('the number of follower acks', { ackAfter: Number(chosen) })}
+          onChange={(chosen) => editQuorumSettings('the number of follower acks', { ackAfter: Number(chosen) })}
         />
       )}
     </>
@@ -90,7 +88,5 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
 
 /** Returns an option such as "After 1 follower ack" for each possible number of followers. */
 function afterFollowers(n: number): Record<string, string> {
-  return Object.fromEntries(
-    Array.from({ length: n - 1 }, (_, i) => [`${i + 1}`, `After ${i + 1} follower ack${i === 0 ? '' : 's'}`]),
-  )
+  return Object.fromEntries(range(1, n).map((count) => [count, `After ${formatCount(count, 'follower ack')}`]))
 }

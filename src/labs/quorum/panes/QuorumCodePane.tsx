@@ -9,5 +9,5 @@ const NO_RUNNING_LINE: NodesByCodeLine = new Map()
  */
 export function QuorumCodePane() {
   const isAtStart = useSession((session) => session.opened?.cursor === 0)
-  return isAtStart ? <CodePane nodesAtLine={NO_RUNNING_LINE} /> : <CodePane />
+  return <CodePane nodesAtLine={isAtStart ? NO_RUNNING_LINE : undefined} />
 }

@@ -2,22 +2,16 @@ import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatQuorumProgress } from '../../../narration/quorum/phrases.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumGetResult, QuorumOperationState } from '../../../protocols/quorum/messages.ts'
 import {
   formatReplicaValue,
   type QuorumClientState,
-  type QuorumGetState,
   type QuorumNodeName,
-  type QuorumPutState,
   type QuorumReplicaState,
 } from '../../../protocols/quorum/messages.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import { sendersOfReplies, takeQuorumOfReplies } from '../../../protocols/quorum/votes.ts'
-import {
-  type DisplayedStepDetails,
-  findFieldChangeInDisplayedStep,
-  getDisplayedStepDetails,
-} from '../../../scene/frameFocus.ts'
+import { findFieldChangeInDisplayedStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
@@ -28,7 +22,7 @@ import { quorumNodeActions } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
 import { QuorumRepliesTable } from '../components/RepliesTable.tsx'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
-import { createStoredByBothPredicate, merkleComparisonAt } from '../merkle/merkleComparison.ts'
+import { merkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
 import { formatGetResult, formatPutStatus, formatVersion } from '../text.ts'
@@ -50,7 +44,7 @@ export function QuorumInspector() {
       <EmptyInspector hint="Click a replica or a client to see its state." smallScreenActions={<QuorumActionBar />} />
     )
   }
-  const focus = getDisplayedStepDetails(frame)
+  const comparison = merkleComparisonAt(frame, name, config)
   return (
     <NodeInspector
       address={name}
@@ -60,12 +54,15 @@ export function QuorumInspector() {
         <>
           <QuorumActionBar />
           <QuorumRepliesTable frame={frame} shown={displayedOperationsAt(frame)} />
-          <NarrowTrees frame={frame} config={config} name={name} />
+          {comparison && <MerkleTrees shown={comparison} zoom={1} width={330} height={150} />}
         </>
       }
     >
       {state.role === 'replica' ? (
-        <ReplicaFields name={name} state={state} focus={focus} />
+        <ReplicaFields
+          state={state}
+          change={findFieldChangeInDisplayedStep(getDisplayedStepDetails(frame), name, 'copies')}
+        />
       ) : (
         <ClientFields state={state} frame={frame} />
       )}
@@ -73,28 +70,35 @@ export function QuorumInspector() {
   )
 }
 
-/** The size of the Merkle trees in the pane, in pixels. */
-const TREES_SIZE = { width: 330, height: 150 } as const
-
-/** Shows a replica's latest Merkle tree comparison when the stage is too narrow for it. */
-function NarrowTrees({ frame, config, name }: { frame: Frame<unknown>; config: QuorumConfig; name: QuorumNodeName }) {
-  const found = merkleComparisonAt(frame, name, createStoredByBothPredicate(config))
-  return found && <MerkleTrees shown={found} zoom={1} {...TREES_SIZE} />
-}
-
 /** The number of items from the node's menu that also appear here as buttons. */
 const MAX_BUTTONS = 2
-/** More keys or operations than this would make the pane too tall. */
+/** The pane lists at most this many keys, hints or operations, so that it does not become too tall. */
 const MAX_LISTED_ITEMS = 2
 
-interface ReplicaFieldsProps {
-  name: QuorumNodeName
-  state: QuorumReplicaState
-  focus: DisplayedStepDetails
+const MutedField = ({ text, ...field }: Record<'title' | 'name' | 'text', string>) => (
+  <InspectorField {...field}>
+    <span className={pane.none}>{text}</span>
+  </InspectorField>
+)
+
+/** A value in bold, followed by a muted detail such as its version. */
+function ValueWithDetail({ value, detail }: { value: string; detail: string }) {
+  return (
+    <>
+      <b>{truncateLabel(value, 14)}</b>
+      <small className={pane.none}>{detail}</small>
+    </>
+  )
 }
 
-function ReplicaFields({ name, state, focus }: ReplicaFieldsProps) {
-  const change = findFieldChangeInDisplayedStep(focus, name, 'copies')
+/** `change` holds the replica's stored values before and after the last step, if that step changed them. */
+function ReplicaFields({
+  state,
+  change,
+}: {
+  state: QuorumReplicaState
+  change?: { before?: unknown; after?: unknown }
+}) {
   const before = (change?.before ?? state.copies) as Record<string, ReplicaValue>
   const after = (change?.after ?? state.copies) as Record<string, ReplicaValue>
   const keys = Object.keys(after)
@@ -112,31 +116,21 @@ function ReplicaFields({ name, state, focus }: ReplicaFieldsProps) {
                 after={truncateLabel(formatReplicaValue(copy), 14)}
               />
             ) : (
-              <>
-                <b>{truncateLabel(formatReplicaValue(copy), 14)}</b>
-                <small className={pane.none}>{formatVersion(copy.version)}</small>
-              </>
+              <ValueWithDetail value={formatReplicaValue(copy)} detail={formatVersion(copy.version)} />
             )}
           </InspectorField>
         )
       })}
       {keys.length > MAX_LISTED_ITEMS && (
-        <InspectorField title="" name="more">
-          <span className={pane.none}>and {formatCount(keys.length - MAX_LISTED_ITEMS, 'more key')}</span>
-        </InspectorField>
+        <MutedField title="" name="more" text={`and ${formatCount(keys.length - MAX_LISTED_ITEMS, 'more key')}`} />
       )}
-      {keys.length === 0 && (
-        <InspectorField title="Stored keys" name="copies">
-          <span className={pane.none}>none</span>
-        </InspectorField>
-      )}
+      {keys.length === 0 && <MutedField title="Stored keys" name="copies" text="none" />}
       {listed.flatMap((key) =>
-        (after[key] as ReplicaValue).siblings === undefined
+        after[key]?.siblings === undefined
           ? []
           : listVersions(after[key]).map(({ value, version }) => (
               <InspectorField key={`${key} ${version.writer} ${version.seq}`} title="" name={`sibling ${value}`}>
-                <b>{truncateLabel(value, 14)}</b>
-                <small className={pane.none}>{formatVersion(version)}</small>
+                <ValueWithDetail value={value} detail={formatVersion(version)} />
               </InspectorField>
             )),
       )}
@@ -166,11 +160,7 @@ function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame
           <OperationOutcome operation={item} frame={frame} />
         </InspectorField>
       ))}
-      {listed.length === 0 && (
-        <InspectorField title="Operations" name="operations">
-          <span className={pane.none}>none</span>
-        </InspectorField>
-      )}
+      {listed.length === 0 && <MutedField title="Operations" name="operations" text="none" />}
       {state.skew_us !== 0 && (
         <InspectorField title="Clock" name="clock">
           {Math.abs(state.skew_us) / 1000} ms {state.skew_us > 0 ? 'ahead' : 'behind'}
@@ -180,25 +170,17 @@ function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame
   )
 }
 
-function OperationOutcome({ operation, frame }: { operation: QuorumPutState | QuorumGetState; frame: Frame<unknown> }) {
+function OperationOutcome({ operation, frame }: { operation: QuorumOperationState; frame: Frame<unknown> }) {
   const isPut = operation.do === 'put'
-  const have = isPut ? operation.acks.length : operation.answers.length
+
   const senders = isPut ? operation.acks : sendersOfReplies(takeQuorumOfReplies(operation.answers, operation))
   const waiting = formatQuorumProgress(senders, operation, isPut ? 'ack' : 'answer')
   if (operation.status === 'pending') return <span>{waiting}</span>
-  const result = findOperationById(frame.operations, operation.id)?.result as { copy?: ReplicaValue | null } | undefined
+  const result = findOperationById(frame.operations, operation.id)?.result as QuorumGetResult | undefined
   const text = isPut ? formatPutStatus(operation.status) : formatGetResult(operation.status, result?.copy)
   const missed = isPut ? undefined : findWriteMissedByRead(frame, operation)
-  return (
-    <>
-      <b>{truncateLabel(text, 14)}</b>
-      <small className={pane.none}>
-        {missed
-          ? `stale: ${summarizeMissedPut(missed)}`
-          : isPut
-            ? `${truncateLabel(operation.value, 10)}, ${formatCount(have, 'ack')}`
-            : formatCount(have, 'response')}
-      </small>
-    </>
-  )
+  const replies = isPut
+    ? `${truncateLabel(operation.value, 10)}, ${formatCount(operation.acks.length, 'ack')}`
+    : formatCount(operation.answers.length, 'response')
+  return <ValueWithDetail value={text} detail={missed ? `stale: ${summarizeMissedPut(missed)}` : replies} />
 }

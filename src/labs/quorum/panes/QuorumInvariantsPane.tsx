@@ -1,7 +1,7 @@
 import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
 import { quorumViolationLabel } from '../model/violationText.ts'
 
-/** The History pane explains violations of these invariants. */
+/** For each invariant, the pane that explains its violations in detail. */
 const EXPLAINED_BY = { Linearizable: 'History', FreshReads: 'History' } as const
 
 export function QuorumInvariantsPane() {

@@ -8,18 +8,15 @@ import { QuorumPolicyFields } from './PolicyFields.tsx'
 /** Edits the write delay if the scenario defines one, and otherwise the delay of all messages. */
 function DelayStepper({ scenario: { config, network } }: { scenario: QuorumScenario }) {
   const writeDelay = config.legs.W
-  const value = meanOf(writeDelay ?? network.latency_ms)
-  if (value === undefined) return null
+  const delay = writeDelay ?? network.latency_ms
+  // The stepper supports only constant and exponential delays.
+  if (typeof delay !== 'number' && delay.kind !== 'exponential') return null
+  const value = typeof delay === 'number' ? delay : delay.mean
   const setMean = (mean: number) => {
+    const changed: LatencyDistribution = typeof delay === 'number' ? mean : { kind: 'exponential', mean }
     if (writeDelay === undefined)
-      editQuorumScenario('the delay', (old) => ({
-        ...old,
-        network: { ...old.network, latency_ms: withMean(network.latency_ms, mean) },
-      }))
-    else
-      editQuorumConfig('the delay', ({ legs }) => ({
-        legs: { ...legs, W: withMean(writeDelay, mean) },
-      }))
+      editQuorumScenario('the delay', (old) => ({ ...old, network: { ...old.network, latency_ms: changed } }))
+    else editQuorumConfig('the delay', ({ legs }) => ({ legs: { ...legs, W: changed } }))
   }
   const [label, subject] =
     writeDelay === undefined
@@ -36,16 +33,6 @@ function DelayStepper({ scenario: { config, network } }: { scenario: QuorumScena
       onChange={setMean}
     />
   )
-}
-
-/** Returns the mean of a constant or exponential delay, or undefined for other distributions. */
-function meanOf(latency: LatencyDistribution): number | undefined {
-  if (typeof latency === 'number') return latency
-  return latency.kind === 'exponential' ? latency.mean : undefined
-}
-
-function withMean(latency: LatencyDistribution, mean: number) {
-  return typeof latency === 'number' ? mean : ({ kind: 'exponential', mean } as const)
 }
 
 /** Form fields for the parameters other than N, W and R. A change reruns the scenario immediately. */

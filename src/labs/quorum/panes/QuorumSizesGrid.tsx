@@ -1,26 +1,28 @@
-import { type CSSProperties, type KeyboardEvent, useId } from 'react'
+import { type CSSProperties, useId } from 'react'
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { quorumSizesCenteredOn } from '../actions/scenarioEdits.ts'
-import { gridCellAfterKeyPress } from '../pages/explore/gridNavigation.ts'
-import type { QuorumSizes } from '../sliders/worstCase.ts'
+import { createGridKeyHandler } from '../pages/explore/gridNavigation.ts'
 import styles from './QuorumSizesGrid.module.css'
 
 export interface QuorumSizesCell {
   readonly text: string
-  /** The value in full, for screen readers. */
+  /** The unabbreviated text of the cell, for screen readers. */
   readonly label: string
   /** From 0 to 1. A cell with a higher risk is redder. */
   readonly risk: number
 }
 
-/** More columns than this leave no space for "R = " in every heading, or for a unit in every cell. */
+/** A grid with more columns than this omits "R = " from its headings and the unit from its cells, to save space. */
 export const MAX_COLUMNS_WITH_FULL_LABELS = 7
+
+export type QuorumSizesChangeHandler = (sizes: Pick<QuorumSystemSizes, 'w' | 'r'>) => void
 
 interface QuorumSizesGridProps {
   name: string
-  sizes: QuorumSizes
+  sizes: QuorumSystemSizes
   maxSize: number
   cellOf(w: number, r: number): QuorumSizesCell
-  onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
+  onChoose: QuorumSizesChangeHandler
 }
 
 /**
@@ -34,14 +36,9 @@ export function QuorumSizesGrid({ name, sizes: { n, w, r }, maxSize, cellOf, onC
   const rows = quorumSizesCenteredOn(w, n, maxSize)
   const columns = quorumSizesCenteredOn(r, n, maxSize)
   const isDense = columns.length > MAX_COLUMNS_WITH_FULL_LABELS
-  const move = (event: KeyboardEvent) => {
-    const to =
-      event.altKey || event.metaKey ? undefined : gridCellAfterKeyPress(event, { row: w - 1, column: r - 1 }, n, n)
-    if (to === undefined) return
-    event.preventDefault()
-    event.stopPropagation()
-    onChoose({ w: to.row + 1, r: to.column + 1 })
-  }
+  const move = createGridKeyHandler({ row: w - 1, column: r - 1 }, n, n, ({ row, column }) =>
+    onChoose({ w: row + 1, r: column + 1 }),
+  )
   return (
     <table
       // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table of selectable cells is an ARIA grid

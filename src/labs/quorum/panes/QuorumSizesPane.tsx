@@ -1,14 +1,13 @@
 import { ArrowLeft } from 'lucide-react'
 import { use } from 'react'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
 import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { editQuorumSizes } from '../actions/editSizes.ts'
-import { MAX_REPLICAS_ON_SLIDER, withQuorumConfig } from '../actions/scenarioEdits.ts'
+import { editQuorumSettings, editQuorumSizes } from '../actions/editSizes.ts'
+import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { SHORT_SCREEN_MEDIA_QUERY } from '../layout/stageLayout.ts'
 import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
@@ -21,7 +20,7 @@ import {
 } from '../model/guarantee.ts'
 import { overlapGuaranteeConditions } from '../model/stalenessText.ts'
 import { isWorstCaseQuorumRun } from '../sliders/sliderRun.ts'
-import { editQuorumScenario, useQuorumRun } from '../typedRun.ts'
+import { useQuorumRun } from '../typedRun.ts'
 import styles from './QuorumSizesPane.module.css'
 import box from './Verdict.module.css'
 
@@ -35,12 +34,13 @@ export function QuorumSizesPane() {
   const isCompared = use(ComparedRunNameContext) !== undefined
   if (opened === undefined) return null
   const { scenario, frame } = opened
-  const anomaly = isLow ? consistencyAnomalyAt(opened, displayedOperationsAt(frame)) : undefined
+
   const { config } = scenario
   const { scheme, votes } = config
   const shown = displayedOperationsAt(frame)
-  const ownLevels = describeOwnLevels(shown)
-  // The verdict is about the requests in the figure, which may set their own W or R.
+  const anomaly = isLow && consistencyAnomalyAt(opened, shown)
+  // A put or get can override the scenario's W or R. Evaluate the guarantee for the sizes that the displayed requests
+  // use.
   const sizes = {
     ...config,
     w: shown.put?.level ? shown.put.need : config.w,
@@ -73,7 +73,14 @@ export function QuorumSizesPane() {
       {/* With weighted voting, every node is a replica, so N is fixed. */}
       {votes === undefined && slider('n', 'replicas', maxN)}
       {scheme === 'leader' ? (
-        <FollowerAcksSlider config={config} />
+        <ParameterSlider
+          letter="F"
+          description="follower acks"
+          min={0}
+          value={requiredFollowerAcks(config)}
+          max={config.n - 1}
+          onChange={(ackAfter) => editQuorumSettings('the number of follower acks', { ackAfter })}
+        />
       ) : (
         <>
           {slider('w', votes ? 'votes to write' : 'write quorum', totalVotesOf(config))}
@@ -94,30 +101,11 @@ export function QuorumSizesPane() {
         >
           <b>{on}</b>
           <span>
-            {ownLevels && `${ownLevels} `}
+            {describeOwnLevels(shown)}
             {overlap ? formatOverlapOutcome(overlap, votes && 'total votes') : text}
           </span>
         </p>
       )}
     </section>
-  )
-}
-
-/**
- * The slider for the number of followers that must acknowledge a write. In the leader scheme, it replaces the sliders
- * for W and R.
- */
-function FollowerAcksSlider({ config }: { config: QuorumConfig }) {
-  return (
-    <ParameterSlider
-      letter="F"
-      description="follower acks"
-      min={0}
-      value={requiredFollowerAcks(config)}
-      max={config.n - 1}
-      onChange={(to) =>
-        editQuorumScenario('the number of follower acks', (old) => withQuorumConfig(old, { ackAfter: to }))
-      }
-    />
   )
 }

@@ -1,16 +1,12 @@
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { quorumMissProbability } from '../../../protocols/quorum/combinatorics.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { formatWholePercent } from '../model/stalenessText.ts'
-import type { QuorumSizes } from '../sliders/worstCase.ts'
+import type { QuorumSizesChangeHandler } from './QuorumSizesGrid.tsx'
 import { MAX_COLUMNS_WITH_FULL_LABELS, type QuorumSizesCell, QuorumSizesGrid } from './QuorumSizesGrid.tsx'
 
-interface StalenessGridProps {
-  sizes: QuorumSizes
-  onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
-}
-
 /** The chance of a stale read for each W and R. A dense table omits the percent signs. */
-export function StalenessGrid({ sizes, onChoose }: StalenessGridProps) {
+export function StalenessGrid({ sizes, onChoose }: { sizes: QuorumSystemSizes; onChoose: QuorumSizesChangeHandler }) {
   const cellOf = (w: number, r: number): QuorumSizesCell => {
     const risk = quorumMissProbability(sizes.n, w, r)
     const label = formatWholePercent(risk)

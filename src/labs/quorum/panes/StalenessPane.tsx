@@ -32,7 +32,7 @@ export function StalenessPane() {
             </p>
             <p className={`${styles.caption} ${styles.more}`}>Scroll down for latency and freshness charts</p>
           </div>
-          <LatencyAndFreshnessCharts config={config} network={scenario.network} />
+          <LatencyAndFreshnessCharts {...scenario} />
         </>
       ) : (
         <p className={styles.caption}>{why}</p>

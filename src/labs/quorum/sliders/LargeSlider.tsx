@@ -1,4 +1,5 @@
 import type { CSSProperties, KeyboardEvent } from 'react'
+import { integersBetween } from '../../../engine/text/collections.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import styles from './LargeSlider.module.css'
 
@@ -39,9 +40,9 @@ export function LargeQuorumSlider({ letter, meaning, value, max, onChange }: Lar
           data-own-keys
         />
         <span className={styles.track} aria-hidden="true">
-          {Array.from({ length: max }, (_, i) => (
-            <i key={i} style={{ left: `${100 * position(i + 1)}%` }} data-filled={i < value || undefined}>
-              {i + 1 !== value && <small>{i + 1}</small>}
+          {integersBetween(1, max).map((tick) => (
+            <i key={tick} style={{ left: `${100 * position(tick)}%` }} data-filled={tick <= value || undefined}>
+              {tick !== value && <small>{tick}</small>}
             </i>
           ))}
           <span className={styles.thumb}>{value}</span>

@@ -1,13 +1,15 @@
+import { range } from 'd3-array'
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import styles from './OverlapRule.module.css'
 import { QuorumRuleVerdict } from './RuleVerdict.tsx'
 import { describeOppositeOutcome } from './sliderText.ts'
-import { type QuorumSizes, sizesThatFlipStaleness, worstCaseQuorums } from './worstCase.ts'
+import { sizesThatFlipStaleness, worstCaseQuorums } from './worstCase.ts'
 
 /**
- * Shows whether W + R > N holds. Also sketches the nearest sizes with the opposite result: sizes that allow a stale
- * read if the chosen ones do not, and the reverse.
+ * Shows whether W + R > N holds. Below the rule, a small sketch shows similar sizes for which the rule has the opposite
+ * result.
  */
-export function QuorumOverlapRule({ sizes }: { sizes: QuorumSizes }) {
+export function QuorumOverlapRule({ sizes }: { sizes: QuorumSystemSizes }) {
   const { n, w, r } = sizes
   const holds = !worstCaseQuorums(sizes).isStale
   return (
@@ -26,7 +28,7 @@ export function QuorumOverlapRule({ sizes }: { sizes: QuorumSizes }) {
 
 const SKETCH = { maxWidth: 250, maxPitch: 32, height: 44 } as const
 
-function Sketch({ sizes }: { sizes: QuorumSizes }) {
+function Sketch({ sizes }: { sizes: QuorumSystemSizes }) {
   const { n, w, r } = sizes
   const { overlap } = worstCaseQuorums(sizes)
   const pitch = Math.min(SKETCH.maxPitch, SKETCH.maxWidth / n)
@@ -36,7 +38,7 @@ function Sketch({ sizes }: { sizes: QuorumSizes }) {
       {overlap.length > 0 && <rect className={styles.overlap} {...span(n - r, overlap.length)} y={7} height={30} />}
       <rect {...span(0, w)} y={1} height={36} />
       <rect {...span(n - r, r)} y={7} height={36} strokeDasharray="4 3" />
-      {Array.from({ length: n }, (_, i) => (
+      {range(n).map((i) => (
         <circle key={i} cx={(i + 0.5) * pitch + 0.5} cy={22} r={pitch * 0.28} data-old={i >= w || undefined} />
       ))}
     </svg>

@@ -1,3 +1,4 @@
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { countToleratedFailures, quorumMissProbability } from '../../../protocols/quorum/combinatorics.ts'
 import { formatWholePercent } from '../model/stalenessText.ts'
 import { MAX_COLUMNS_WITH_FULL_LABELS } from '../panes/QuorumSizesGrid.tsx'
@@ -5,11 +6,10 @@ import { StalenessGrid } from '../panes/StalenessGrid.tsx'
 import styles from './QuorumSizeConsequences.module.css'
 import { QuorumRuleVerdict } from './RuleVerdict.tsx'
 import { describeMajorityRule, formatCountOfStaleQuorums, isWriteQuorumMajority } from './sliderText.ts'
-import type { QuorumSizes } from './worstCase.ts'
 
 interface QuorumSizeConsequencesProps {
-  sizes: QuorumSizes
-  onChoose(change: Partial<QuorumSizes>): void
+  sizes: QuorumSystemSizes
+  onChoose(change: Partial<QuorumSystemSizes>): void
 }
 
 /** Shows the consequences of the chosen sizes, and the chance of a stale read for every other W and R. */

@@ -1,5 +1,6 @@
 import { Play } from 'lucide-react'
 import type { MouseEvent, ReactNode } from 'react'
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -13,7 +14,6 @@ import styles from './QuorumSliderScreen.module.css'
 import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatWorstCaseHeadline } from './sliderText.ts'
 import { WorstCaseFigure } from './WorstCaseFigure.tsx'
-import type { QuorumSizes } from './worstCase.ts'
 
 const SLIDERS = [
   ['n', 'replicas of each key'],
@@ -21,7 +21,7 @@ const SLIDERS = [
   ['r', 'replicas that must answer a read'],
 ] as const
 
-const choose = (change: Partial<QuorumSizes>) => setQuorumSizesFromSliders(change, 0)
+const choose = (change: Partial<QuorumSystemSizes>) => setQuorumSizesFromSliders(change, 0)
 
 function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
   // This button is about to disappear, so move the keyboard focus to the main area.
@@ -34,7 +34,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
   const opened = useQuorumRun()
   if (opened === undefined) return null
   const sizes = opened.scenario.config
-  // A lecture's own headline stays until the lecturer moves a slider.
+  // In a lecture, show the key step's headline. Once a slider has moved, the generated headline replaces it.
   const lectureHeadline = lectureKeyStepsOf(opened) && currentKeyStepHeadline(opened)
   return (
     <div className={styles.screen}>

@@ -1,21 +1,17 @@
+import { range } from 'd3-array'
 import { type ReactNode, useId, useRef } from 'react'
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, rectAround, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { replicaNameAt } from '../pages/explore/quorumPair.ts'
 import { describeWorstCaseFigure } from './sliderText.ts'
 import styles from './WorstCaseFigure.module.css'
-import {
-  type QuorumSizes,
-  WORST_CASE_KEY,
-  WORST_CASE_NEW_VALUE,
-  WORST_CASE_OLD_VALUE,
-  worstCaseQuorums,
-} from './worstCase.ts'
+import { WORST_CASE_KEY, WORST_CASE_NEW_VALUE, WORST_CASE_OLD_VALUE, worstCaseQuorums } from './worstCase.ts'
 import { layOutWorstCase, type WorstCaseLayout } from './worstCaseLayout.ts'
 
 /** A completed write, and the read that shares the fewest replicas with it. */
-export function WorstCaseFigure({ sizes }: { sizes: QuorumSizes }) {
+export function WorstCaseFigure({ sizes }: { sizes: QuorumSystemSizes }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   return (
@@ -25,9 +21,9 @@ export function WorstCaseFigure({ sizes }: { sizes: QuorumSizes }) {
   )
 }
 
-function Drawing({ sizes, size }: { sizes: QuorumSizes; size: ElementSize }) {
+function Drawing({ sizes, size }: { sizes: QuorumSystemSizes; size: ElementSize }) {
   const marker = useId()
-  const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
+  const { write, read, isStale, result } = worstCaseQuorums(sizes)
   const layout = layOutWorstCase(sizes, size)
   const { writer, reader, writeQuorum, readQuorum, hasTwoLines } = layout
   const corner = Math.min(24, layout.pitch / 4)
@@ -66,14 +62,14 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: ElementSize }) {
       {isStale && (
         <text
           className={styles.noOverlap}
-          x={Math.max(44, Math.min(size.width - 44, (writeEnd + readQuorum.x) / 2))}
+          x={clamp((writeEnd + readQuorum.x) / 2, 44, size.width - 44)}
           y={writeQuorum.y - 9}
         >
           no overlap
         </text>
       )}
-      {layout.centers.map((x, i) => (
-        <Replica key={i} index={i} x={x} layout={layout} isNew={write.includes(i)} isShared={overlap.includes(i)} />
+      {range(sizes.n).map((i) => (
+        <Replica key={i} index={i} sizes={sizes} layout={layout} />
       ))}
       <Client
         box={writer}
@@ -117,7 +113,7 @@ function QuorumLabel({ outline, names, size }: { outline: PixelRect; names: read
   const [x, y] = [rectCenter(outline).x, outline.y + outline.height]
   return (
     <g className={styles.label}>
-      <rect x={x - width / 2} y={y - 11} width={width} height={22} rx={6} />
+      <rect {...rectAround({ x, y }, width, 22)} rx={6} />
       <text x={x} y={y + 5.5}>
         {label}
       </text>
@@ -125,15 +121,11 @@ function QuorumLabel({ outline, names, size }: { outline: PixelRect; names: read
   )
 }
 
-interface ReplicaProps {
-  index: number
-  x: number
-  layout: WorstCaseLayout
-  isNew: boolean
-  isShared: boolean
-}
-
-function Replica({ index, x, layout: { centerY, radius, pitch }, isNew, isShared }: ReplicaProps) {
+function Replica({ index, sizes, layout }: { index: number; sizes: QuorumSystemSizes; layout: WorstCaseLayout }) {
+  const { centers, centerY, radius, pitch } = layout
+  const x = centers[index]
+  const isNew = index < sizes.w
+  const isShared = isNew && index >= sizes.n - sizes.r
   const age = isNew ? 'new' : 'old'
   const note = pitch >= 190 && isShared ? 'in both quorums' : pitch >= 130 ? `${age} value` : age
   const fontSize = Math.max(13, radius * 0.58)

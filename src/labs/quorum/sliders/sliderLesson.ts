@@ -1,13 +1,14 @@
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import type { Lesson } from '../../lesson.ts'
 import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatSizeChange } from './sliderText.ts'
-import { type QuorumSizes, sizesThatFlipStaleness, WORST_CASE_NEW_VALUE, worstCaseQuorums } from './worstCase.ts'
+import { sizesThatFlipStaleness, WORST_CASE_NEW_VALUE, worstCaseQuorums } from './worstCase.ts'
 
 /**
  * Returns the lesson for the run that the N, W and R sliders create. If the read is fresh, the lesson suggests sizes
  * that make it stale, and the reverse.
  */
-export function quorumSliderLesson(sizes: QuorumSizes): Lesson {
+export function quorumSliderLesson(sizes: QuorumSystemSizes): Lesson {
   const { isStale } = worstCaseQuorums(sizes)
   const change = formatSizeChange(sizes, sizesThatFlipStaleness(sizes))
   return {

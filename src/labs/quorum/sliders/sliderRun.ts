@@ -1,3 +1,4 @@
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../../store/player/steppingMode.ts'
 import { producesSameRun } from '../../../store/session/editDescription.ts'
@@ -6,11 +7,10 @@ import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../action
 import type { QuorumRun, QuorumScenario } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
 import { buildWorstCaseScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO } from './sliderScenario.ts'
-import type { QuorumSizes } from './worstCase.ts'
 
 /**
- * Whether the open run is the one that the N, W and R sliders create: the worst case for those sizes. It is false after
- * any other edit or any user action.
+ * Whether the open run is the one that the N, W and R sliders create: the worst case for those sizes. The result is
+ * false after any other edit or any user action.
  */
 export function isWorstCaseQuorumRun(opened: QuorumRun): boolean {
   const { scenario, branch } = opened
@@ -24,7 +24,7 @@ export function isWorstCaseQuorumRun(opened: QuorumRun): boolean {
  *
  * @param cursor The step to show. By default, the step number does not change.
  */
-export function setQuorumSizesFromSliders(change: Partial<QuorumSizes>, cursor?: number): void {
+export function setQuorumSizesFromSliders(change: Partial<QuorumSystemSizes>, cursor?: number): void {
   editQuorumScenario(
     formatChangedQuorumParameters(change),
     (old) => {

@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import {
@@ -7,31 +8,26 @@ import {
 } from '../../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { quorumScenarioFormat } from '../../../protocols/quorum/format.ts'
 import { formatReplicaIndices, replicaNameAt } from '../pages/explore/quorumPair.ts'
-import {
-  type QuorumSizes,
-  WORST_CASE_KEY,
-  WORST_CASE_NEW_VALUE,
-  WORST_CASE_OLD_VALUE,
-  worstCaseQuorums,
-} from './worstCase.ts'
+import { WORST_CASE_KEY, WORST_CASE_NEW_VALUE, WORST_CASE_OLD_VALUE, worstCaseQuorums } from './worstCase.ts'
 
 /**
  * The built-in scenario that opens on the sliders. Its file equals `buildWorstCaseScenario` for N = 3, W = 2 and R = 2.
  */
 export const QUORUM_SLIDER_SCENARIO = 'quorum-sliders'
 
-/** The step after which every replica stores the old value: one call, N writes and N acknowledgments. */
+/** Returns the step in which the write of the old value ends. It takes one call, N writes and N acknowledgments. */
 export const lastStepOfInitialWrite = (n: number): number => 2 * n + 1
 
 /**
  * Builds the worst case: every replica has the old value, the new value reaches only the write quorum, and the read
  * quorum overlaps the write quorum as little as possible.
  */
-export function buildWorstCaseScenario(sizes: QuorumSizes): Scenario {
+export function buildWorstCaseScenario(sizes: QuorumSystemSizes): Scenario {
   const { n, w, r } = sizes
-  const nodes = Array.from({ length: n }, (_, i) => replicaNameAt(i))
+  const nodes = range(n).map(replicaNameAt)
   const document = {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'quorum',
@@ -47,7 +43,7 @@ export function buildWorstCaseScenario(sizes: QuorumSizes): Scenario {
   return checked.scenario
 }
 
-function actionsFor(sizes: QuorumSizes): ScenarioAction[] {
+function actionsFor(sizes: QuorumSystemSizes): ScenarioAction[] {
   const { n, w } = sizes
   const writeStep = lastStepOfInitialWrite(n) + 1
   // The id of the second put's first message. Messages and timers share one sequence of ids, and the first put uses 2N
@@ -56,12 +52,12 @@ function actionsFor(sizes: QuorumSizes): ScenarioAction[] {
   return [
     { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_OLD_VALUE },
     { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_NEW_VALUE },
-    ...Array.from({ length: n - w }, (_, i) => ({ do: 'drop', message: firstWriteId + w + i, at_step: writeStep })),
+    ...range(w, n).map((replica) => ({ do: 'drop', message: firstWriteId + replica, at_step: writeStep })),
     { do: 'get', client: 'reader', key: WORST_CASE_KEY, from: worstCaseQuorums(sizes).read.map(replicaNameAt) },
   ]
 }
 
-function keyStepsFor(sizes: QuorumSizes): ScenarioKeyStep[] {
+function keyStepsFor(sizes: QuorumSystemSizes): ScenarioKeyStep[] {
   const { n, w, r } = sizes
   const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
   const stores = (index: number, equals: string) => ({

@@ -1,10 +1,11 @@
 import { changedValueInSentence, errorInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
 import { formatReplicaIndices } from '../pages/explore/quorumPair.ts'
-import { type QuorumSizes, sizesThatFlipStaleness, worstCaseQuorums } from './worstCase.ts'
+import { sizesThatFlipStaleness, worstCaseQuorums } from './worstCase.ts'
 
-export function formatWorstCaseHeadline(sizes: QuorumSizes): Sentence {
+export function formatWorstCaseHeadline(sizes: QuorumSystemSizes): Sentence {
   const { n, w, r } = sizes
   const { isStale, overlap } = worstCaseQuorums(sizes)
   if (isStale) {
@@ -17,8 +18,8 @@ export function formatWorstCaseHeadline(sizes: QuorumSizes): Sentence {
   return say`${changedValueInSentence('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
 }
 
-/** Formats the sizes that differ, such as "W = 2 and R = 1". */
-export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
+/** Lists the sizes in `to` that differ from those in `from`, such as "W = 2 and R = 1". */
+export const formatSizeChange = (from: QuorumSystemSizes, to: QuorumSystemSizes): string =>
   (['n', 'w', 'r'] as const)
     .filter((name) => to[name] !== from[name])
     .map((name) => `${name.toUpperCase()} = ${to[name]}`)
@@ -28,7 +29,7 @@ export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
  * Describes a small change to the sizes that would turn a stale read into a fresh one, or a fresh read into a stale
  * one.
  */
-export function describeOppositeOutcome(sizes: QuorumSizes): string {
+export function describeOppositeOutcome(sizes: QuorumSystemSizes): string {
   const opposite = sizesThatFlipStaleness(sizes)
   const changes = formatSizeChange(sizes, opposite)
   const { isStale, overlap } = worstCaseQuorums(opposite)
@@ -41,7 +42,7 @@ export function describeOppositeOutcome(sizes: QuorumSizes): string {
  * Says how many of the possible read quorums miss the write. There are "N choose R" read quorums, and "N − W choose R"
  * of them miss it.
  */
-export function formatCountOfStaleQuorums({ n, w, r }: QuorumSizes): string {
+export function formatCountOfStaleQuorums({ n, w, r }: QuorumSystemSizes): string {
   const [misses, all] = [binomialCoefficient(n - w, r), binomialCoefficient(n, r)]
   if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
   if (misses === 0) return `Each of the ${all} possible read quorums includes a replica with the new value.`
@@ -49,15 +50,15 @@ export function formatCountOfStaleQuorums({ n, w, r }: QuorumSizes): string {
 }
 
 /** Whether any two write quorums overlap. */
-export const isWriteQuorumMajority = ({ n, w }: QuorumSizes): boolean => w > n / 2
+export const isWriteQuorumMajority = ({ n, w }: QuorumSystemSizes): boolean => w > n / 2
 
-export const describeMajorityRule = (sizes: QuorumSizes): string =>
+export const describeMajorityRule = (sizes: QuorumSystemSizes): string =>
   isWriteQuorumMajority(sizes)
     ? 'Any two write quorums overlap, so only one side of a network partition can accept writes.'
     : 'Two write quorums need not overlap, so both sides of a network partition may accept writes.'
 
 /** Describes the figure for screen readers. */
-export function describeWorstCaseFigure(sizes: QuorumSizes): string {
+export function describeWorstCaseFigure(sizes: QuorumSystemSizes): string {
   const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
   const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaIndices(overlap)}`
   return `${formatCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaIndices(write)}. The worst-case read quorum is ${formatReplicaIndices(read)}. ${outcome}, so the read returns ${result}.`

@@ -1,6 +1,7 @@
+import { range } from 'd3-array'
+import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import type { QuorumSizes } from './worstCase.ts'
 
 /** Positions in the worst-case figure, in pixels. */
 export type WorstCaseLayout = ReturnType<typeof layOutWorstCase>
@@ -16,11 +17,11 @@ const CLIENT_GAP = 12
 const READ_SHIFT = { top: 8, bottom: 24 } as const
 /** Inside an outline: the space above a replica, and below it for its name. */
 const PADDING = { top: 20, bottom: 48 } as const
-/** Space for the arrows, and for the half of a label that lies below its outline. */
+/** The range of the arrows' height. `LABEL_OVERHANG` is the part of a quorum's label that lies below the outline. */
 const ARROWS = { min: 30, max: 72 } as const
 const LABEL_OVERHANG = 12
 
-export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: ElementSize) {
+export function layOutWorstCase({ n, w, r }: QuorumSystemSizes, { width, height }: ElementSize) {
   const pitch = Math.min(MAX_PITCH, (width - 4) / n)
   const left = (width - n * pitch) / 2
   const hasTwoLines = width < 2 * CLIENT_WIDTH + CLIENT_GAP
@@ -42,9 +43,9 @@ export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: Ele
     w + r <= n
       ? read
       : {
+          ...read,
           x: read.x + inset,
           y: read.y + READ_SHIFT.top,
-          width: read.width,
           height: read.height - READ_SHIFT.top + READ_SHIFT.bottom,
         }
   const clientWidth = Math.min(CLIENT_WIDTH, (width - CLIENT_GAP) / 2 - 1)
@@ -62,7 +63,7 @@ export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: Ele
     writeQuorum,
     readQuorum,
     /** The x coordinate of each replica's center. */
-    centers: Array.from({ length: n }, (_, i) => left + (i + 0.5) * pitch),
+    centers: range(n).map((i) => left + (i + 0.5) * pitch),
     centerY: writeQuorum.y + PADDING.top + radius,
     radius,
     /** The distance between neighboring replicas. */

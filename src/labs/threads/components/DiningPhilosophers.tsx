@@ -1,12 +1,13 @@
 import { formatThreadsOutcome } from '../../../narration/threads/outcomeText.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { type DiningTableLayout, PHILOSOPHER_RADIUS, pointAtDiningSeat } from '../layout/threadsLayout.ts'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import styles from './figure.module.css'
 import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
 
-/** The path of a fork that points down and is 40 units long. */
+/** The SVG path of a dinner fork that points down and is 40 units long. */
 const FORK = 'M0 -20V20M-6 20V9a6 6 0 0 1 12 0V20'
 
 interface DiningPhilosophersProps {
@@ -19,7 +20,7 @@ interface DiningPhilosophersProps {
 export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosophersProps) {
   const { survey, lastAccess } = picture
   const { radius, seats } = table
-  const names = survey.code.threads
+
   const tableRadius = radius - PHILOSOPHER_RADIUS - 6
   const scale = Math.min(1.1, tableRadius / 130)
   /**
@@ -27,11 +28,11 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
    * distance from one seat to the next.
    */
   const arcToSeats = (pixels: number, circle: number) => (pixels / circle / (2 * Math.PI)) * seats
-  const { blockedForever } = survey
+
   return (
     <>
       <circle className={styles.ground} cx={table.x} cy={table.y} r={tableRadius} />
-      <TableStatus survey={survey} table={table} isSmall={tableRadius < 150} />
+      <TableStatus survey={survey} x={table.x} y={table.y} isSmall={tableRadius < 150} />
       {survey.threads.map((thread, i) => {
         const { name, waitsAt } = thread
         const fork = `fork ${i + 1}`
@@ -46,7 +47,7 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
           formatSvgPoint(pointAtDiningSeat(table, i + side * part, radius)),
         )
         const [awaited] = survey.waitsFor(thread)
-        const isDead = blockedForever.includes(name)
+        const isDead = survey.blockedForever.includes(name)
         return (
           <g key={name}>
             <circle
@@ -90,7 +91,7 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
             )}
             <g
               className={threadCssClasses(picture, thread)}
-              transform={`translate(${formatSvgPoint(pointAtDiningSeat(table, names.indexOf(name), radius))})`}
+              transform={`translate(${formatSvgPoint(pointAtDiningSeat(table, survey.code.threads.indexOf(name), radius))})`}
               data-node={name}
               data-phase={thread.phase}
             >
@@ -116,13 +117,8 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
   )
 }
 
-interface TableStatusProps {
-  survey: ThreadsSnapshot
-  table: DiningTableLayout
-  isSmall: boolean
-}
-
-function TableStatus({ survey, table: { x, y }, isSmall }: TableStatusProps) {
+/** Draws the text in the middle of the table: a deadlock or livelock, and how many threads are blocked. */
+function TableStatus({ survey, x, y, isSmall }: Point & { survey: ThreadsSnapshot; isSmall: boolean }) {
   const problem = survey.deadlocked.length > 0 ? 'deadlock' : survey.livelocked.length > 0 ? 'livelock' : undefined
   const waiting = survey.threads.filter(({ phase }) => phase === 'waiting').length
   return (

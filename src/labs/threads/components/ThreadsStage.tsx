@@ -23,13 +23,12 @@ import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import { describeThreadStatus, formatSharedValue, formatThreadLocals } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
 import { runNextLineOfThread, scheduleThreadsRandomly, threadMenuItems } from '../scheduling.ts'
-import { DiningPhilosophers } from './DiningPhilosophers.tsx'
 import { ExecutedLinesList } from './ExecutedLinesList.tsx'
-import { SharedMemoryFigure } from './SharedMemoryFigure.tsx'
+import { ThreadsFigure } from './ThreadsFigure.tsx'
 import styles from './ThreadsStage.module.css'
 
 /**
- * Returns the switches for the side panel. The list of all interleavings gives away the result, so it is off unless
+ * Returns the toggles for the side panel. The list of all interleavings gives away the result, so it is off unless
  * `showsInterleavings` is true. When it is on, it replaces the list of lines run so far.
  */
 export const listThreadsToggles = (showsInterleavings: boolean) =>
@@ -54,7 +53,7 @@ const SIZING: FigureSizingRule = ({ presenting, pageZoom, isPhone, margin }) => 
 })
 
 /**
- * Divides the stage between the figure (`room`) and the side panel (`side`). `room` is in the figure's coordinates,
+ * Divides the stage between the figure (`area`) and the side panel (`side`). `area` is in the figure's coordinates,
  * before zooming, and `side` is in screen pixels. A narrow stage has no side panel.
  */
 function divideSpace(
@@ -65,8 +64,7 @@ function divideSpace(
 ) {
   const side = hasSide && stageWidth / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 350, stageWidth * 0.44) : 0
   return {
-    zoom,
-    room: { x: origin.x / zoom, y: 4, width: side > 0 ? width - (side + origin.x) / zoom : width, height: height - 4 },
+    area: { x: origin.x / zoom, y: 4, width: side > 0 ? width - (side + origin.x) / zoom : width, height: height - 4 },
     side: side > 0 && { right: origin.x, width: side, height: height * zoom },
   }
 }
@@ -78,7 +76,7 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
   // In a challenge, the list of all interleavings would reveal the solution.
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
-  // Presenter mode has no buttons, so the list appears automatically when the run ends.
+  // Presenter mode has no button for the list of all interleavings, so the list appears when the run ends.
   const switches = useMemo(
     () => listThreadsToggles(presenting && isAtEnd).filter(({ name }) => !isChallenge || name !== 'orders'),
     [presenting, isAtEnd, isChallenge],
@@ -89,9 +87,9 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
   const showsInterleavings = !isChallenge && toggles.orders
   const drawn = useMemo(() => {
     if (size === undefined || toggles.table) return undefined
-    const areas = divideSpace(space, size.width, presenting, showsInterleavings || toggles.trace)
-    const layout = layOutThreads(picture.survey, areas.room)
-    return { ...areas, plan: layout, messages: layOutThreadMessages(picture, layout, areas.zoom) }
+    const { area, side } = divideSpace(space, size.width, presenting, showsInterleavings || toggles.trace)
+    const plan = layOutThreads(picture.survey, area)
+    return { side, plan, messages: layOutThreadMessages(picture, plan, space.zoom) }
   }, [picture, size, space, presenting, toggles, showsInterleavings])
   const { ready, code } = survey
   return (
@@ -103,12 +101,8 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
       menuOf={(name) => threadMenuItems(survey, name as string)}
       staticShapes={
         drawn && (
-          <g transform={`scale(${drawn.zoom})`} data-key-object>
-            {drawn.plan.table ? (
-              <DiningPhilosophers picture={picture} table={drawn.plan.table} chosen={chosen} />
-            ) : (
-              <SharedMemoryFigure picture={picture} plan={drawn.plan} room={drawn.room} chosen={chosen} />
-            )}
+          <g transform={`scale(${space.zoom})`} data-key-object>
+            <ThreadsFigure picture={picture} plan={drawn.plan} chosen={chosen} />
           </g>
         )
       }

@@ -68,14 +68,12 @@ function Results({
         <small>
           {all.count === undefined
             ? `${all.results.length === 0 ? 'all' : 'some'} loop forever (livelock)`
-            : all.results.some(({ isWrong }) => isWrong)
-              ? ''
-              : 'all are correct'}
+            : !all.results.some(({ isWrong }) => isWrong) && 'all are correct'}
         </small>
       </h2>
       {all.results.map((result) => (
         <div key={result.words} data-result={result.words}>
-          <ResultHeader result={result} isListed={all.isListed} />
+          <ResultHeader {...result} isListed={all.isListed} />
           {all.isListed && (
             <div className={styles.rows}>
               {result.orders.map((order) => (
@@ -99,12 +97,14 @@ function Results({
   )
 }
 
-interface ResultHeaderProps {
-  result: InterleavingGroup
-  isListed: boolean
-}
-
-function ResultHeader({ result: { words: code, isWrong, count, chance = 0, orders }, isListed }: ResultHeaderProps) {
+function ResultHeader({
+  words: code,
+  isWrong,
+  count,
+  chance = 0,
+  orders,
+  isListed,
+}: InterleavingGroup & { isListed: boolean }) {
   const outcome = formatThreadsOutcome(parseThreadsOutcome(code))
   return (
     <div className={styles.head}>

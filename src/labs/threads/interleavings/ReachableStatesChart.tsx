@@ -1,3 +1,4 @@
+import { range, sum } from 'd3-array'
 import { memo } from 'react'
 import type { InterleavingSummary } from '../../../engine/checker/interleavings.ts'
 import { crossPath } from '../../../scene/graphics/geometry.ts'
@@ -6,18 +7,15 @@ import styles from './InterleavingList.module.css'
 const [WIDTH, HEIGHT, MARGIN, PITCH] = [340, 170, 10, 6]
 const MAX_DOTS_PER_COLUMN = 27
 
-/** Draws all reachable states as dots, in columns by the smallest number of lines needed to reach them. */
+/** Draws all reachable states as dots. Column k holds the states that can first be reached after k executed lines. */
 export const ReachableStatesChart = memo(function StateDots({ all: { levels, states } }: { all: InterleavingSummary }) {
   const statesPerDot = Math.ceil(Math.max(...levels.map((level) => level.states)) / MAX_DOTS_PER_COLUMN)
   const xOf = (level: number) => MARGIN + (level * (WIDTH - 2 * MARGIN)) / Math.max(1, levels.length - 1)
   const dots = levels.flatMap((level, i) => {
     const count = Math.ceil(level.states / statesPerDot)
-    return Array.from(
-      { length: count },
-      (_, dot) => `M${xOf(i).toFixed(1)} ${HEIGHT / 2 + (dot - (count - 1) / 2) * PITCH}h0`,
-    )
+    return range(count).map((dot) => `M${xOf(i).toFixed(1)} ${HEIGHT / 2 + (dot - (count - 1) / 2) * PITCH}h0`)
   })
-  const wrong = levels.reduce((sum, level) => sum + level.wrong, 0)
+  const wrong = sum(levels, (level) => level.wrong)
   return (
     <figure className={styles.dots}>
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">

@@ -25,9 +25,11 @@ const resultCache = new Map<string, InterleavingSummary>()
  * The most recent search. It is stored outside the components, so that the stage and the sidebar pane do not each run
  * the same search.
  */
-let latest: { readonly key: string; readonly search: ReturnType<typeof threadInterleavingsOf> } | undefined
+let latest: { readonly key: string; readonly search: InterleavingSearch } | undefined
 
-function searchOf(key: string, scenario: ThreadsScenario): ReturnType<typeof threadInterleavingsOf> {
+type InterleavingSearch = ReturnType<typeof threadInterleavingsOf>
+
+function searchOf(key: string, scenario: ThreadsScenario): InterleavingSearch {
   if (latest?.key === key) return latest.search
   const search = threadInterleavingsOf(scenario)
   latest = { key, search }

@@ -8,16 +8,16 @@ import {
   type Point,
   rectCenter,
 } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** The center and size of a shape. */
-export interface CenteredBox extends Point {
-  readonly width: number
-  readonly height: number
-}
+export type CenteredBox = Point & ElementSize
 
 /** The positions of all shapes. They stay the same for the whole run. */
 export interface ThreadsLayout {
-  /** The threads, and the shared memory as a whole. */
+  /** The area that the figure fills. */
+  readonly area: PixelRect
+  /** The box of each thread, and one box for the whole shared memory. */
   readonly nodes: ReadonlyMap<string, CenteredBox>
   readonly cells: ReadonlyMap<string, CenteredBox>
   /** Present only for the dining philosophers. */
@@ -51,6 +51,7 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
       { ...pointAtDiningSeat(table, i, table.radius), width: 2 * PHILOSOPHER_RADIUS, height: 2 * PHILOSOPHER_RADIUS },
     ])
     return {
+      area,
       table,
       nodes: new Map([...seats, [SHARED_MEMORY_ADDRESS, { ...middle, width: 0, height: 0 }]]),
       cells: new Map(),
@@ -70,6 +71,7 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
   if (shared.length === 0) {
     const [master = [], workers = []] = code.routines.map(({ threads }) => threads)
     return {
+      area,
       nodes: new Map([...row(master, top + 40, 300, 70), ...row(workers, bottom - 40, 120, 70)]),
       cells: new Map(),
     }
@@ -78,6 +80,7 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
   // Leave space above the threads for the wait-for arrows.
   const threads = row(code.threads, top + Math.min(60, height * 0.13) + 35, 120, 70)
   return {
+    area,
     nodes: new Map([...threads, [SHARED_MEMORY_ADDRESS, band]]),
     cells: new Map(row(shared, bottom - 66, 72, 42)),
   }
@@ -98,8 +101,8 @@ export function curveBetweenShapes(a: CenteredBox, b: CenteredBox): BezierCurve 
 }
 
 /**
- * Returns an edge of the wait-for graph. Within a row, it is an arc whose height grows with its length. Between rows,
- * it is straight.
+ * Returns the curve for an edge of the wait-for graph. Between two threads in the same row, the curve is an arc, and a
+ * longer arc is higher. Between rows, it is a straight line.
  */
 export function curveOfWaitForGraphEdge(a: CenteredBox, b: CenteredBox, area: PixelRect): BezierCurve {
   if (a.y !== b.y) return curveBetweenShapes(a, b)

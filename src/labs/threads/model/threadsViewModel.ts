@@ -10,25 +10,25 @@ import type {
   ThreadsNodeState,
 } from '../../../protocols/threads/state.ts'
 
-/** The view model of one frame in the threads lab. */
+/** The data that the figure and the panes show for one frame: the state of all threads, and the line that just ran. */
 export interface ThreadsViewModel {
   readonly frame: Frame<ThreadsNodeState>
   readonly survey: ThreadsSnapshot
   /** The thread whose line has just run. */
-  readonly actor: string | undefined
-  /** The memory access that this line made. */
-  readonly lastAccess: (MemoryAccess & { readonly answer: MemoryAccessResult }) | undefined
+  readonly actor?: string
+  /** The access to the shared memory in the line that has just run. */
+  readonly lastAccess?: MemoryAccess & { readonly answer: MemoryAccessResult }
 }
 
 export function buildThreadsViewModel(frame: Frame<ThreadsNodeState>): ThreadsViewModel {
   const survey = new ThreadsSnapshot(frame)
   const { last } = frame
-  if (last?.before?.role !== 'thread' || isRoutineStep(last))
-    return { frame, survey, actor: undefined, lastAccess: undefined }
+  if (last?.before?.role !== 'thread' || isRoutineStep(last)) return { frame, survey }
   const actor = last.node as string
   const answer = last.input as MemoryAccessResult | null
-  const access = answer?.kind === 'answer' ? survey.code.accessOf(actor, last.before) : undefined
-  return { frame, survey, actor, lastAccess: access && { ...access, answer: answer as MemoryAccessResult } }
+  if (answer?.kind !== 'answer') return { frame, survey, actor }
+  const access = survey.code.accessOf(actor, last.before)
+  return { frame, survey, actor, lastAccess: access && { ...access, answer } }
 }
 
 /** A step in which a thread is scheduled, with the line that it runs. */

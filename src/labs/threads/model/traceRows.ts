@@ -1,4 +1,5 @@
 import type { Step } from '../../../engine/record/step.ts'
+import { integersBetween } from '../../../engine/text/collections.ts'
 import {
   SHARED_MEMORY_ADDRESS,
   type SharedMemoryState,
@@ -14,7 +15,7 @@ export interface ThreadTraceRow {
   readonly text: string
   /** The value that the line computed, or "blocked". */
   readonly result: string | undefined
-  /** The value of the program's only shared variable after the line. */
+  /** If the program has exactly one shared variable, its value after the line has run. */
   readonly watched: number | undefined
 }
 
@@ -28,7 +29,7 @@ export function findOnlySharedVariable({ survey }: ThreadsViewModel): string | u
 export function threadTraceRows(model: ThreadsViewModel, count: number): ThreadTraceRow[] {
   const { recording, cursor } = model.frame
   const variable = findOnlySharedVariable(model)
-  const steps = Array.from({ length: cursor }, (_, i) => recording.step(i + 1) as Step<ThreadsNodeState>)
+  const steps = integersBetween(1, cursor).map((index) => recording.step(index) as Step<ThreadsNodeState>)
   const turns = threadTurnsOf(steps)
   const skipped = Math.max(0, turns.length - count)
   return turns.slice(skipped).map(({ step, name, line }, i) => {

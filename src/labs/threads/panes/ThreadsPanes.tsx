@@ -1,4 +1,4 @@
-import type { Address } from '../../../engine/kernel/role.ts'
+import { rollup } from 'd3-array'
 import { inapplicableThreadInvariants } from '../../../protocols/threads/properties.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -10,9 +10,12 @@ import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
 /** Shows the whole program, and marks the line that each thread will run next. */
 export function ThreadsCodePane() {
   const model = useThreadsViewModel()
-  const threadsByLine = new Map<string, Address[]>()
-  for (const { name, state } of model?.survey.threads ?? [])
-    if (state.line !== null) threadsByLine.set(state.line, [...(threadsByLine.get(state.line) ?? []), name])
+  const unfinished = model?.survey.threads.filter(({ state }) => state.line !== null) ?? []
+  const threadsByLine = rollup(
+    unfinished,
+    (threads) => threads.map(({ name }) => name),
+    ({ state }) => String(state.line),
+  )
   return <CodePane nodesAtLine={threadsByLine} />
 }
 

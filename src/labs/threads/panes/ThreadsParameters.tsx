@@ -10,7 +10,6 @@ import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
-import { threadTurnsOf } from '../model/threadsViewModel.ts'
 import { editThreadsScenario, useThreadsScenario } from '../typedRun.ts'
 
 const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THREAD_PROGRAMS[name].title])) as Record<
@@ -32,15 +31,13 @@ function edit(description: string, change: (config: ThreadsConfig) => ThreadsCon
     const config = change({ ...before, scheduler })
     if (config.program !== before.program) return { ...old, config, actions: [], without: [] }
     const { threads } = ThreadProgramCode.of(programSetupOf({ config }))
-    const { steps } = recording
-    const kills = steps
-      .filter(({ kind }) => kind === 'crash')
-      .map(({ index, node }) => ({ do: 'crash', step: index, name: node as string }))
+
+    // A timer fires whenever a thread is scheduled.
     const actions = old.actions.every(({ at_step }) => at_step === undefined)
       ? old.actions
-      : [...threadTurnsOf(steps).map((turn) => ({ do: 'run', ...turn })), ...kills]
-          .sort((a, b) => a.step - b.step)
-          .map((item) => ({ do: item.do, node: item.name }))
+      : recording.steps
+          .filter(({ kind }) => kind === 'timer' || kind === 'crash')
+          .map(({ kind, node }) => ({ do: kind === 'timer' ? 'run' : 'crash', node: node as string }))
     return {
       ...old,
       config,

@@ -1,6 +1,7 @@
 import { programSetupOf } from '../../../protocols/threads/code.ts'
 import type { ThreadProgramSetup } from '../../../protocols/threads/state.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import { ColumnHeaderRow } from '../../../ui/page/tableRows.tsx'
 import { describeThreadStatus } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
 import type { ThreadsScenario } from '../typedRun.ts'
@@ -13,8 +14,8 @@ const fitsGrid = ({ program, threads, rounds }: ThreadProgramSetup) =>
 export const hasInterleavingPathGrid = (scenario: ThreadsScenario): boolean => fitsGrid(programSetupOf(scenario))
 
 /**
- * Lists the locks and the next line of each thread. For two threads that each add once, shows the interleaving grid
- * instead.
+ * Lists the locks and the next line of each thread. If two threads each increment a counter once, the pane shows their
+ * interleaving as a path through a grid instead.
  */
 export function ThreadsStatePane() {
   const model = useThreadsViewModel()
@@ -26,15 +27,7 @@ export function ThreadsStatePane() {
         <InterleavingPathGrid picture={model} />
       ) : (
         <table>
-          <thead>
-            <tr>
-              {['Thread', 'Holds', 'Next line'].map((title) => (
-                <th key={title} scope="col">
-                  {title}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <ColumnHeaderRow titles={['Thread', 'Holds', 'Next line']} />
           <tbody>
             {survey.threads.map((thread) => (
               <tr key={thread.name}>

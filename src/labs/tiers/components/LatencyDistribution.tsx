@@ -6,8 +6,8 @@ import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import type { TiersLayout } from '../layout/tiersLayout.ts'
 import { useLoadTestGroupId, useLoadTests } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
-import type { TiersViewModel } from '../model/tiersViewModel.ts'
 import styles from './figure.module.css'
+import type { TiersFigureProps } from './TiersNodes.tsx'
 
 const DOT = 4.4
 const BINS = 12
@@ -25,7 +25,7 @@ export function LoadTestLatencyDistribution({
   plan,
   hasDots,
   ...scale
-}: { picture: TiersViewModel; plan: TiersLayout; hasDots: boolean } & Scale) {
+}: TiersFigureProps & Scale & { hasDots: boolean }) {
   const slot = useLoadTestGroupId()
   const tallies = useLoadTests((all) => all[slot].tallies)
   const { xOf, span_ms } = scale
@@ -75,7 +75,7 @@ export function LoadTestLatencyDistribution({
   )
 }
 
-/** Returns the summary lines, with the most important line first. */
+/** Returns the text beside a histogram. The most important line comes first, because later lines may not fit. */
 function summaryLines(
   { slow, answered, lost, hits, misses }: MultiTierLoadTestStats,
   name: string,

@@ -1,7 +1,7 @@
 import { group } from 'd3-array'
-import { TIERS_HEADER_HEIGHT, type TiersLayout } from '../layout/tiersLayout.ts'
-import type { TiersViewModel } from '../model/tiersViewModel.ts'
+import { TIERS_HEADER_HEIGHT } from '../layout/tiersLayout.ts'
 import styles from './figure.module.css'
+import type { TiersFigureProps } from './TiersNodes.tsx'
 
 /**
  * The minimum width for showing both the "Reply time" heading and the user's total waiting time. In a narrower column,
@@ -9,9 +9,7 @@ import styles from './figure.module.css'
  */
 const BOTH_HEADINGS_WIDTH = 230
 
-interface ReplyTimeBarsProps {
-  picture: TiersViewModel
-  plan: TiersLayout
+interface ReplyTimeBarsProps extends TiersFigureProps {
   xOf(ms: number): number
 }
 

@@ -1,9 +1,8 @@
 import type { CacheReplicaState } from '../../../protocols/tiers/messages.ts'
 import { getShardReplicas } from '../../../protocols/tiers/names.ts'
-import type { TiersLayout } from '../layout/tiersLayout.ts'
 import { CACHE_RESULT_LABELS } from '../model/text.ts'
-import type { TiersViewModel } from '../model/tiersViewModel.ts'
 import styles from './figure.module.css'
+import type { TiersFigureProps } from './TiersNodes.tsx'
 
 const WIDTH = 44
 const RESULT_CLASSES: Record<string, string | undefined> = {
@@ -12,16 +11,11 @@ const RESULT_CLASSES: Record<string, string | undefined> = {
   miss: styles.strong,
 }
 
-interface ShardCacheIndicatorsProps {
-  picture: TiersViewModel
-  plan: TiersLayout
-}
-
 /**
  * Shows beside each shard how full each replica's cache is, the result for the current request, and the number of
  * reads.
  */
-export function ShardCacheIndicators({ picture: { frame, config, waits, load }, plan }: ShardCacheIndicatorsProps) {
+export function ShardCacheIndicators({ picture: { frame, config, waits, load }, plan }: TiersFigureProps) {
   const height = Math.min(16, plan.pitch * 0.6) / config.replicas
   const hasLabels = plan.hasRowLabels && !plan.isNarrow
   return load.map((readCount, i) => {

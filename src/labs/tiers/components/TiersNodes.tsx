@@ -22,14 +22,18 @@ const WIRES = [
   { from: BACKGROUND_JOBS_NODE, to: INDEX_NODE },
 ]
 
-interface TiersNodesProps {
+/** The props that all parts of the figure take. */
+export interface TiersFigureProps {
   picture: TiersViewModel
   plan: TiersLayout
-  chosen?: Address | undefined
 }
 
 /** Draws the nodes of both tiers, and the paths that the current request has taken between them. */
-export function TiersNodes({ picture: { frame, sent, active }, plan, chosen }: TiersNodesProps) {
+export function TiersNodes({
+  picture: { frame, sent, active },
+  plan,
+  chosen,
+}: TiersFigureProps & { chosen?: Address }) {
   const pathsOf = (ends: readonly { from: Address; to: Address }[]) =>
     ends.map(({ from, to }) => travelPathToSvg(tiersMessagePath(plan, from, to))).join('')
   return (

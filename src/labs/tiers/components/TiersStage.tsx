@@ -1,4 +1,5 @@
 import { useEffect, useMemo } from 'react'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/names.ts'
 import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
@@ -30,8 +31,8 @@ export function TiersStage() {
 }
 
 /**
- * The presenter mode's `maxZoom` of 2.1 enlarges the smallest text from 13 px to 27 px. Its `width` keeps
- * the full labels and the column of reads on a 4:3 projector.
+ * In presenter mode, a zoom of 2.1 enlarges the smallest text from 13 px to 27 px. The width of 890 px is enough for
+ * the full labels and the "Reads" column, even on a 4:3 projector.
  */
 const SIZING: FigureSizingRule = ({ presenting, margin }) => ({
   normal: { maxZoom: 1.3, width: 930, height: 500 },
@@ -45,7 +46,7 @@ const SIZING: FigureSizingRule = ({ presenting, margin }) => ({
 const BAR_LABEL_WIDTH = 32
 
 /** Returns the end of the time axis for the whole run, rounded up to a multiple of 120 ms. */
-function getTimeAxisEnd(operations: TiersRun['frame']['operations']): number {
+function getTimeAxisEnd(operations: readonly UserOperation[]): number {
   return 120 * Math.ceil(Math.max(1, ...operations.map((item) => getRequestLatency_ms(item) ?? 0)) / 120)
 }
 
@@ -69,6 +70,7 @@ function Stage({ scenario, frame, recording, length }: TiersRun) {
   useEffect(() => () => stopLoadTests('published'), [])
   const span_ms = useMemo(() => getTimeAxisEnd(recording.frame(length).operations), [recording, length])
   const xOf = (ms: number) => layout.x.waits + Math.min(1, ms / span_ms) * (width - BAR_LABEL_WIDTH - layout.x.waits)
+  const figure = { picture: model, plan: layout }
   return (
     <StageFigure
       stage={stage}
@@ -78,16 +80,10 @@ function Stage({ scenario, frame, recording, length }: TiersRun) {
       staticShapes={
         <g className={styles.figure} transform={transform} data-key-object>
           <TiersHeadings plan={layout} shards={config.shards} />
-          {!layout.isTiny && <ShardCacheIndicators picture={model} plan={layout} />}
-          <TiersNodes picture={model} plan={layout} chosen={chosen} />
-          <ReplyTimeBars picture={model} plan={layout} xOf={xOf} />
-          <LoadTestLatencyDistribution
-            picture={model}
-            plan={layout}
-            xOf={xOf}
-            span_ms={span_ms}
-            hasDots={toggles.crowd}
-          />
+          {!layout.isTiny && <ShardCacheIndicators {...figure} />}
+          <TiersNodes {...figure} chosen={chosen} />
+          <ReplyTimeBars {...figure} xOf={xOf} />
+          <LoadTestLatencyDistribution {...figure} xOf={xOf} span_ms={span_ms} hasDots={toggles.crowd} />
         </g>
       }
       messages={messages}

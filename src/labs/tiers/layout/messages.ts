@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { formatTiersMessage, type TiersMessage } from '../../../protocols/tiers/messages.ts'
-import { type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import { rectAround } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
   type DrawnMessage,
@@ -11,54 +11,48 @@ import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { TiersViewModel } from '../model/tiersViewModel.ts'
 import type { TiersLayout, TiersNodeBox } from './tiersLayout.ts'
 
-/** With more messages than this, the least important are omitted. The reply time bars still show them. */
+/**
+ * With more messages than this, the least important are omitted. The bars for the reply times still cover all requests.
+ */
 const MAX_MESSAGES = 24
 
 /** Returns the path of a message. A reply follows its request's path in reverse. */
 export function tiersMessagePath(layout: TiersLayout, from: Address, to: Address): RoundedPolyline {
   const [a, b] = [layout.nodeBoxes.get(from) as TiersNodeBox, layout.nodeBoxes.get(to) as TiersNodeBox]
-  return {
-    corners: (a.depth - b.depth || a.x - b.x) < 0 ? requestPath(layout, a, b) : requestPath(layout, b, a).reverse(),
-  }
+  const isRequest = (a.depth - b.depth || a.x - b.x) < 0
+  const corners = isRequest ? requestPath(layout, a, b) : requestPath(layout, b, a).reverse()
+  return { corners: corners.map(([x, y]) => ({ x, y })) }
 }
 
-function requestPath({ x, pitch, border }: TiersLayout, a: TiersNodeBox, b: TiersNodeBox): Point[] {
-  const start = { x: a.x + a.width / 2 + 1, y: a.y }
-  const end = { x: b.x - b.width / 2 - 2, y: b.y }
+type Corner = readonly [x: number, y: number]
+
+function requestPath({ x, pitch, border }: TiersLayout, a: TiersNodeBox, b: TiersNodeBox): Corner[] {
+  const startX = a.x + a.width / 2 + 1
+  const endX = b.x - b.width / 2 - 2
+  const start: Corner = [startX, a.y]
+  const end: Corner = [endX, b.y]
   const top = b.y - b.height / 2 - 2
   // The path runs between two rows, to avoid the other replicas and their labels.
   const gapBelow = (replica: TiersNodeBox) => replica.y + Math.min(pitch / 2, 20)
   if (b.depth === 3) {
-    if (end.x < x.shards + 10) return [start, { x: x.shards - 20, y: b.y }, end]
-    return [
-      start,
-      { x: x.shards - 20, y: gapBelow(b) },
-      { x: end.x - 7, y: gapBelow(b) },
-      { x: end.x + 3, y: b.y + b.height / 4 },
-    ]
+    if (endX < x.shards + 10) return [start, [x.shards - 20, b.y], end]
+    return [start, [x.shards - 20, gapBelow(b)], [endX - 7, gapBelow(b)], [endX + 3, b.y + b.height / 4]]
   }
   if (a.depth === 3)
     return [
-      { x: start.x - 2, y: a.y + a.height / 4 },
-      { x: start.x + 7, y: gapBelow(a) },
-      { x: x.shaft, y: gapBelow(a) },
-      { x: x.shaft, y: top },
+      [startX - 2, a.y + a.height / 4],
+      [startX + 7, gapBelow(a)],
+      [x.shaft, gapBelow(a)],
+      [x.shaft, top],
     ]
-  if (a.depth === 2)
-    return [
-      start,
-      { x: start.x + 12, y: a.y + 24 },
-      { x: start.x + 12, y: border - 4 },
-      { x: b.x, y: border + 5 },
-      { x: b.x, y: top },
-    ]
+  if (a.depth === 2) return [start, [startX + 12, a.y + 24], [startX + 12, border - 4], [b.x, border + 5], [b.x, top]]
   if (a.depth < 4 || b.x - a.x < x.shaft * 0.6) return [start, end]
   const foot = a.y + a.height / 2 + 1
   return [
-    { x: a.x, y: foot },
-    { x: a.x, y: foot + 13 },
-    { x: b.x, y: foot + 13 },
-    { x: b.x, y: foot },
+    [a.x, foot],
+    [a.x, foot + 13],
+    [b.x, foot + 13],
+    [b.x, foot],
   ]
 }
 

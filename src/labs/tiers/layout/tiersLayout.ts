@@ -10,19 +10,16 @@ import {
   WEB_SERVER_NODES,
 } from '../../../protocols/tiers/names.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** The center and size of a node. */
-export interface TiersNodeBox extends Point {
-  readonly width: number
-  readonly height: number
+export interface TiersNodeBox extends Point, ElementSize {
   /** The node's position along a request's path, from 0 (users) to 4 (second tier). */
   readonly depth: number
 }
 
 /** The positions of everything in the figure. They do not depend on the step. */
-export interface TiersLayout {
-  readonly width: number
-  readonly height: number
+export interface TiersLayout extends ElementSize {
   /** Whether the figure is too narrow for long labels. */
   readonly isNarrow: boolean
   /** Whether the figure is so narrow that even the bars that show the caches are hidden. */

@@ -11,10 +11,9 @@ const MAX_SHARD_READS = 500_000
  * uses it.
  */
 export function loadTestsForScenario(
-  { network, seed, without = [], ...scenario }: TiersScenario,
+  { network, seed, without = [], config }: TiersScenario,
   world: World<unknown>,
 ): MultiTierLoadTestConfig[] {
-  const { config } = scenario
   const down = world.addresses.filter(
     (name) => world.status(name) !== 'up' && !TIERS_USERS.some((user) => user === name),
   )

@@ -13,7 +13,7 @@ import type { loadTestWorkerTask } from './worker.ts'
  */
 export type LoadTestGroupId = 'own' | 'published' | ComparedRunName
 
-/** Returns the set of load tests that the figure shows. */
+/** Returns the id of the group of load tests that the calling component's figure shows. */
 export const useLoadTestGroupId = (): LoadTestGroupId => use(ComparedRunNameContext) ?? 'own'
 
 const NONE: LoadTestProgress = { state: 'stopped', tallies: [] }
@@ -37,10 +37,15 @@ const cancelCallbacks = new Map<LoadTestGroupId, () => void>()
 export function startLoadTests(slot: LoadTestGroupId, loadTests: readonly MultiTierLoadTestConfig[]): void {
   stopLoadTests(slot)
   useLoadTests.setState({ [slot]: { state: 'playing', tallies: [] } })
-  const timer = setTimeout(() => {
+  schedule(slot, DEBOUNCE_ms, () => {
     if (isEmbedded) runOnMainThread(slot, runLoadTestsIncrementally(loadTests, SLICE_ms))
     else runInWorker(slot, loadTests)
-  }, DEBOUNCE_ms)
+  })
+}
+
+/** Runs a task after a delay, unless the load tests are stopped first. */
+function schedule(slot: LoadTestGroupId, delay_ms: number, task: () => void): void {
+  const timer = setTimeout(task, delay_ms)
   cancelCallbacks.set(slot, () => clearTimeout(timer))
 }
 
@@ -52,8 +57,7 @@ function runOnMainThread(slot: LoadTestGroupId, updates: Iterator<LoadTestProgre
   const { value } = updates.next()
   if (value === undefined) return
   useLoadTests.setState({ [slot]: value })
-  const timer = setTimeout(() => runOnMainThread(slot, updates))
-  cancelCallbacks.set(slot, () => clearTimeout(timer))
+  schedule(slot, 0, () => runOnMainThread(slot, updates))
 }
 
 function runInWorker(slot: LoadTestGroupId, loadTests: readonly MultiTierLoadTestConfig[]): void {

@@ -12,25 +12,25 @@ export const TIERS_ROLE_TITLES: Readonly<Record<TiersNodeState['role'], string>>
   jobs: 'Background jobs',
 }
 
-/** The labels for the result of a web server's message to a replica. */
+/** The words shown beside a shard for the outcome of a request, such as a cache hit or a lost message. */
 export const CACHE_RESULT_LABELS = { hit: 'hit', old: 'stale', miss: 'miss', put: 'put', lost: 'lost' } as const
 
 export const formatPercentOneDecimal = (fraction: number): string =>
   Number.isFinite(fraction) ? `${(100 * fraction).toFixed(1)}%` : '–'
 
-const updatedField = (versions: VersionsByPageKey): TiersInspectorField => ({
-  id: 'updated',
-  label: 'updated keys',
-  value:
-    Object.entries(versions)
-      .flatMap(([key, version]) => (version > 0 ? `key ${key} (v${version})` : []))
-      .join(', ') || 'none',
-})
-
 export interface TiersInspectorField {
   readonly id: string
   readonly label: string
   readonly value: string | number
+}
+
+const field = (id: string, label: string, value: string | number): TiersInspectorField => ({ id, label, value })
+
+const listField = (id: string, label: string, items: readonly unknown[]) => field(id, label, items.join(', ') || 'none')
+
+function updatedField(versions: VersionsByPageKey): TiersInspectorField {
+  const updated = Object.entries(versions).flatMap(([key, version]) => (version > 0 ? `key ${key} (v${version})` : []))
+  return listField('updated', 'updated keys', updated)
 }
 
 /** Returns the fields that the inspector shows for a node. */
@@ -42,29 +42,29 @@ export function getTiersInspectorFields(
     case 'user':
       return []
     case 'balancer':
-      return [{ id: 'passed', label: 'forwarded', value: state.turn }]
+      return [field('passed', 'forwarded', state.turn)]
     case 'web': {
       const open = state.open.map(
         (item) => `${item.do}(${item.key}) needs ${formatCount(item.missing.length, 'more reply', 'more replies')}`,
       )
-      return [{ id: 'open', label: 'pending', value: open.join(', ') || 'none' }]
+      return [listField('open', 'pending', open)]
     }
     case 'copy':
       return [
-        { id: 'cache', label: 'cached', value: `${state.cache.length} of ${cacheSize} keys` },
-        { id: 'lastUsed', label: 'recent keys', value: state.cache.slice(-5).reverse().join(', ') || 'none' },
+        field('cache', 'cached', `${state.cache.length} of ${cacheSize} keys`),
+        listField('lastUsed', 'recent keys', state.cache.slice(-5).reverse()),
         updatedField(state.versions),
-        { id: 'hits', label: 'cache hits', value: `${state.hits} of ${state.hits + state.misses} reads` },
+        field('hits', 'cache hits', `${state.hits} of ${state.hits + state.misses} reads`),
       ]
     case 'index':
       return [
-        { id: 'queued', label: 'queue length', value: state.line.length },
-        { id: 'dropped', label: 'dropped', value: state.refused },
+        field('queued', 'queue length', state.line.length),
+        field('dropped', 'dropped', state.refused),
         updatedField(state.versions),
       ]
     case 'database':
-      return [{ id: 'reads', label: 'disk reads', value: state.reads }, updatedField(state.versions)]
+      return [field('reads', 'disk reads', state.reads), updatedField(state.versions)]
     case 'jobs':
-      return [{ id: 'job', label: 'job', value: state.input ? 'rebuilding the index' : 'none' }]
+      return [field('job', 'job', state.input ? 'rebuilding the index' : 'none')]
   }
 }

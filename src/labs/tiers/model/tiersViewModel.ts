@@ -25,7 +25,9 @@ interface ShardReplyWait {
   readonly found: 'hit' | 'old' | 'miss' | 'put' | 'lost' | undefined
 }
 
-/** The view model of a frame. It covers the one request or update that the current step belongs to. */
+/**
+ * The data that the figure shows for a frame. It covers only the request or update that the current step belongs to.
+ */
 export interface TiersViewModel {
   readonly frame: Frame<TiersNodeState>
   readonly config: TiersConfig

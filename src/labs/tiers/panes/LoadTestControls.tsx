@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -13,8 +14,8 @@ interface LoadTestControlsProps {
 /** A button that starts or stops load tests, with their progress. */
 export function LoadTestControls({ slot, configs, label }: LoadTestControlsProps) {
   const { state, tallies } = useLoadTests((all) => all[slot])
-  const sent = tallies.reduce((sum, one) => sum + one.sent, 0)
-  const all = configs.reduce((sum, one) => sum + one.requests, 0)
+  const sent = sum(tallies, (tally) => tally.sent)
+  const all = sum(configs, (config) => config.requests)
   return (
     <p className={styles.playing} data-crowd={slot} data-state={state}>
       <Button onClick={() => (state === 'playing' ? stopLoadTests(slot) : startLoadTests(slot, configs))}>

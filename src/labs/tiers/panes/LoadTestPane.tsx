@@ -28,21 +28,19 @@ function LoadTestResults({ tally }: { tally: MultiTierLoadTestStats }) {
   const { hits, misses, load, databaseReads, sent, answered, incomplete, refused, percentiles_ms } = tally
   const totalReads = hits + misses
   const maxLoad = Math.max(...load)
-  const figures = [
-    { id: 'hitRate', label: 'Hit rate', value: formatPercentOneDecimal(hits / totalReads) },
-    { id: 'databaseReads', label: 'Disk reads', value: formatChartNumber(databaseReads) },
-    { id: 'p99', label: 'p99 latency', value: `${percentiles_ms[98]?.toFixed(0) ?? '–'} ms` },
-    { id: 'complete', label: 'Full pages', value: formatPercentOneDecimal((answered - incomplete) / sent) },
-  ]
+  const figure = (id: string, label: string, value: string) => (
+    <div>
+      <dt>{label}</dt>
+      <dd data-figure={id}>{value}</dd>
+    </div>
+  )
   return (
     <>
       <dl>
-        {figures.map(({ id, label, value }) => (
-          <div key={id}>
-            <dt>{label}</dt>
-            <dd data-figure={id}>{value}</dd>
-          </div>
-        ))}
+        {figure('hitRate', 'Hit rate', formatPercentOneDecimal(hits / totalReads))}
+        {figure('databaseReads', 'Disk reads', formatChartNumber(databaseReads))}
+        {figure('p99', 'p99 latency', `${percentiles_ms[98]?.toFixed(0) ?? '–'} ms`)}
+        {figure('complete', 'Full pages', formatPercentOneDecimal((answered - incomplete) / sent))}
       </dl>
       <p>
         The busiest shard received <b>{formatPercentOneDecimal(maxLoad / totalReads)}</b> of{' '}

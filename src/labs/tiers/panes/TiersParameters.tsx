@@ -1,7 +1,7 @@
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
-import { withTiersConfig } from '../edits.ts'
-import { editTiersScenario, useTiersScenario } from '../typedRun.ts'
+import { editTiersSettings } from '../edits.ts'
+import { useTiersScenario } from '../typedRun.ts'
 import { TiersSettingSliders } from './TiersSliders.tsx'
 
 /** All settings except the fan-out, whose slider is in the sidebar. */
@@ -15,15 +15,13 @@ export function TiersParameters() {
           label="Initial caches"
           options={{ warm: 'Warm (filled)', cold: 'Cold (empty)' }}
           value={config.warm ? 'warm' : 'cold'}
-          onChange={(start) =>
-            editTiersScenario('the initial caches', (old) => withTiersConfig(old, { warm: start === 'warm' }))
-          }
+          onChange={(start) => editTiersSettings('the initial caches', { warm: start === 'warm' })}
         />
         <LabeledSelect
           label="Updates"
           options={{ wait: 'Wait for all replicas', background: 'In the background' }}
           value={config.updates}
-          onChange={(updates) => editTiersScenario('updates', (old) => withTiersConfig(old, { updates }))}
+          onChange={(updates) => editTiersSettings('updates', { updates })}
         />
         <SeedStepper />
       </>

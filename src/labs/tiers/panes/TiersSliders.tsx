@@ -1,7 +1,7 @@
 import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
-import { minShardAndReplicaCounts, withTiersConfig } from '../edits.ts'
-import { editTiersScenario, useTiersRun } from '../typedRun.ts'
+import { editTiersSettings, minShardAndReplicaCounts } from '../edits.ts'
+import { useTiersRun } from '../typedRun.ts'
 import styles from './panes.module.css'
 
 const COUNTS = [1, 2, 3, 4, 6, 8, 12, 16, 32, 50, 100, 200]
@@ -11,10 +11,10 @@ interface Setting {
   readonly letter: string
   readonly description: string
   readonly stops: readonly number[]
-  readonly text: (value: number) => string
+  readonly text?: (value: number) => string
 }
 
-const FAN_OUT: Setting = { name: 'fanOut', letter: 'k', description: 'Shards per page', stops: COUNTS, text: String }
+const FAN_OUT: Setting = { name: 'fanOut', letter: 'k', description: 'Shards per page', stops: COUNTS }
 
 const OTHER_SETTINGS: readonly Setting[] = [
   {
@@ -29,15 +29,15 @@ const OTHER_SETTINGS: readonly Setting[] = [
     letter: 'h',
     description: 'Hedge after',
     stops: [0, 10, 20, 30, 40, 60, 80],
-    text: (ms: number) => (ms > 0 ? `${ms} ms` : 'never'),
+    text: (ms) => (ms > 0 ? `${ms} ms` : 'never'),
   },
-  { name: 'shards', letter: 'n', description: 'Shards', stops: COUNTS, text: String },
-  { name: 'replicas', letter: 'r', description: 'Replicas', stops: [1, 2, 3], text: String },
-  { name: 'cacheSize', letter: 'c', description: 'Cache size', stops: [0, 1, 2, 5, 10, 20, 50, 100], text: String },
-  { name: 'skew', letter: 's', description: 'Popularity skew', stops: [0, 0.5, 1, 1.5, 2, 3], text: String },
+  { name: 'shards', letter: 'n', description: 'Shards', stops: COUNTS },
+  { name: 'replicas', letter: 'r', description: 'Replicas', stops: [1, 2, 3] },
+  { name: 'cacheSize', letter: 'c', description: 'Cache size', stops: [0, 1, 2, 5, 10, 20, 50, 100] },
+  { name: 'skew', letter: 's', description: 'Popularity skew', stops: [0, 0.5, 1, 1.5, 2, 3] },
 ]
 
-/** The only slider that stays visible beside a run. */
+/** The slider for the number of shards per request. It is always visible, unlike the sliders in the settings menu. */
 export const FanOutSlider = () => <Sliders settings={[FAN_OUT]} />
 
 export const TiersSettingSliders = () => <Sliders settings={OTHER_SETTINGS} />
@@ -49,7 +49,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
   const minimums = minShardAndReplicaCounts(run.scenario)
   return (
     <div className={styles.sliders}>
-      {settings.map(({ name, letter, description, stops, text }) => {
+      {settings.map(({ name, letter, description, stops, text = String }) => {
         const value = run.scenario.config[name]
         const values = [...new Set([...stops, value])]
           .filter((item) => item >= (minimums[name] ?? 0))
@@ -62,7 +62,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
             stops={values}
             value={value}
             text={text(value)}
-            onChange={(to) => editTiersScenario(description, (old) => withTiersConfig(old, { [name]: to }))}
+            onChange={(to) => editTiersSettings(description, { [name]: to })}
           />
         )
       })}

@@ -10,13 +10,14 @@ export async function dataGrowthFacts(urlState: string): Promise<RunResultSnapsh
     id,
     growthFactorUpToYear(percent, settings.year),
   ])
+  const { alone_s, together_s } = projectDataGrowth(settings, settings.year)
   return {
     times: Object.fromEntries(factors),
-    alone_hours: projectDataGrowth(settings, settings.year).alone_s / 3600,
+    alone_hours: alone_s / 3600,
     data_times: growthFactorUpToYear(settings.data_percent, settings.year),
     moore_times: growthFactorUpToYear(MOORES_LAW_percent, settings.year),
     full_year: firstYearWithTooFewMachines(settings, 'toHold', 1),
     day_year: firstYearWithTooFewMachines(settings, 'toRead', 1),
-    together_minutes: projectDataGrowth(settings, settings.year).together_s / 60,
+    together_minutes: together_s / 60,
   }
 }

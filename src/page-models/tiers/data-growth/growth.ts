@@ -1,6 +1,6 @@
 import { integersBetween } from '../../../engine/text/collections.ts'
 
-/** The base year of the chart on slide 37. */
+/** All growth is measured from this year, as on slide 37 of the lecture. */
 export const GROWTH_FIRST_YEAR = 2010
 export const GROWTH_LAST_YEAR = 2030
 export const GROWTH_YEARS = integersBetween(GROWTH_FIRST_YEAR, GROWTH_LAST_YEAR)

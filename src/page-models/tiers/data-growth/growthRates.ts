@@ -4,7 +4,7 @@ import { type DataGrowthSettings, dataGrowthUrlCodec } from './urlState.ts'
 /** The last year of the chart on slide 37. */
 export const SLIDE_CHART_LAST_YEAR = 2015
 
-/** A constant growth rate behind one of the curves. */
+/** The constant yearly growth from which one curve of a chart is computed. */
 export interface AnnualGrowthRate {
   readonly id: 'sequencers' | 'accelerators' | 'data' | 'moore' | 'capacity' | 'speed'
   readonly name: string

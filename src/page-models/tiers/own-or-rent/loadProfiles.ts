@@ -1,3 +1,5 @@
+import { typedKeys } from '../../../engine/text/collections.ts'
+
 /** The number of machines needed in each hour of a day, or in each month of a year. */
 export type LoadProfile = readonly number[]
 
@@ -15,9 +17,9 @@ export const LOAD_PRESETS = {
 export type LoadPresetName = keyof typeof LOAD_PRESETS
 
 export const findLoadPresetName = (load: LoadProfile): LoadPresetName | undefined =>
-  (Object.keys(LOAD_PRESETS) as LoadPresetName[]).find((name) => LOAD_PRESETS[name].join() === load.join())
+  typedKeys(LOAD_PRESETS).find((name) => LOAD_PRESETS[name].join() === load.join())
 
-/** The period that a load covers, divided into slots of equal length. */
+/** The day or year that a load profile covers, divided into time slots (hours or months) of equal length. */
 export interface LoadProfilePeriod {
   readonly name: 'day' | 'year'
   readonly slot: string

@@ -22,7 +22,7 @@ export interface CloudServiceModel {
 const VIRTUAL: readonly ServiceModelLayer[] = ['app', 'guestOs', 'hypervisor', 'hardware']
 const PLATFORM: readonly ServiceModelLayer[] = ['app', 'platform', 'guestOs', 'hypervisor', 'hardware']
 
-/** The examples come from the slides. */
+/** The models from fully self-managed to fully managed by the provider, with the examples from the lecture slides. */
 export const CLOUD_SERVICE_MODELS: readonly CloudServiceModel[] = [
   { name: 'Traditional', example: 'Your data center', layers: ['app', 'hostOs', 'hardware'], yours: 3 },
   { name: 'Virtualized', example: 'Your data center', layers: VIRTUAL, yours: 4 },

@@ -23,7 +23,7 @@ export interface OwnOrRentSettings extends CapacityPlan {
 
 export const MAX_HOURLY_PRICE_IN_CENTS = 20
 
-/** Parses a preset's name, or 24 or 12 numbers separated by dots. */
+/** Parses the name of a preset load, or the demand for each of 24 hours or 12 months, separated by dots. */
 function parseLoad(text: string): LoadProfile | undefined {
   const name = typedKeys(LOAD_PRESETS).find((item) => item === text)
   if (name !== undefined) return LOAD_PRESETS[name]

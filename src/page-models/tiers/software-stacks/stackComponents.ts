@@ -1,7 +1,7 @@
 export const BIG_DATA_LAYERS = ['processing', 'resources', 'storage'] as const
 export type BigDataLayer = (typeof BIG_DATA_LAYERS)[number]
 
-/** The stacks on slides 42, 43 and 44. */
+/** The three software stacks on slides 42 to 44 of the lecture. BDAS is the Berkeley Data Analytics Stack. */
 export const BIG_DATA_STACK_NAMES = { generic: 'Generic', hadoop: 'Hadoop', bdas: 'BDAS' } as const
 export type BigDataStack = keyof typeof BIG_DATA_STACK_NAMES
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from '../../../../src/labs/quorum/merkle/costText.ts'
-import { createStoredByBothPredicate, merkleComparisonAt } from '../../../../src/labs/quorum/merkle/merkleComparison.ts'
+import { merkleComparisonAt } from '../../../../src/labs/quorum/merkle/merkleComparison.ts'
 import { layOutMerkleTrees } from '../../../../src/labs/quorum/merkle/treeShapes.ts'
 import { positionMerkleTrees } from '../../../../src/labs/quorum/merkle/treesPosition.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
@@ -13,7 +13,7 @@ function comparisons(depth = 3) {
   const config = { ...(scenario.config as QuorumConfig), merkleDepth: depth }
   const recording = recordedQuorum({ ...scenario, config })
   return Array.from({ length: recording.length + 1 }, (_, cursor) =>
-    merkleComparisonAt(recording.frame(cursor), undefined, createStoredByBothPredicate(config)),
+    merkleComparisonAt(recording.frame(cursor), undefined, config),
   )
 }
 
@@ -85,7 +85,7 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
     [390, 420, false, false],
     [1200, 800, true, true],
   ])('on a stage of %i x %i, the trees are inside the stage or omitted', (width, height, presenting, fits) => {
-    const position = positionMerkleTrees(first() as never, { width, height }, 120, {
+    const position = positionMerkleTrees({ width, height }, 120, {
       zoom: 1,
       presenting,
       asTabs: false,

@@ -46,6 +46,15 @@ interface FieldsProps {
 function Fields({ state, system, change }: FieldsProps) {
   const { question, n } = state
   const letter = system.votes ? 'V' : 'N'
+  const quorumSizeField = (name: 'r' | 'w', label: string) => (
+    <ExerciseNumberField
+      label={label}
+      value={system[name]}
+      min={1}
+      max={system.totalVotes}
+      onChange={(size) => change({ [name]: size })}
+    />
+  )
   return (
     <>
       <ExerciseNumberField
@@ -73,20 +82,8 @@ function Fields({ state, system, change }: FieldsProps) {
         />
       ) : (
         <>
-          <ExerciseNumberField
-            label="Read quorum (R)"
-            value={system.r}
-            min={1}
-            max={system.totalVotes}
-            onChange={(r) => change({ r })}
-          />
-          <ExerciseNumberField
-            label="Write quorum (W)"
-            value={system.w}
-            min={1}
-            max={system.totalVotes}
-            onChange={(w) => change({ w })}
-          />
+          {quorumSizeField('r', 'Read quorum (R)')}
+          {quorumSizeField('w', 'Write quorum (W)')}
         </>
       )}
       {question === 'availability' && (

@@ -6,6 +6,7 @@ import {
   probabilityOfNoQuorum,
 } from '../../../../experiments/quorum/voting.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumExerciseAnswer } from './answer.ts'
 import { runUntilQuorumsAreLost } from './exerciseRuns.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
@@ -15,7 +16,8 @@ import { formatAvailabilityPercent, formatLiveSetsFormula, formatProbabilityAsPe
 export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number): QuorumExerciseAnswer {
   const { voteCounts, votes, totalVotes, w, r } = system
   const noun = votes ? 'vote' : 'replica'
-  const [readBlocked, writeBlocked] = [probabilityOfNoQuorum(voteCounts, r, p), probabilityOfNoQuorum(voteCounts, w, p)]
+  const readBlocked = probabilityOfNoQuorum(voteCounts, r, p)
+  const writeBlocked = probabilityOfNoQuorum(voteCounts, w, p)
   const operations = [
     { name: 'Read', need: r, blocked: readBlocked },
     { name: 'Write', need: w, blocked: writeBlocked },
@@ -35,26 +37,21 @@ export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number
       <>
         <ExerciseSection title="Availability" subtitle="if replicas fail independently">
           <table>
-            <thead>
-              <tr>
-                <th scope="col">Operation</th>
-                <th scope="col">Needs</th>
-                <th scope="col">Available</th>
-                <th scope="col">Probability of blocking</th>
-                <th scope="col">Always tolerates</th>
-              </tr>
-            </thead>
+            <ColumnHeaderRow
+              titles={['Operation', 'Needs', 'Available', 'Probability of blocking', 'Always tolerates']}
+            />
             <tbody>
               {operations.map(({ name, need, blocked }) => (
-                <tr key={name}>
-                  <th scope="row">{name}</th>
-                  <td>{formatCount(need, noun)}</td>
-                  <td>
-                    <b>{formatAvailabilityPercent(blocked)}</b>
-                  </td>
-                  <td>{formatProbabilityAsPercent(blocked)}</td>
-                  <td>{formatCount(countToleratedVoterFailures(voteCounts, need), 'failure')}</td>
-                </tr>
+                <RowWithHeader
+                  key={name}
+                  cells={[
+                    name,
+                    formatCount(need, noun),
+                    <b key="available">{formatAvailabilityPercent(blocked)}</b>,
+                    formatProbabilityAsPercent(blocked),
+                    formatCount(countToleratedVoterFailures(voteCounts, need), 'failure'),
+                  ]}
+                />
               ))}
             </tbody>
           </table>
@@ -65,28 +62,20 @@ export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number
           explanation="Each term is the number of ways to choose the live replicas, times (1 − p) for each live replica, times p for each replica that is down. An operation’s probability of blocking is the sum of the rows in which it is blocked."
         >
           <table>
-            <thead>
-              <tr>
-                <th scope="col">{votes ? 'Votes of live replicas' : 'Live replicas'}</th>
-                <th scope="col">Formula</th>
-                <th scope="col">Probability</th>
-                {operations.map(({ name }) => (
-                  <th key={name} scope="col">
-                    {name}
-                  </th>
-                ))}
-              </tr>
-            </thead>
+            <ColumnHeaderRow
+              titles={[votes ? 'Votes of live replicas' : 'Live replicas', 'Formula', 'Probability', 'Read', 'Write']}
+            />
             <tbody>
               {cases.map(({ live, probability }) => (
-                <tr key={live}>
-                  <th scope="row">{live}</th>
-                  <td>{formatLiveSetsFormula(setCounts[live] ?? [], p)}</td>
-                  <td>{formatProbabilityAsPercent(probability)}</td>
-                  {operations.map(({ name, need }) => (
-                    <td key={name}>{live >= need ? 'available' : <b>blocked</b>}</td>
-                  ))}
-                </tr>
+                <RowWithHeader
+                  key={live}
+                  cells={[
+                    live,
+                    formatLiveSetsFormula(setCounts[live] ?? [], p),
+                    formatProbabilityAsPercent(probability),
+                    ...operations.map(({ name, need }) => (live >= need ? 'available' : <b key={name}>blocked</b>)),
+                  ]}
+                />
               ))}
             </tbody>
           </table>

@@ -15,7 +15,7 @@ import type { QuorumExerciseSystem } from './exerciseState.ts'
 
 /**
  * Tries the worst case for the chosen W and R: a write reaches only a write quorum, and a read prefers the other
- * replicas. With the rule for two writes, a second write then tries to succeed on those other replicas alone.
+ * replicas. If the rule also requires W > N/2, a second write then tries to succeed on those other replicas alone.
  */
 export function runWorstCaseOfQuorumPair(system: QuorumExerciseSystem, rule: QuorumPairRule): QuorumRequestRun {
   const { nodes, voteCounts, w, r } = system
@@ -36,14 +36,15 @@ export function runWorstCaseOfQuorumPair(system: QuorumExerciseSystem, rule: Quo
   return withQuorumKeyStepClaims(run, new Map([[secondWrite.at, claim]]))
 }
 
-/** Crashes one replica after another, and tries a write and a read just before and after each loses its quorum. */
+/**
+ * Crashes one replica after another. Tries a write just before and just after the write quorum is lost, and does the
+ * same for reads.
+ */
 export function runUntilQuorumsAreLost(system: QuorumExerciseSystem): QuorumRequestRun {
   const { nodes, voteCounts, w, r } = system
   const order = worstFailureOrder(voteCounts).map((i) => nodes[i] as string)
-  const [writeLimit, readLimit] = [
-    countToleratedVoterFailures(voteCounts, w),
-    countToleratedVoterFailures(voteCounts, r),
-  ]
+  const writeLimit = countToleratedVoterFailures(voteCounts, w)
+  const readLimit = countToleratedVoterFailures(voteCounts, r)
   const entries: QuorumListEntry[] = [{ do: 'put', value: 'v1' }]
   for (let down = 0; down <= Math.max(writeLimit, readLimit) + 1; down++) {
     if (down > 0) entries.push({ do: 'crash', nodes: order.slice(down - 1, down) })

@@ -7,6 +7,7 @@ import {
 } from '../../../../engine/text/parsedInput.ts'
 import { parsePastedInteger, parsePastedIntegers } from '../../../../engine/text/pastedList.ts'
 import { parsePastedNumber } from '../../../../engine/text/pastedNumber.ts'
+import type { UrlField } from '../../../../engine/text/urlCodec.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import { numberedReplicaNames, type SingleKeyQuorumSystem } from '../../../../experiments/quorum/requestRun.ts'
 import { type QuorumPairRule, sumOfVotes } from '../../../../experiments/quorum/voting.ts'
@@ -21,7 +22,7 @@ export interface QuorumExerciseState {
   /** The votes of the first replicas. Any further replica has one vote. */
   readonly votes: readonly number[]
   readonly rule: QuorumPairRule
-  /** W and R are 0 until the user chooses them, which means a majority. */
+  /** W and R are 0 until the user chooses them. The value 0 stands for a majority of the votes. */
   readonly w: number
   readonly r: number
   /** The probability that a replica is down. */
@@ -36,11 +37,14 @@ export interface QuorumExerciseSystem extends SingleKeyQuorumSystem {
   readonly totalVotes: number
 }
 
-/** W and R are limited here and not in the state, so that they survive while the user types a new N. */
+/**
+ * Builds the quorum system, with W and R lowered to the total votes if necessary. The page state keeps the original W
+ * and R, so that a temporarily small N does not lose them while the user types.
+ */
 export function quorumSystemOfExercise(state: QuorumExerciseState): QuorumExerciseSystem {
   const nodes = numberedReplicaNames(state.n)
   const given = nodes.map((_, i) => state.votes[i] ?? 1)
-  // Lowering N can leave only replicas without votes.
+  // After the user lowers N, all remaining replicas may have 0 votes. Each replica then gets one vote.
   const voteCounts = sumOfVotes(given) === 0 ? nodes.map(() => 1) : given
   const totalVotes = sumOfVotes(voteCounts)
   const limit = (size: number) => Math.min(totalVotes, resolveQuorumLevel(size || 'QUORUM', totalVotes))
@@ -59,7 +63,7 @@ export function parseVoteList(text: string): ParsedInput<number[]> {
     : invalidInput(`The total must be from 1 to ${totalVotes} votes, not ${total}.`)
 }
 
-/** Parses "0.02" or "2%". */
+/** Parses a probability, written as a fraction ("0.02") or as a percentage ("2%"). */
 export function parseFailureProbability(text: string): ParsedInput<number> {
   const parsed = parsePastedNumber(text, [[/^%$/, 0.01]])
   return parsed.ok && parsed.value >= 0 && parsed.value <= 1
@@ -67,10 +71,11 @@ export function parseFailureProbability(text: string): ParsedInput<number> {
     : invalidInput(`${quoteEntry(text)} is not a probability, such as 0.02 or 2%.`)
 }
 
-const sizeField = () => {
-  const { replicas, totalVotes } = QUORUM_EXERCISE_LIMITS
-  const field = urlFieldFromParser(0, (text) => parsePastedInteger(text, { min: 1, max: totalVotes + replicas }))
-  return { ...field, format: (size: number) => (size === 0 ? undefined : String(size)) }
+const SIZE_FIELD: UrlField<number> = {
+  ...urlFieldFromParser(0, (text) =>
+    parsePastedInteger(text, { min: 1, max: QUORUM_EXERCISE_LIMITS.totalVotes + QUORUM_EXERCISE_LIMITS.replicas }),
+  ),
+  format: (size) => (size === 0 ? undefined : String(size)),
 }
 
 const DEFAULT_REQUESTS = 'crash N3\nput v1 ALL\nput v2 QUORUM\nrecover N3\nget ONE from N3\nget QUORUM'
@@ -80,8 +85,8 @@ export const quorumExerciseUrlCodec = createUrlCodecFromFields<QuorumExerciseSta
   n: urlFieldFromParser(5, (text) => parsePastedInteger(text, { min: 1, max: QUORUM_EXERCISE_LIMITS.replicas })),
   votes: urlListFieldFromParser<readonly number[]>([], parseVoteList, (votes) => votes.join(' ') || undefined),
   rule: urlChoiceField(['readWrite', 'both'], 'both'),
-  w: sizeField(),
-  r: sizeField(),
+  w: SIZE_FIELD,
+  r: SIZE_FIELD,
   p: urlFieldFromParser(0.02, parseFailureProbability),
   requests: {
     default: DEFAULT_REQUESTS,

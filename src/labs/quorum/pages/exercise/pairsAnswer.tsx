@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { CSSProperties } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
@@ -6,6 +7,8 @@ import {
   type QuorumPairRule,
 } from '../../../../experiments/quorum/voting.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import { ColumnHeaderRow, RowWithHeader } from '../../../../ui/page/tableRows.tsx'
+import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
 import { type QuorumSizesCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
 import type { QuorumExerciseAnswer } from './answer.ts'
 import { runWorstCaseOfQuorumPair } from './exerciseRuns.ts'
@@ -19,20 +22,21 @@ const MAX_GRID_SIZE = 16
 export function answerLegalQuorumPairs(
   system: QuorumExerciseSystem,
   rule: QuorumPairRule,
-  onChoose: (sizes: { w: number; r: number }) => void,
+  onChoose: QuorumSizesChangeHandler,
 ): QuorumExerciseAnswer {
   const { totalVotes: total, votes, w, r } = system
   const letter = votes ? 'V' : 'N'
   const rows = listLegalQuorumPairs(total, rule).filter(({ reads }) => reads.length > 0)
-  const count = rows.reduce((sum, { reads }) => sum + reads.length, 0)
+  const count = sum(rows, ({ reads }) => reads.length)
   const describePair = (w: number, r: number): string => {
     const violated = findViolatedQuorumCondition(total, w, r, rule)
     if (violated === undefined) return 'legal'
     return `not legal, because ${violated === 'readWrite' ? `R + W ≤ ${letter}` : `W ≤ ${letter}/2`}`
   }
   const cellOf = (w: number, r: number): QuorumSizesCell => {
-    const isLegal = findViolatedQuorumCondition(total, w, r, rule) === undefined
-    return { text: isLegal ? '✓' : '✕', label: describePair(w, r), risk: isLegal ? 0 : 0.15 }
+    const label = describePair(w, r)
+    const isLegal = label === 'legal'
+    return { text: isLegal ? '✓' : '✕', label, risk: isLegal ? 0 : 0.15 }
   }
   const subject = votes ? `a total of V = ${formatCount(total, 'vote')}` : `N = ${formatCount(total, 'replica')}`
   const condition = rule === 'both' ? `both R + W > ${letter} and W > ${letter}/2` : `R + W > ${letter}`
@@ -70,20 +74,13 @@ export function answerLegalQuorumPairs(
         }
       >
         <table>
-          <thead>
-            <tr>
-              <th scope="col">W</th>
-              <th scope="col">Legal values of R</th>
-              <th scope="col">Pairs</th>
-            </tr>
-          </thead>
+          <ColumnHeaderRow titles={['W', 'Legal values of R', 'Pairs']} />
           <tbody>
             {rows.map(({ w, reads }) => (
-              <tr key={w}>
-                <th scope="row">{w}</th>
-                <td>{reads.length > 8 ? `${reads[0]} to ${reads.at(-1)}` : reads.join(', ')}</td>
-                <td>{reads.length}</td>
-              </tr>
+              <RowWithHeader
+                key={w}
+                cells={[w, reads.length > 8 ? `${reads[0]} to ${reads.at(-1)}` : reads.join(', '), reads.length]}
+              />
             ))}
             <tr>
               <th scope="row" colSpan={2}>

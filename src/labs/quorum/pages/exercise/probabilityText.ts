@@ -8,7 +8,7 @@ export function formatProbabilityAsPercent(probability: number): string {
   return isTiny ? `less than ${percentFormat.format(MIN_SHOWN_PROBABILITY)}` : percentFormat.format(probability)
 }
 
-/** Keeps enough digits that a small chance of blocking is never rounded to 100% availability. */
+/** Formats 1 − `blocked` as a percentage, with enough digits that a small chance of blocking is not rounded away. */
 export function formatAvailabilityPercent(blocked: number): string {
   if (blocked === 0) return '100%'
   if (blocked < MIN_SHOWN_PROBABILITY) return 'more than 99.9999999999%'

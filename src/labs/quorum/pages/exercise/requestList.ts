@@ -11,14 +11,7 @@ interface ListLimits {
   readonly totalVotes: number
 }
 
-const VERBS = new Map<string, QuorumListEntry['do']>([
-  ['put', 'put'],
-  ['write', 'put'],
-  ['get', 'get'],
-  ['read', 'get'],
-  ['crash', 'crash'],
-  ['recover', 'recover'],
-])
+const VERBS = ['put', 'write', 'get', 'read', 'crash', 'recover'] as const
 
 /** Parses lines such as "crash N3", "put 1 ALL" and "get R=2 from N1, N2". A semicolon also ends a line. */
 export function parseQuorumRequestList(text: string, limits: ListLimits): ParsedInput<QuorumListEntry[]> {
@@ -45,10 +38,10 @@ function parseEntry(
   limits: ListLimits,
   down: Set<string>,
 ): ParsedInput<QuorumListEntry> {
-  const verb = VERBS.get(first.toLowerCase())
+  const verb = VERBS.find((name) => name === first.toLowerCase())
   if (verb === undefined) return invalidInput(`${quoteEntry(first)} is not put, get, crash or recover.`)
-  if (verb === 'put') return parsePut(words, limits)
-  if (verb === 'get') return parseGet(words, limits)
+  if (verb === 'put' || verb === 'write') return parsePut(words, limits)
+  if (verb === 'get' || verb === 'read') return parseGet(words, limits)
   const nodes = parseReplicas(words, limits)
   if (!nodes.ok) return nodes
   for (const node of nodes.value) {
@@ -60,7 +53,7 @@ function parseEntry(
 }
 
 function parsePut([value = '', ...words]: string[], limits: ListLimits): ParsedInput<QuorumListEntry> {
-  // In "put ALL", the user has probably forgotten the value.
+  // Reject a level such as ALL as the value, because in "put ALL" the user has probably forgotten the value.
   if (!/^[\p{L}\d_.-]{1,12}$/u.test(value) || findLevelName(value) !== undefined)
     return invalidInput('a put needs a value of up to 12 letters or digits, as in “put v1 QUORUM”.')
   const level = parseLevel(words, 'W', limits)

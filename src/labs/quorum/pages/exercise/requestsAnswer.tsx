@@ -3,6 +3,7 @@ import { type QuorumRequestOutcome, runQuorumRequests } from '../../../../experi
 import { formatQuorumSize } from '../../../../narration/quorum/phrases.ts'
 import { countVotes } from '../../../../protocols/quorum/votes.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
 import type { QuorumExerciseAnswer } from './answer.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
 import styles from './QuorumExercisePage.module.css'
@@ -23,6 +24,11 @@ export function answerQuorumRequests(system: QuorumExerciseSystem, text: string)
       scenario: undefined,
       children: null,
     }
+  const replicaTitle = (name: string) => (
+    <>
+      {name} {system.votes && <small>{formatCount(countVotes([name], system.votes), 'vote')}</small>}
+    </>
+  )
   const { outcomes, scenario } = runQuorumRequests('Your requests', system, entries.value)
   return {
     question: 'Requests',
@@ -41,18 +47,7 @@ export function answerQuorumRequests(system: QuorumExerciseSystem, text: string)
         }
       >
         <table className={styles.requests}>
-          <thead>
-            <tr>
-              <th scope="col">Request</th>
-              <th scope="col">Result</th>
-              <th scope="col">Needs</th>
-              {system.nodes.map((name) => (
-                <th key={name} scope="col">
-                  {name} {system.votes && <small>{formatCount(countVotes([name], system.votes), 'vote')}</small>}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <ColumnHeaderRow titles={['Request', 'Result', 'Needs', ...system.nodes.map(replicaTitle)]} />
           <tbody>
             {outcomes.map((outcome) => (
               <OutcomeRow key={outcome.at} outcome={outcome} />

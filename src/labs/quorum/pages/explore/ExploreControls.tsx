@@ -18,41 +18,26 @@ interface QuorumCalculatorControlsProps {
 
 /** The sliders and the resulting value of each metric. The selected metric is shown in the table. */
 export function QuorumCalculatorControls({ settings, onChange }: QuorumCalculatorControlsProps) {
-  const { n, w, r, lost, p } = settings
+  const { n, w, r } = settings
+  const overlaps = w + r > n
   const idPrefix = useId()
-  const set = (sizes: Partial<QuorumSystemParameters>) => onChange(withQuorumParameters(settings, sizes))
+  const bind = (name: keyof QuorumSystemParameters) => ({
+    value: settings[name],
+    onChange: (value: number) => onChange(withQuorumParameters(settings, { [name]: value })),
+  })
   return (
     <div className={styles.settings}>
       <section aria-label="Quorum sizes">
-        <DiscreteValueSlider
-          letter="N"
-          description="replicas"
-          stops={N_VALUES}
-          value={n}
-          onChange={(n) => set({ n })}
-        />
-        <ParameterSlider letter="W" description="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
-        <ParameterSlider letter="R" description="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
-        <ParameterSlider
-          letter="k"
-          description="lost disks"
-          min={0}
-          max={w}
-          value={lost}
-          onChange={(to) => set({ lost: to })}
-        />
-        <DiscreteValueSlider
-          letter="p"
-          description="failure chance"
-          stops={FAILURE_PROBABILITIES}
-          value={p}
-          onChange={(p) => set({ p })}
-        />
-        <p className={`${box.verdict} ${w + r > n ? '' : box.apart}`} data-overlaps={w + r > n}>
+        <DiscreteValueSlider letter="N" description="replicas" stops={N_VALUES} {...bind('n')} />
+        <ParameterSlider letter="W" description="write quorum" max={n} {...bind('w')} />
+        <ParameterSlider letter="R" description="read quorum" max={n} {...bind('r')} />
+        <ParameterSlider letter="k" description="lost disks" min={0} max={w} {...bind('lost')} />
+        <DiscreteValueSlider letter="p" description="failure chance" stops={FAILURE_PROBABILITIES} {...bind('p')} />
+        <p className={`${box.verdict} ${overlaps ? '' : box.apart}`} data-overlaps={overlaps}>
           <b>
-            {w} + {r} {w + r > n ? '>' : '≤'} {n}
+            {w} + {r} {overlaps ? '>' : '≤'} {n}
           </b>
-          <span>{w + r > n ? 'W + R > N: the quorums always overlap.' : 'W + R ≤ N: overlap is not guaranteed.'}</span>
+          <span>{overlaps ? 'W + R > N: the quorums always overlap.' : 'W + R ≤ N: overlap is not guaranteed.'}</span>
         </p>
       </section>
       <fieldset className={styles.figures}>

@@ -1,19 +1,20 @@
+import type { QuorumSizesChangeHandler } from '../../panes/QuorumSizesGrid.tsx'
 import { MAX_COLUMNS_WITH_FULL_LABELS, type QuorumSizesCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
 import type { QuorumCalculatorSettings } from './exploreSettings.ts'
+import { withQuorumParameters } from './exploreSettings.ts'
 import styles from './MetricTable.module.css'
 import { quorumMetricById } from './metrics.ts'
 
 interface QuorumMetricTableProps {
   settings: QuorumCalculatorSettings
-  onChoose(sizes: { readonly w: number; readonly r: number }): void
+  onChoose: QuorumSizesChangeHandler
 }
 
 /** Shows the selected metric for each W and R. */
 export function QuorumMetricTable({ settings, onChoose }: QuorumMetricTableProps) {
   const metric = quorumMetricById(settings.figure)
   const cellOf = (w: number, r: number): QuorumSizesCell => {
-    // A write quorum cannot lose more replicas than it has.
-    const value = metric.of({ ...settings, w, r, lost: Math.min(settings.lost, w) })
+    const value = metric.of(withQuorumParameters(settings, { w, r }))
     return {
       text: (metric.short ?? metric.text)(value),
       label: `${metric.name} ${metric.text(value)}`,

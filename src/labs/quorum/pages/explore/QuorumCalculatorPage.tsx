@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import type { QuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { computeQuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
@@ -16,6 +17,7 @@ import { scenarioUrlForQuorumPair } from './pairScenario.ts'
 import styles from './QuorumCalculatorPage.module.css'
 import { QuorumExplanations } from './QuorumExplanations.tsx'
 import { QuorumPairFigure } from './QuorumPairFigure.tsx'
+import matrixStyles from './QuorumPairMatrix.module.css'
 import { QuorumPairMatrix } from './QuorumPairMatrix.tsx'
 import {
   describeOverlapGuarantee,
@@ -90,7 +92,7 @@ const formatSigned = (value: number) => (value < 0 ? `−${-value}` : String(val
 
 interface QuorumPairsProps {
   settings: QuorumCalculatorSettings
-  sets: ReturnType<typeof computeQuorumOverlapMatrix> | undefined
+  sets: QuorumOverlapMatrix | undefined
 }
 
 /** Shows all quorum pairs, the selected pair on the replicas, and a link to step through that pair. */
@@ -102,15 +104,15 @@ function QuorumPairs({ settings, sets }: QuorumPairsProps) {
     ? quorumPairFromBitmasks(sets.writeSets[at.row] ?? 0, sets.readSets[at.column] ?? 0, lost)
     : quorumPairWithLeastOverlap(settings)
   const link = useMemo(() => scenarioUrlForQuorumPair(n, pair), [n, pair])
-  const pairs = sets && sets.writeSets.length * sets.readSets.length
+
   return (
     <section aria-label="Pairs of quorums">
       <header className={styles.head}>
         <h2>All pairs of quorums</h2>
         {sets && (
           <span>
-            <b className={styles.key} data-stale="true" /> Stale: {sets.stale.toLocaleString('en')} of{' '}
-            {pairs?.toLocaleString('en')}
+            <b className={`${styles.key} ${matrixStyles.stale}`} data-stale="true" /> Stale:{' '}
+            {sets.stale.toLocaleString('en')} of {(sets.writeSets.length * sets.readSets.length).toLocaleString('en')}
           </span>
         )}
       </header>
@@ -120,7 +122,7 @@ function QuorumPairs({ settings, sets }: QuorumPairsProps) {
           <p className={styles.pair} data-pair>
             {describeQuorumPair(pair)}
           </p>
-          <QuorumPairMatrix n={n} lost={lost} sets={sets} at={at} onChoose={setAt} />
+          <QuorumPairMatrix n={n} pair={pair} sets={sets} at={at} onChoose={setAt} />
           <p className={styles.note}>
             Each row is a write quorum, and each column is a read quorum. A cell shows how many replicas belong to both
             quorums and have the new value. A cell with ✕ means a stale read.

@@ -1,6 +1,20 @@
 import type { QuorumSystemParameters } from './metrics.ts'
 import styles from './QuorumExplanations.module.css'
 
+const LOST_DISK_EXAMPLES = [
+  { label: 'N = 3, W = R = 2, one lost disk', n: 3, w: 2, r: 2, lost: 1, chance: '1/3', scenario: 'quorum-lost-copy' },
+  {
+    label: 'N = 5, W = 4, R = 3, one lost disk',
+    n: 5,
+    w: 4,
+    r: 3,
+    lost: 1,
+    chance: '0',
+    scenario: 'quorum-lost-copy-overlap',
+  },
+  { label: 'N = 5, W = 4, R = 3, two lost disks', n: 5, w: 4, r: 3, lost: 2, chance: '1/10' },
+]
+
 /** Explains how lost disks and network partitions affect quorums, with examples and links to scenarios. */
 export function QuorumExplanations({ onTry }: { onTry(sizes: Partial<QuorumSystemParameters>): void }) {
   return (
@@ -14,26 +28,15 @@ export function QuorumExplanations({ onTry }: { onTry(sizes: Partial<QuorumSyste
           cost is that operations wait for more replicas and tolerate fewer crashes.
         </p>
         <ul>
-          <li>
-            <button type="button" onClick={() => onTry({ n: 3, w: 2, r: 2, lost: 1 })}>
-              N = 3, W = R = 2, one lost disk
-            </button>
-            <span>P(stale) = 1/3</span>
-            <a href="#/quorum/quorum-lost-copy">Open the scenario</a>
-          </li>
-          <li>
-            <button type="button" onClick={() => onTry({ n: 5, w: 4, r: 3, lost: 1 })}>
-              N = 5, W = 4, R = 3, one lost disk
-            </button>
-            <span>P(stale) = 0</span>
-            <a href="#/quorum/quorum-lost-copy-overlap">Open the scenario</a>
-          </li>
-          <li>
-            <button type="button" onClick={() => onTry({ n: 5, w: 4, r: 3, lost: 2 })}>
-              N = 5, W = 4, R = 3, two lost disks
-            </button>
-            <span>P(stale) = 1/10</span>
-          </li>
+          {LOST_DISK_EXAMPLES.map(({ label, chance, scenario, ...sizes }) => (
+            <li key={label}>
+              <button type="button" onClick={() => onTry(sizes)}>
+                {label}
+              </button>
+              <span>{`P(stale) = ${chance}`}</span>
+              {scenario && <a href={`#/quorum/${scenario}`}>Open the scenario</a>}
+            </li>
+          ))}
         </ul>
       </section>
       <section aria-labelledby="why-cut">

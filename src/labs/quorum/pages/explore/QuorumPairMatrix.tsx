@@ -1,9 +1,12 @@
-import { type KeyboardEvent, memo, type PointerEvent, useRef } from 'react'
+import { range } from 'd3-array'
+import { memo, type PointerEvent, useRef } from 'react'
 import { bitMaskToIndices, type QuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { type GridCellPosition, gridCellAfterKeyPress } from './gridNavigation.ts'
+import { createGridKeyHandler, type GridCellPosition } from './gridNavigation.ts'
 import styles from './QuorumPairMatrix.module.css'
-import { describeQuorumPair, formatReplicaIndices, quorumPairFromBitmasks } from './quorumPair.ts'
+import type { QuorumPair } from './quorumPair.ts'
+import { describeQuorumPair, formatReplicaIndices } from './quorumPair.ts'
 
 /** The size of a cell, in pixels. */
 const CELL = { most: 30, least: 7 } as const
@@ -16,7 +19,8 @@ const MIN_CELL_SIZE_FOR_TEXT = 15
 
 interface QuorumPairMatrixProps {
   n: number
-  lost: number
+  /** The pair of quorums in the selected cell, `at`. */
+  pair: QuorumPair
   sets: QuorumOverlapMatrix
   at: GridCellPosition
   onChoose(cell: GridCellPosition): void
@@ -26,32 +30,23 @@ interface QuorumPairMatrixProps {
  * A matrix of every write quorum (rows) against every read quorum (columns). The pointer or the arrow keys select a
  * cell. For screen readers, the matrix is one control that describes the selected cell.
  */
-export function QuorumPairMatrix({ n, lost, sets, at, onChoose }: QuorumPairMatrixProps) {
+export function QuorumPairMatrix({ n, pair, sets, at, onChoose }: QuorumPairMatrixProps) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width || 480
-  const { writeSets, held, readSets } = sets
+  const { writeSets, readSets } = sets
   // Dots are no wider than cells, so that the headers line up with their columns.
   const narrow = Math.floor((width - 12) / (n + readSets.length)) - GAP_px
-  const bead = Math.max(DOT_SIZE.least, Math.min(DOT_SIZE.most, narrow))
+  const bead = clamp(narrow, DOT_SIZE.least, DOT_SIZE.most)
   const head = n * bead + 8
   const availableCellWidth = (width - head - 4) / readSets.length - GAP_px
-  const size = Math.max(CELL.least, Math.min(CELL.most, Math.floor(availableCellWidth)))
-
-  const press = (event: KeyboardEvent) => {
-    if (event.altKey || event.metaKey) return
-    const to = gridCellAfterKeyPress(event, at, writeSets.length, readSets.length)
-    if (to === undefined) return
-    event.preventDefault()
-    event.stopPropagation()
-    onChoose(to)
-  }
+  const size = clamp(Math.floor(availableCellWidth), CELL.least, CELL.most)
   const point = (event: PointerEvent) => {
     const cell = event.target instanceof Element && event.target.closest<HTMLElement>('[data-cell]')
     if (!cell) return
     const [row = 0, column = 0] = (cell.dataset.cell ?? '').split(' ').map(Number)
     if (row !== at.row || column !== at.column) onChoose({ row, column })
   }
-  const chosen = quorumPairFromBitmasks(writeSets[at.row] ?? 0, readSets[at.column] ?? 0, lost)
+
   return (
     <div ref={box} className={styles.box}>
       <div
@@ -63,8 +58,8 @@ export function QuorumPairMatrix({ n, lost, sets, at, onChoose }: QuorumPairMatr
         aria-valuemin={1}
         aria-valuemax={writeSets.length * readSets.length}
         aria-valuenow={at.row * readSets.length + at.column + 1}
-        aria-valuetext={`Write quorum ${formatReplicaIndices(chosen.write)}; read quorum ${formatReplicaIndices(chosen.read)}. ${describeQuorumPair(chosen)}`}
-        onKeyDown={press}
+        aria-valuetext={`Write quorum ${formatReplicaIndices(pair.write)}; read quorum ${formatReplicaIndices(pair.read)}. ${describeQuorumPair(pair)}`}
+        onKeyDown={createGridKeyHandler(at, writeSets.length, readSets.length, onChoose)}
         onPointerOver={point}
         onPointerDown={point}
       >
@@ -79,9 +74,7 @@ export function QuorumPairMatrix({ n, lost, sets, at, onChoose }: QuorumPairMatr
             key={write}
             n={n}
             row={row}
-            write={write}
-            held={held[row] ?? write}
-            readSets={readSets}
+            sets={sets}
             size={size}
             bead={bead}
             at={row === at.row ? at.column : undefined}
@@ -92,32 +85,24 @@ export function QuorumPairMatrix({ n, lost, sets, at, onChoose }: QuorumPairMatr
   )
 }
 
-const MatrixRow = memo(function MatrixRow({
-  n,
-  row,
-  write,
-  held,
-  readSets,
-  size,
-  bead,
-  at,
-}: {
+interface MatrixRowProps {
   n: number
   row: number
-  write: number
-  held: number
-  readSets: readonly number[]
+  sets: QuorumOverlapMatrix
   size: number
   bead: number
   /** The column of the selected cell. Undefined if that cell is in another row. */
   at: number | undefined
-}) {
+}
+
+const MatrixRow = memo(function MatrixRow({ n, row, sets, size, bead, at }: MatrixRowProps) {
+  const [write = 0, held = 0] = [sets.writeSets[row], sets.held[row]]
   return (
     <>
       <div className={styles.rowHead} data-at={at !== undefined}>
         <MemberDots n={n} set={write} held={held} size={bead} />
       </div>
-      {readSets.map((read, column) => {
+      {sets.readSets.map((read, column) => {
         const overlapCount = bitMaskToIndices(held & read).length
         return (
           <div
@@ -148,17 +133,17 @@ interface MemberDotsProps {
 function MemberDots({ n, set, held, size, upright = false }: MemberDotsProps) {
   const [width, height] = upright ? [size, n * size] : [n * size, size]
   const r = size * 0.36
-  const positions = Array.from({ length: n }, (_, i) => {
-    const offset = (i + 0.5) * size
-    return upright ? { x: size / 2, y: offset, bit: 1 << i } : { x: offset, y: size / 2, bit: 1 << i }
-  })
-  const shapes = (of: (bit: number) => boolean, shape: (x: number, y: number) => string) =>
-    positions.map(({ x, y, bit }) => (of(bit) ? shape(x, y) : '')).join('')
+  /** Returns one path with a shape for each replica in the bit mask. */
+  const pathOf = (mask: number, shape: (x: number, y: number) => string) =>
+    range(n)
+      .filter((i) => mask & (1 << i))
+      .map((i) => (upright ? shape(size / 2, (i + 0.5) * size) : shape((i + 0.5) * size, size / 2)))
+      .join('')
   return (
     <svg width={width} height={height} aria-hidden="true">
-      <path className={styles.other} d={shapes((bit) => (set & bit) === 0, disc(r * 0.45))} />
-      <path className={styles.member} d={shapes((bit) => (held & bit) !== 0, disc(r))} />
-      <path className={styles.lost} d={shapes((bit) => (set & ~held & bit) !== 0, cross(r))} />
+      <path className={styles.other} d={pathOf(~set, disc(r * 0.45))} />
+      <path className={styles.member} d={pathOf(held, disc(r))} />
+      <path className={styles.lost} d={pathOf(set & ~held, cross(r))} />
     </svg>
   )
 }

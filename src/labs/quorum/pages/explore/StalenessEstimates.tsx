@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { useEffect, useRef, useState } from 'react'
 import type { ExperimentResult } from '../../../../experiments/experiment.ts'
 import {
@@ -13,14 +14,15 @@ import styles from './StalenessEstimates.module.css'
 
 const SIMULATED_QUORUM_PAIRS = 100_000
 
-type StalenessSimulationState =
-  | { readonly state: 'none' }
-  /** `share` is the progress, from 0 to 1. */
-  | { readonly state: 'running'; readonly share: number }
-  | { readonly state: 'done'; readonly summary: ExperimentResult['summary'] }
-  | { readonly state: 'failed'; readonly why: string }
+/** At most one of the fields is present. None is present before the simulation starts. */
+interface StalenessSimulationState {
+  /** A fraction from 0 to 1. */
+  readonly progress?: number
+  readonly summary?: ExperimentResult['summary']
+  readonly error?: string
+}
 
-const NONE: StalenessSimulationState = { state: 'none' }
+const NONE: StalenessSimulationState = {}
 
 /** Simulates random quorum pairs in a worker. The result is discarded when the system's parameters change. */
 function useStalenessSimulation({
@@ -37,14 +39,13 @@ function useStalenessSimulation({
   const start = () => {
     cancel.current()
     const setStatus = (status: StalenessSimulationState) => setLatest({ key, status })
-    setStatus({ state: 'running', share: 0 })
+    setStatus({ progress: 0 })
     const values = { n, w, r, lost, trials: SIMULATED_QUORUM_PAIRS, seed: 1 }
     cancel.current = startExperimentWorker({ experiment: 'quorum/subsets', points: [values] }, (report) => {
-      if (report.kind === 'progress') {
-        // Ignore the final progress report, which arrives after the result.
-        if (report.share < 1) setStatus({ state: 'running', share: report.share })
-      } else if (report.kind === 'result') setStatus({ state: 'done', summary: report.result.summary })
-      else if (report.kind === 'failed') setStatus({ state: 'failed', why: report.why })
+      // Ignore the final progress report, which arrives after the result.
+      if (report.kind === 'progress' && report.share < 1) setStatus({ progress: report.share })
+      if (report.kind === 'result') setStatus({ summary: report.result.summary })
+      if (report.kind === 'failed') setStatus({ error: report.why })
     })
   }
   return [latest.key === key ? latest.status : NONE, start]
@@ -61,7 +62,8 @@ interface StalenessEstimatesProps {
 export function StalenessEstimates({ system, sets }: StalenessEstimatesProps) {
   const { n, w, r, lost } = system
   const [simulation, start] = useStalenessSimulation(system)
-  const summary = simulation.state === 'done' ? simulation.summary : undefined
+  const { summary, progress } = simulation
+  const isRunning = progress !== undefined
   const pairs = sets === undefined ? 0 : sets.writeSets.length * sets.readSets.length
   const losses = lost === 0 ? 'N − W' : 'N − W + k'
   return (
@@ -70,64 +72,39 @@ export function StalenessEstimates({ system, sets }: StalenessEstimatesProps) {
       <table className={styles.table}>
         <tbody>
           {sets && (
-            <tr data-way="counted">
-              <th scope="row">Exact count</th>
-              <td>
-                {sets.stale.toLocaleString('en')} of {pairs.toLocaleString('en')} quorum pairs are stale
-              </td>
-              <td>{formatChartNumber(sets.stale / pairs)}</td>
-            </tr>
+            <EstimateRow method="counted" title="Exact count" chance={sets.stale / pairs}>
+              {sets.stale.toLocaleString('en')} of {pairs.toLocaleString('en')} quorum pairs are stale
+            </EstimateRow>
           )}
-          <tr data-way="formula">
-            <th scope="row">Formula</th>
-            <td>
-              C({losses}, R) / C(N, R) = C({n - w + lost}, {r}) / C({n}, {r})
-            </td>
-            <td>{formatChartNumber(worstQuorumMissProbability(n, w, r, lost))}</td>
-          </tr>
-          <tr data-way="drawn">
-            <th scope="row">Simulation</th>
-            <td>
-              {PAIRS} random quorum pairs
-              {summary && (
-                <small>
-                  95% interval: {formatChartNumber(summary.simulatedLow ?? 0)} to{' '}
-                  {formatChartNumber(summary.simulatedHigh ?? 0)}
-                </small>
-              )}
-            </td>
-            <td>{summary ? formatChartNumber(summary.simulated ?? 0) : '–'}</td>
-          </tr>
-          <tr data-way="stepwise">
-            <th scope="row">Stepwise</th>
-            <td>
-              Simulates adding one replica at a time to the read quorum, with {PAIRS} samples per replica
-              {summary && <small>95% interval: ± {formatChartNumber(1.96 * (summary.stepwiseError ?? 0))}</small>}
-            </td>
-            <td>{summary ? formatChartNumber(summary.stepwise ?? 0) : '–'}</td>
-          </tr>
+          <EstimateRow method="formula" title="Formula" chance={worstQuorumMissProbability(n, w, r, lost)}>
+            C({losses}, R) / C(N, R) = C({n - w + lost}, {r}) / C({n}, {r})
+          </EstimateRow>
+          <EstimateRow method="drawn" title="Simulation" chance={summary?.simulated}>
+            {PAIRS} random quorum pairs
+            {summary && (
+              <small>
+                95% interval: {formatChartNumber(summary.simulatedLow ?? 0)} to{' '}
+                {formatChartNumber(summary.simulatedHigh ?? 0)}
+              </small>
+            )}
+          </EstimateRow>
+          <EstimateRow method="stepwise" title="Stepwise" chance={summary?.stepwise}>
+            Simulates adding one replica at a time to the read quorum, with {PAIRS} samples per replica
+            {summary && <small>95% interval: ± {formatChartNumber(1.96 * (summary.stepwiseError ?? 0))}</small>}
+          </EstimateRow>
           {lost > 0 && (
-            <tr data-way="mean">
-              <th scope="row">Average</th>
-              <td>
-                Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case, in which
-                every lost disk is in the write quorum.
-              </td>
-              <td>{formatChartNumber(meanQuorumMissProbability(n, w, r, lost))}</td>
-            </tr>
+            <EstimateRow method="mean" title="Average" chance={meanQuorumMissProbability(n, w, r, lost)}>
+              Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case, in which
+              every lost disk is in the write quorum.
+            </EstimateRow>
           )}
         </tbody>
       </table>
       <div className={styles.actions}>
-        <Button disabled={simulation.state === 'running'} onClick={start}>
+        <Button disabled={isRunning} onClick={start}>
           Simulate {PAIRS} pairs
         </Button>
-        <progress
-          aria-label="Simulation progress"
-          max={1}
-          value={simulation.state === 'running' ? simulation.share : 0}
-          data-running={simulation.state === 'running'}
-        />
+        <progress aria-label="Simulation progress" max={1} value={progress ?? 0} data-running={isRunning} />
         <a href={`#/quorum/experiments/subsets/n=${n}&w=${w}&r=${r}&lost=${lost}`}>Open in Experiments</a>
       </div>
       <p className={styles.note} role="status">
@@ -137,10 +114,30 @@ export function StalenessEstimates({ system, sets }: StalenessEstimatesProps) {
   )
 }
 
-function statusText(simulation: StalenessSimulationState): string {
-  if (simulation.state === 'failed') return `The simulation failed: ${simulation.why}.`
-  if (simulation.state !== 'done') return ''
-  const { simulated = 0, simulatedLow = 0, simulatedHigh = 0, probability = 0 } = simulation.summary
+function EstimateRow({
+  method,
+  title,
+  chance,
+  children,
+}: {
+  method: string
+  title: string
+  chance?: number
+  children: ReactNode
+}) {
+  return (
+    <tr data-way={method}>
+      <th scope="row">{title}</th>
+      <td>{children}</td>
+      <td>{chance === undefined ? '–' : formatChartNumber(chance)}</td>
+    </tr>
+  )
+}
+
+function statusText({ summary, error }: StalenessSimulationState): string {
+  if (error !== undefined) return `The simulation failed: ${error}.`
+  if (summary === undefined) return ''
+  const { simulated = 0, simulatedLow = 0, simulatedHigh = 0, probability = 0 } = summary
   const isIn = probability >= simulatedLow && probability <= simulatedHigh
   return `The simulation gives ${formatChartNumber(simulated)}. The formula’s result is ${isIn ? 'within' : 'outside'} the simulation’s 95% confidence interval.`
 }

@@ -24,9 +24,9 @@ export function withQuorumParameters(
   settings: QuorumCalculatorSettings,
   sizes: Partial<QuorumSystemParameters>,
 ): QuorumCalculatorSettings {
-  const { n, w, r, lost, p } = { ...settings, ...sizes }
-  const [acks, answers] = [Math.min(w, n), Math.min(r, n)]
-  return { ...settings, n, w: acks, r: answers, lost: Math.min(lost, acks), p }
+  const changed = { ...settings, ...sizes }
+  const { n, w, r, lost } = changed
+  return { ...changed, w: Math.min(w, n), r: Math.min(r, n), lost: Math.min(lost, w, n) }
 }
 
 function numberField(
@@ -44,7 +44,7 @@ function numberField(
   }
 }
 
-/** The defaults are the quorum system from the lecture. */
+/** The fields of the URL query. Their defaults are the lecture's example: N = 3 and W = R = 2. */
 const query = createUrlCodecFromFields<QuorumCalculatorSettings>({
   n: numberField('N', 3, 1, CALCULATOR_REPLICA_LIMITS.most),
   w: ({ n }) => numberField('W', 2, 1, n),

@@ -1,3 +1,6 @@
+import type { KeyboardEvent } from 'react'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
+
 export interface GridCellPosition {
   readonly row: number
   readonly column: number
@@ -24,7 +27,18 @@ export function gridCellAfterKeyPress(
     PageDown: { row: rows - 1, column },
   }
   const to = Object.hasOwn(moves, key) ? moves[key] : undefined
-  return to && { row: clampIndex(to.row, rows), column: clampIndex(to.column, columns) }
+  return to && { row: clamp(to.row, 0, rows - 1), column: clamp(to.column, 0, columns - 1) }
 }
 
-const clampIndex = (value: number, count: number) => Math.max(0, Math.min(count - 1, value))
+/**
+ * Returns a key handler that moves the selection from the cell `at`. It keeps those keys from also moving the player.
+ */
+export const createGridKeyHandler =
+  (at: GridCellPosition, rows: number, columns: number, onMove: (to: GridCellPosition) => void) =>
+  (event: KeyboardEvent): void => {
+    const to = gridCellAfterKeyPress(event, at, rows, columns)
+    if (to === undefined || event.altKey || event.metaKey) return
+    event.preventDefault()
+    event.stopPropagation()
+    onMove(to)
+  }

@@ -1,13 +1,11 @@
 import { meanTimeOfKthReply } from '../../../../experiments/quorum/orderStatistics.ts'
 import { probabilityOfAtLeastKSuccesses } from '../../../../experiments/quorum/probability.ts'
+import type { QuorumSystemSizes } from '../../../../experiments/quorum/wars.ts'
 import { countToleratedFailures, worstQuorumMissProbability } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 
 /** The parameters of the quorum system on the Explore page. */
-export interface QuorumSystemParameters {
-  readonly n: number
-  readonly w: number
-  readonly r: number
+export interface QuorumSystemParameters extends QuorumSystemSizes {
   /** The number of replicas that have lost the last write. At most W. */
   readonly lost: number
   /** The probability that a replica is down. */
@@ -26,6 +24,10 @@ export interface QuorumMetric {
   /** A shorter format for table cells. */
   readonly short?: (value: number) => string
 }
+
+const formatThreeDigits = (value: number): string => formatChartNumber(Number(value.toPrecision(3)))
+
+const AVAILABILITY_FORMATS = { text: formatAvailability, short: formatShortAvailability }
 
 /** The metrics in display order. */
 export const QUORUM_METRICS = [
@@ -57,16 +59,14 @@ export const QUORUM_METRICS = [
     name: 'Write availability',
     meaning: 'The probability that at least W of N replicas are up, when each is down with probability p.',
     of: ({ n, w, p }) => probabilityUnavailable(n, w, p),
-    text: formatAvailability,
-    short: formatShortAvailability,
+    ...AVAILABILITY_FORMATS,
   },
   {
     id: 'getAvailable',
     name: 'Read availability',
     meaning: 'The probability that at least R of N replicas are up, when each is down with probability p.',
     of: ({ n, r, p }) => probabilityUnavailable(n, r, p),
-    text: formatAvailability,
-    short: formatShortAvailability,
+    ...AVAILABILITY_FORMATS,
   },
   {
     id: 'bothAvailable',
@@ -74,8 +74,7 @@ export const QUORUM_METRICS = [
     meaning:
       'The probability that enough replicas are up for both reads and writes. The number of replicas needed is the larger of W and R.',
     of: ({ n, w, r, p }) => probabilityUnavailable(n, Math.max(w, r), p),
-    text: formatAvailability,
-    short: formatShortAvailability,
+    ...AVAILABILITY_FORMATS,
   },
   {
     id: 'load',
@@ -83,7 +82,7 @@ export const QUORUM_METRICS = [
     meaning:
       'The fraction of all operations that one replica serves: (W + R) / 2N. This assumes random quorums and equally many reads and writes.',
     of: ({ n, w, r }) => (w + r) / (2 * n),
-    text: (value) => formatChartNumber(Number(value.toPrecision(3))),
+    text: formatThreeDigits,
   },
   {
     id: 'putWaits',
@@ -137,14 +136,14 @@ function formatWait(value: number): string {
 /** Formats a probability compactly: `33.3%`, `1.88e-6`, `0%`. */
 export function formatPreciseProbability(probability: number): string {
   if (probability === 0 || probability === 1) return `${100 * probability}%`
-  if (probability < 0.001) return formatChartNumber(Number(probability.toPrecision(3)))
+  if (probability < 0.001) return formatThreeDigits(probability)
   return `${Number((100 * probability).toPrecision(3))}%`
 }
 
 /** Formats the availability with three digits after the leading nines: `99.9702%`. */
 function formatAvailability(unavailability: number): string {
   if (unavailability === 0) return '100%'
-  if (unavailability < 1e-9) return `1 − ${formatChartNumber(Number(unavailability.toPrecision(3)))}`
+  if (unavailability < 1e-9) return `1 − ${formatThreeDigits(unavailability)}`
   return `${(100 * (1 - unavailability)).toFixed(Math.max(1, Math.ceil(-Math.log10(unavailability))))}%`
 }
 

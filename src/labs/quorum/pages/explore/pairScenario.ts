@@ -1,7 +1,8 @@
+import { range } from 'd3-array'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
 import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
-import { formatLink } from '../../../../store/url/link.ts'
+import { formatLinkToNewScenario } from '../../../../store/url/link.ts'
 import { formatReplicaIndices, type QuorumPair, replicaNameAt, replicasInBothQuorums } from './quorumPair.ts'
 
 const KEY = 'x'
@@ -12,7 +13,7 @@ const KEY = 'x'
  */
 export function scenarioForQuorumPair(n: number, pair: QuorumPair): Scenario {
   const { write, read, lost } = pair
-  const nodes = Array.from({ length: n }, (_, i) => replicaNameAt(i))
+  const nodes = range(n).map(replicaNameAt)
   const [w, r] = [write.length, read.length]
   const both = replicasInBothQuorums(pair)
   const overlap =
@@ -49,12 +50,6 @@ export function scenarioForQuorumPair(n: number, pair: QuorumPair): Scenario {
 /** Returns the URL of the pair's scenario, or undefined if the lab cannot run that many replicas. */
 export function scenarioUrlForQuorumPair(n: number, pair: QuorumPair): string | undefined {
   if (n > QUORUM_LIMITS.replicas) return undefined
-  const path = formatLink({
-    source: { builtIn: undefined },
-    scenario: scenarioForQuorumPair(n, pair),
-    tree: { branches: [{ origin: undefined }] },
-    branch: 0,
-    cursor: 0,
-  })
+  const path = formatLinkToNewScenario(scenarioForQuorumPair(n, pair))
   return path && `#${path}`
 }

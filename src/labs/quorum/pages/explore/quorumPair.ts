@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { bitMaskToIndices, clearHighestBits } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatReplicaNames } from '../../text.ts'
@@ -13,8 +14,7 @@ export interface QuorumPair {
 
 /** Returns the pair with the smallest overlap: the first W replicas and the last R replicas. */
 export function quorumPairWithLeastOverlap({ n, w, r, lost }: Omit<QuorumSystemParameters, 'p'>): QuorumPair {
-  const from = (first: number, count: number) => Array.from({ length: count }, (_, i) => first + i)
-  return { write: from(0, w), lost: from(w - lost, lost), read: from(n - r, r) }
+  return { write: range(w), lost: range(w - lost, w), read: range(n - r, n) }
 }
 
 /** Converts two bitmasks to a pair. The last `lost` members of the write quorum have lost their data. */
@@ -32,7 +32,7 @@ export const sharedReplicasWithValue = (pair: QuorumPair): number[] =>
 
 export const replicaNameAt = (index: number): string => `N${index + 1}`
 
-/** `N1`, `N1 and N3`, `N1, N2, N3 and 9 more`. */
+/** Formats zero-based indices as a list of replica names, such as "N1 and N3". */
 export const formatReplicaIndices = (indices: readonly number[]) => formatReplicaNames(indices.map(replicaNameAt))
 
 /** Explains whether a read with this pair of quorums sees the write, and why. */
@@ -53,7 +53,7 @@ export function describeQuorumPair(pair: QuorumPair): string {
 /** Describes the guarantee that holds for all quorum pairs of a system. */
 export function describeOverlapGuarantee({ n, w, r, lost }: QuorumSystemParameters, staleChance: string): string {
   const minOverlap = w + r - n
-  const lostDisks = lost === 1 ? '1 lost disk' : `${lost} lost disks`
+  const lostDisks = formatCount(lost, 'lost disk')
   if (minOverlap <= 0) {
     const after = lost === 0 ? '' : ` with ${lostDisks}`
     return `W + R ≤ N, so the quorums are not guaranteed to overlap. The chance of a stale read${after} is ${staleChance}.`

@@ -1,7 +1,8 @@
 import { type FormEvent, useMemo } from 'react'
 import { HISTORY_LIMITS } from '../../../../engine/linearizability/readHistory.ts'
+import { thrownErrorMessage } from '../../../../engine/text/errorMessage.ts'
 import { readTextFile } from '../../../../store/loading/readTextFile.ts'
-import { useNotices } from '../../../../store/notices.ts'
+import { showErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import styles from './LinearizabilityCheckPage.module.css'
@@ -21,7 +22,7 @@ const JEPSEN_EXAMPLE = `{:process 0, :type :invoke, :f :write, :value 1}
 {:process 0, :type :ok, :f :write, :value 1}
 `
 
-/** The lines are short enough for a phone. */
+/** The example in the empty text field. It is split into short lines, so that it fits on a phone. */
 const PLACEHOLDER = `{
   "client": "a", "do": "put",
   "value": 1, "call": 1, "return": 2
@@ -60,7 +61,7 @@ export function LinearizabilityCheckPage({ lab, urlState }: LabPageProps) {
   )
 }
 
-/** A longer text is not put into the text field, because editing would be slow. */
+/** A history with more characters is not shown in the text field, because editing it would be slow. */
 const MAX_EDITABLE_LENGTH = 100_000
 
 function HistoryForm({ own, onShow }: { own: UserHistory | undefined; onShow: (history: UserHistory) => void }) {
@@ -68,12 +69,8 @@ function HistoryForm({ own, onShow }: { own: UserHistory | undefined; onShow: (h
   const handleSubmit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const data = new FormData(event.currentTarget)
-    const textIn = (name: string) => {
-      const value = data.get(name)
-      return typeof value === 'string' ? value : ''
-    }
-    const typed = textIn('text')
-    const initial = textIn('initial').trim()
+    const typed = data.get('text') as string
+    const initial = (data.get('initial') as string).trim()
     draft = ''
     if (typed.trim() === '' && own !== undefined) onShow({ ...own, initial })
     else onShow({ name: own?.text === typed ? own.name : 'Pasted history', text: typed, initial })
@@ -82,10 +79,7 @@ function HistoryForm({ own, onShow }: { own: UserHistory | undefined; onShow: (h
     if (file === undefined) return
     readTextFile(file, HISTORY_LIMITS.bytes).then(
       (text) => onShow({ name: file.name, text, initial: own?.initial ?? '' }),
-      (error: unknown) =>
-        useNotices
-          .getState()
-          .show({ kind: 'error', title: `Cannot open ${file.name}`, lines: [(error as Error).message] }),
+      (error: unknown) => showErrorNotice(`Cannot open ${file.name}`, [thrownErrorMessage(error)]),
     )
   }
   return (

@@ -1,10 +1,13 @@
 import { useMemo, useState } from 'react'
+import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { OperationHistoryFigure, useHistoryFigureWidths } from '../../history/HistoryFigure.tsx'
 import { layOutKeyHistory, selectVisibleOperations } from '../../history/historyShapes.ts'
 import { maxIntervalsInWidth } from '../../history/intervalLayout.ts'
+import { violatingOperationIds } from '../../history/keyVerdict.ts'
+import { LinearizabilityHeading } from '../../history/LinearizabilityHeading.tsx'
+import type { LinearizabilityCheckResult } from './checkUserHistory.ts'
 import styles from './LinearizabilityCheckPage.module.css'
 import { useLinearizabilityCheck } from './useLinearizabilityCheck.ts'
 import type { UserHistory } from './userHistoryUrl.ts'
@@ -53,12 +56,12 @@ export function UserHistoryVerdictPanel({ own }: { own: UserHistory }) {
         </section>
       )
   }
-  const { count, histories } = checkState
+  const { histories } = checkState
   const history = histories[chosen]
   if (history === undefined) return <p className={styles.narration}>{own.name} has no operations.</p>
   return (
     <>
-      <VerdictSummary name={own.name} count={count} histories={histories} />
+      <VerdictSummary name={own.name} {...checkState} />
       {histories.length > 1 && (
         <label className={styles.initial}>
           <span>Key</span>
@@ -77,24 +80,16 @@ export function UserHistoryVerdictPanel({ own }: { own: UserHistory }) {
   )
 }
 
-interface VerdictSummaryProps {
-  name: string
-  count: number
-  histories: readonly CheckedKeyHistory[]
-}
-
-function VerdictSummary({ name, count, histories }: VerdictSummaryProps) {
-  const first = (histories[0] as CheckedKeyHistory).verdict.linearizable
+function VerdictSummary({ name, count, histories }: LinearizabilityCheckResult & { kind: 'judged'; name: string }) {
+  // The keys are sorted by verdict, the worst first.
+  const { verdict: worst } = histories[0] as CheckedKeyHistory
   const broken = histories.filter(({ verdict }) => verdict.linearizable === false).length
   const keys = histories.length === 1 ? '' : ` on ${histories.length.toLocaleString('en')} keys`
   return (
-    <section className={styles.verdict} data-linearizable={String(first)} aria-live="polite">
-      <h2>
-        <InvariantStatusIcon state={first === null ? 'pending' : first ? 'holds' : 'violated'} />
-        {first === null ? 'Undecided' : first ? 'Linearizable' : 'Not linearizable'}
-      </h2>
+    <section className={styles.verdict} data-linearizable={String(worst.linearizable)} aria-live="polite">
+      <LinearizabilityHeading verdict={worst} />
       <p>
-        {name}: {count.toLocaleString('en')} {count === 1 ? 'operation' : 'operations'}
+        {name}: {formatCountWithSeparators(count, 'operation')}
         {keys}
         {broken > 0 && histories.length > 1 && `. Keys that are not linearizable: ${broken.toLocaleString('en')}`}
       </p>
@@ -112,13 +107,16 @@ function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
   const [selected, select] = useState<number>()
   const { box, available, widthOf } = useHistoryFigureWidths()
   const shapes = useMemo(() => {
-    const near = selectVisibleOperations(operations, verdict, operations[at]?.call ?? 0, maxIntervalsInWidth(available))
-    const ids = new Set(near.map(({ id }) => id))
-    const drawn = operations.filter(({ id }) => ids.has(id))
+    const drawn = selectVisibleOperations(
+      operations,
+      verdict,
+      operations[at]?.call ?? 0,
+      maxIntervalsInWidth(available),
+    )
     const layout = layOutKeyHistory(drawn, available, widthOf)
     return buildUserHistoryShapes(drawn, layout, verdict)
   }, [operations, verdict, at, available, widthOf])
-  const listed = new Set(verdict.linearizable === false ? verdict.violation : [])
+  const listed = violatingOperationIds(verdict)
   if (selected !== undefined) listed.add(selected)
   return (
     <section aria-label={`History of ${key}`}>
@@ -136,7 +134,6 @@ function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
           label={`History of ${key}`}
           selected={selected}
           onSelect={(id) => select(id === selected ? undefined : id)}
-          onPoint={() => {}}
         />
       </div>
       {shapes.operations.length < operations.length && (

@@ -3,7 +3,7 @@ import { parseOperationHistory } from '../../../../engine/linearizability/readHi
 import { formatErrorLines } from '../../../../engine/scenario/validationError.ts'
 import { type CheckedKeyHistory, checkHistoriesByKey } from './userOperations.ts'
 
-/** The text of a history and the initial value of each key, as the user typed them. */
+/** The text of a history and the initial value of each key, as the user typed them. An empty `initial` means NIL. */
 export interface LinearizabilityCheckInput {
   readonly text: string
   readonly initial: string
@@ -15,7 +15,7 @@ export type LinearizabilityCheckResult =
   /** The history is invalid. `lines` holds the first validation errors, and `more` counts the others. */
   | { readonly kind: 'refused'; readonly lines: readonly string[]; readonly more: number }
 
-/** Further validation errors are shown only as a count. */
+/** The page lists this many validation errors, and only counts the rest. */
 const MAX_ERRORS = 12
 
 /** Parses a history and checks it for linearizability. */

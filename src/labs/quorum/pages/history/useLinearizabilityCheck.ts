@@ -16,9 +16,8 @@ const createWorker = () => new Worker(new URL('./worker.ts', import.meta.url), {
 /** Checks a history in a worker, so that the page stays responsive even for a large history. */
 export function useLinearizabilityCheck({ text, initial }: LinearizabilityCheckInput) {
   const [checkState, setCheckState] = useState(INITIAL_STATE)
-  const [attempt, setAttempt] = useState(1)
-  // Each attempt is a new request, which starts a new worker.
-  const request = useMemo(() => ({ text, initial, attempt }), [text, initial, attempt])
+  const request = useMemo(() => ({ text, initial }), [text, initial])
+  // Withdrawing the request cancels the worker, and passing it again starts a new worker.
   useWorkerTask<typeof checkUserHistory>(createWorker, checkState.kind === 'cancelled' ? undefined : request, {
     onProgress: (share) => setCheckState({ kind: 'working', share }),
     onResult: setCheckState,
@@ -27,9 +26,6 @@ export function useLinearizabilityCheck({ text, initial }: LinearizabilityCheckI
   return {
     checkState,
     cancel: () => setCheckState({ kind: 'cancelled' }),
-    retry: () => {
-      setCheckState(INITIAL_STATE)
-      setAttempt(attempt + 1)
-    },
+    retry: () => setCheckState(INITIAL_STATE),
   }
 }

@@ -1,13 +1,11 @@
 import { looksLikeHistory } from '../../../../engine/linearizability/readHistory.ts'
-import { useNotices } from '../../../../store/notices.ts'
+import { showInfoNotice } from '../../../../store/notices.ts'
 import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
+import type { LinearizabilityCheckInput } from './checkUserHistory.ts'
 
 /** A history that the user pasted or opened from a file. */
-export interface UserHistory {
+export interface UserHistory extends LinearizabilityCheckInput {
   readonly name: string
-  readonly text: string
-  /** The initial value of each key, as the user typed it. Empty means NIL. */
-  readonly initial: string
 }
 
 /**
@@ -16,7 +14,7 @@ export interface UserHistory {
  */
 const MAX_LENGTH = { characters: 1_000_000, address: 30_000 } as const
 
-/** Histories that are too large for the URL, by the id that the URL contains instead. */
+/** A history that is too large for a URL is kept here. The URL then contains only its key in this map. */
 const inMemoryHistories = new Map<string, UserHistory>()
 
 /** Returns the URL state for a text, or undefined if the text does not look like a history. */
@@ -31,11 +29,9 @@ export function encodeHistoryUrlState(history: UserHistory): string {
   if (packed !== undefined && packed.length <= MAX_LENGTH.address) return packed
   const id = `kept-${inMemoryHistories.size + 1}`
   inMemoryHistories.set(id, history)
-  useNotices.getState().show({
-    kind: 'info',
-    title: 'This history is too large for a link',
-    lines: ['Keep the original file, because reloading the page will discard the history.'],
-  })
+  showInfoNotice('This history is too large for a link', [
+    'Keep the original file, because reloading the page will discard the history.',
+  ])
   return id
 }
 

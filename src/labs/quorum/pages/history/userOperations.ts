@@ -1,4 +1,4 @@
-import { group } from 'd3-array'
+import { group, sort } from 'd3-array'
 import { checkHistoryLinearizability, serializeHistoryValue } from '../../../../engine/linearizability/checkHistory.ts'
 import {
   type HistoryPrimitiveValue,
@@ -28,7 +28,7 @@ export interface CheckedKeyHistory {
 /** The most states that the linearizability check explores for each key. This takes about a second. */
 const MAX_SEARCH_STATES = 50_000
 
-/** A time that is later than every operation. */
+/** The figure is drawn as it is at this time, when every operation has ended. */
 const END = Number.MAX_SAFE_INTEGER
 
 /**
@@ -39,19 +39,18 @@ const END = Number.MAX_SAFE_INTEGER
 export function checkHistoriesByKey(
   operations: readonly ParsedHistoryOperation[],
   initial: HistoryPrimitiveValue | null,
-  progress: (share: number) => void = () => {},
+  progress?: (share: number) => void,
 ): CheckedKeyHistory[] {
   const all = operations.map((source, i) => toUserOperation(source, i + 1, initial))
   const byKey = group(all, ({ source }) => serializeHistoryValue(source.given.key))
   let checkedCount = 0
   const histories = [...byKey.values()].map((keyOperations): CheckedKeyHistory => {
     const sorted = keyOperations.sort((a, b) => a.call - b.call)
-    progress(checkedCount / operations.length)
+    progress?.(checkedCount / operations.length)
     checkedCount += keyOperations.length
     return { key: (sorted[0] as UserHistoryOperation).key, operations: sorted, verdict: checkKey(sorted, initial) }
   })
-  const rank = ({ verdict }: CheckedKeyHistory) => [false, null, true].indexOf(verdict.linearizable)
-  return histories.sort((a, b) => rank(a) - rank(b))
+  return sort(histories, ({ verdict }) => [false, null, true].indexOf(verdict.linearizable))
 }
 
 function checkKey(
@@ -80,6 +79,7 @@ function toUserOperation(
 ): UserHistoryOperation {
   const { given, call, return: end, isVoid } = source
   const value = formatValue(given.value)
+  const serialized = serializeHistoryValue(given.value)
   const asked =
     given.do === 'get'
       ? 'get'
@@ -93,11 +93,10 @@ function toUserOperation(
     client: clientName(given.client),
     key: given.key === '' ? 'the register' : formatValue(given.key),
     verb: given.do,
-    value:
-      serializeHistoryValue(given.value) === serializeHistoryValue(initial) ? null : serializeHistoryValue(given.value),
+    value: serialized === serializeHistoryValue(initial) ? null : serialized,
     valueText: value,
     call,
-    end: end ?? Number.POSITIVE_INFINITY,
+    end: end ?? Infinity,
     ok: end !== null && !isVoid,
     asked: truncateLabel(asked, 24),
     label: truncateLabel(given.do === 'get' && !isVoid ? `get → ${value}` : failed, 24),
@@ -121,12 +120,10 @@ export function explainWhyKeyNotLinearizable({ operations, verdict }: CheckedKey
   if (verdict.linearizable !== false) return ''
   const reason = explainHistoryViolation(verdict.violation, operations)
   const ids = new Set(verdict.violation)
-  const seen = new Set(
-    operations.flatMap((operation) => (ids.has(operation.id) && operation.verb === 'get' ? [operation.value] : [])),
+  const valuesRead = new Set(
+    operations.filter(({ id, verb }) => ids.has(id) && verb === 'get').map(({ value }) => value),
   )
-  const failed = operations.find(
-    (operation) => operation.source.isVoid && operation.verb === 'put' && seen.has(operation.value),
-  )
+  const failed = operations.find(({ source, verb, value }) => source.isVoid && verb === 'put' && valuesRead.has(value))
   return failed === undefined
     ? reason
     : `${reason} The operation “${failed.asked}” on line ${failed.source.line} does not count, because it failed.`
@@ -139,9 +136,10 @@ export function describeUserOperation({ client, label, source }: UserHistoryOper
   return `Line ${line}, ${client}: ${label}, called at ${formatHistoryTime(given.call)}, ${end}`
 }
 
-/** Formats a time as it was written. A `HighPrecisionNumber` posted from a worker loses its class but keeps its text. */
-const formatHistoryTime = (time: number | Pick<HighPrecisionNumber, 'text'>) =>
-  typeof time === 'number' ? String(time) : time.text
+/**
+ * Formats a time as it was written. A `HighPrecisionNumber` posted from a worker loses its class but keeps its text.
+ */
+const formatHistoryTime = (time: number | HighPrecisionNumber) => (typeof time === 'number' ? String(time) : time.text)
 
 /**
  * Returns the shapes of a key's history. The vertical line (`now`) marks the time at which linearizability was
@@ -152,7 +150,6 @@ export function buildUserHistoryShapes(
   layout: IntervalLayout,
   verdict: KeyLinearizabilityVerdict,
 ): KeyHistoryShapes {
-  const byId = new Map(drawn.map((item) => [item.id, item]))
   const shapes = buildKeyHistoryShapes(drawn, layout, verdict, END, (one) =>
     describeUserOperation(one as UserHistoryOperation),
   )
@@ -161,8 +158,8 @@ export function buildUserHistoryShapes(
     now: verdict.linearizable === false ? layout.x(verdict.since) : 0,
     // A line after a bar (`tailTo`) means that the operation may still take effect. An operation that is known to have
     // failed gets no such line.
-    operations: shapes.operations.map((shape) =>
-      byId.get(shape.id)?.source.isVoid ? { ...shape, tailTo: undefined } : shape,
+    operations: shapes.operations.map((shape, i) =>
+      drawn[i]?.source.isVoid ? { ...shape, tailTo: undefined } : shape,
     ),
   }
 }

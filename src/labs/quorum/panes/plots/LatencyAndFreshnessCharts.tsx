@@ -1,6 +1,6 @@
-import type { NetworkConfig } from '../../../../engine/network/network.ts'
-import type { QuorumConfig } from '../../../../protocols/quorum/config.ts'
+import type { QuorumSystemSizes } from '../../../../experiments/quorum/wars.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
+import type { QuorumScenario } from '../../typedRun.ts'
 import { buildReadFreshnessChart, buildReadLatencyChart } from './charts.ts'
 import { quorumMessageLatenciesOf, stalenessExperimentLink } from './delays.ts'
 import styles from './LatencyAndFreshnessCharts.module.css'
@@ -9,7 +9,7 @@ import { useLatencyAndFreshnessCurves } from './useLatencyAndFreshnessCurves.ts'
 const HEIGHT_px = 80
 
 /** Two small charts for the sidebar that show read latency and freshness with the scenario's delays. */
-export function LatencyAndFreshnessCharts({ config, network }: { config: QuorumConfig; network: NetworkConfig }) {
+export function LatencyAndFreshnessCharts({ config, network }: QuorumScenario) {
   const { n, w, r } = config
   const legs = quorumMessageLatenciesOf(config, network)
   const result = useLatencyAndFreshnessCurves({ n, w, r, legs })
@@ -39,4 +39,4 @@ export function LatencyAndFreshnessCharts({ config, network }: { config: QuorumC
 }
 
 /** Identifies the plotted sizes in a data attribute, for automated tools. */
-const sizesOf = ({ n, w, r }: { n: number; w: number; r: number }) => `${n} ${w} ${r}`
+const sizesOf = ({ n, w, r }: QuorumSystemSizes) => `${n} ${w} ${r}`

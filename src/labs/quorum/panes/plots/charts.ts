@@ -5,41 +5,34 @@ import type { StalenessSimulationResult } from './useLatencyAndFreshnessCurves.t
 /** The axis extends slightly above 1, so that labels fit above curves that reach 1. */
 const FRACTION_AXIS: ChartAxis = { label: 'Fraction of reads', scale: 'linear', from: 0, to: 1.12, written: [0, 1] }
 
-const timeAxis = (end_ms: number | undefined): ChartAxis => ({
-  label: 't (ms)',
-  scale: 'linear',
-  from: 0,
-  to: end_ms ?? 30,
-})
+function buildChart(title: string, curves: readonly ChartCurve[], end_ms = 30): ChartModel {
+  return { title, x: { label: 't (ms)', scale: 'linear', from: 0, to: end_ms }, y: FRACTION_AXIS, curves }
+}
 
 /**
  * Returns the chart of the fraction of gets that have R responses within time t. It has only axes until a result
  * exists.
  */
 export function buildReadLatencyChart(result: StalenessSimulationResult | undefined): ChartModel {
-  const { answered } = result?.curves ?? {}
-  const chosen = result?.asked.r
-  const byR = answered?.byR ?? []
-  const own = byR.find(({ r }) => r === chosen)
+  const title = 'Reads completed within t ms'
+  if (result === undefined) return buildChart(title, [])
+  const { byR, end_ms } = result.curves.answered
+  const chosen = result.asked.r
+  const own = byR.find(({ r }) => r === chosen)?.points as CdfPoints
   // If all responses take exactly the same time, every R gives the same curve, so duplicates are removed.
-  const others = byR.filter(({ r, points }) => r !== chosen && !sameCurve(points, own?.points))
+  const others = byR.filter(({ r, points }) => r !== chosen && !sameCurve(points, own))
   const isAlone = byR.length > 1 && others.length === 0
   const curves: ChartCurve[] = others.map(({ r, points }, i) => ({
     ...REFERENCE_STYLE,
     name: `R = ${r}`,
     points,
     mark: i,
-    labelAt: timeOf(points, r < (chosen ?? 0) ? 0.72 : 0.3),
+    labelAt: timeOf(points, r < chosen ? 0.72 : 0.3),
   }))
-  if (own !== undefined) {
-    const { points } = own
-    curves.push(
-      isAlone
-        ? { ...CHOSEN_STYLE, name: 'same for all R', points, labelAt: timeOf(points, 1), before: true }
-        : { ...CHOSEN_STYLE, name: `R = ${own.r}`, points },
-    )
-  }
-  return { title: 'Reads completed within t ms', x: timeAxis(answered?.end_ms), y: FRACTION_AXIS, curves }
+  const label = isAlone
+    ? ({ name: 'same for all R', labelAt: timeOf(own, 1), before: true } as const)
+    : { name: `R = ${chosen}` }
+  return buildChart(title, [...curves, { ...CHOSEN_STYLE, ...label, points: own }], end_ms)
 }
 
 /**
@@ -48,12 +41,11 @@ export function buildReadLatencyChart(result: StalenessSimulationResult | undefi
  */
 export function buildReadFreshnessChart(result: StalenessSimulationResult | undefined): ChartModel {
   const title = 'Fresh reads t ms after a write'
-  const { fresh } = result?.curves ?? {}
-  if (result === undefined || fresh === undefined)
-    return { title, x: timeAxis(undefined), y: FRACTION_AXIS, curves: [] }
+  if (result === undefined) return buildChart(title, [])
+  const { fresh } = result.curves
   const { n, w, r } = result.asked
   const sizes = w === r ? `W = R = ${w}` : `W = ${w}, R = ${r}`
-  const { end_ms } = fresh
+
   const own: ChartCurve = {
     ...CHOSEN_STYLE,
     // Even with W + R ≤ N, all reads are fresh if the delays are constant. The write then reaches every replica before
@@ -69,10 +61,10 @@ export function buildReadFreshnessChart(result: StalenessSimulationResult | unde
     mark: 0,
     labelAt: timeOf(fresh.least, (1 + (fresh.least[0]?.[1] ?? 0)) / 2),
   }
-  return { title, x: timeAxis(end_ms), y: FRACTION_AXIS, curves: isLeast ? [own] : [least, own] }
+  return buildChart(title, isLeast ? [own] : [least, own], fresh.end_ms)
 }
 
-/** The style for the chosen sizes. The label goes above all curves, because it does not fit between two of them. */
+/** The curve for the chosen W and R is highlighted. The other curves are drawn as references. */
 const CHOSEN_STYLE = { shape: 'line', tone: 'now', mark: 0 } as const
 const REFERENCE_STYLE = { shape: 'line', tone: 'reference' } as const
 
@@ -81,5 +73,4 @@ const timeOf = (points: CdfPoints, fraction: number) => points.find(([, y]) => y
 
 const isAlwaysFresh = (points: CdfPoints) => points.every(([, y]) => y === 1)
 
-const sameCurve = (a: CdfPoints, b: CdfPoints | undefined) =>
-  a.length === b?.length && a.every(([x, y], i) => x === b[i]?.[0] && y === b[i]?.[1])
+const sameCurve = (a: CdfPoints, b: CdfPoints) => a.join() === b.join()

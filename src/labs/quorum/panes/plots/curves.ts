@@ -8,7 +8,10 @@ export interface StalenessSimulationInput extends QuorumSystemSizes {
   readonly legs: QuorumMessageLatencies
 }
 
-/** The fraction of gets as a function of time in milliseconds, up to the end of the axis. */
+/**
+ * The points of a cumulative distribution function (CDF): a time in milliseconds, and the fraction of gets up to that
+ * time.
+ */
 export type CdfPoints = readonly ChartPoint[]
 
 /** The simulated curves for read latency (`answered`) and freshness (`fresh`). */
@@ -89,10 +92,10 @@ function cdfPoints(sample: EmpiricalDistribution, end_ms: number): CdfPoints {
   // Before each vertical rise, add a point at the curve's previous height. Otherwise the line would slope up to the
   // rise.
   const upright = points.flatMap((point, i): ChartPoint[] => {
+    const [x] = point
     const before = points[i - 1]
-    const next = points[i + 1]
-    const begins = before !== undefined && next !== undefined && next[0] === point[0] && before[0] !== point[0]
-    return begins ? [[point[0], before[1]], point] : [point]
+    const beginsRise = before !== undefined && before[0] !== x && points[i + 1]?.[0] === x
+    return beginsRise ? [[x, before[1]], point] : [point]
   })
   return [...upright, [end_ms, sample.fractionAtMost(end_ms)]]
 }

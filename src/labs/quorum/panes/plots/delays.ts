@@ -1,8 +1,12 @@
+import { sum } from 'd3-array'
 import type { LatencyDistribution } from '../../../../engine/network/latency.ts'
 import type { NetworkConfig } from '../../../../engine/network/network.ts'
-import type { QuorumMessageLatencies } from '../../../../experiments/quorum/latencyFits.ts'
+import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
+import type { LatencyPreset, QuorumMessageLatencies } from '../../../../experiments/quorum/latencyFits.ts'
 import { LATENCY_PRESETS, quorumDelayModelForPreset } from '../../../../experiments/quorum/latencyFits.ts'
+import type { QuorumSystemSizes } from '../../../../experiments/quorum/wars.ts'
 import type { QuorumConfig } from '../../../../protocols/quorum/config.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 
 /**
  * Returns the delays of the four kinds of messages: write (W), acknowledgment (A), read request (R) and read response
@@ -24,64 +28,48 @@ export function meanOfLatency(latency: LatencyDistribution): number {
     case 'exponential':
       return latency.mean
     case 'pareto':
-      return latency.alpha > 1 ? (latency.xm * latency.alpha) / (latency.alpha - 1) : Number.POSITIVE_INFINITY
+      return latency.alpha > 1 ? (latency.xm * latency.alpha) / (latency.alpha - 1) : Infinity
     case 'mixture': {
-      const total = latency.parts.reduce((sum, { weight }) => sum + weight, 0)
-      return latency.parts.reduce((sum, part) => sum + (part.weight / total) * meanOfLatency(part), 0)
+      const total = sum(latency.parts, ({ weight }) => weight)
+      return sum(latency.parts, (part) => (part.weight / total) * meanOfLatency(part))
     }
   }
 }
 
-/** The range of rates that the experiment accepts, in 1/ms. */
+/** The experiment takes each delay as a rate, which is 1 / mean. It accepts this range of rates, per millisecond. */
 const RATES = { least: 0.001, most: 1000 } as const
 
 /**
  * Returns a link to the experiment that measures the same curves with more trials. `exact` is whether the experiment
  * uses the scenario's exact delays. Otherwise it uses exponential delays with the closest allowed means.
  */
-export function stalenessExperimentLink(
-  { n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>,
-  legs: QuorumMessageLatencies,
-) {
+export function stalenessExperimentLink({ n, w, r }: QuorumSystemSizes, legs: QuorumMessageLatencies) {
   const names = ['W', 'A', 'R', 'S'] as const
   const fit = LATENCY_PRESETS.find(
     (name) => name !== 'exponential' && name !== 'WAN' && matchesPublishedFit(name, legs),
   )
-  const rates = names.map((leg) => {
-    const rate = 1 / meanOfLatency(legs[leg])
-    return [`rate${leg}`, Math.max(RATES.least, Math.min(RATES.most, Number(rate.toPrecision(6))))] as const
-  })
-  const exact =
-    fit !== undefined ||
-    names.every((leg, i) => {
-      const latency = legs[leg]
-      if (typeof latency === 'number' || latency.kind !== 'exponential') return false
-      return Math.abs((rates[i]?.[1] ?? 0) * latency.mean - 1) < 1e-4
-    })
-  const values = [['n', n], ['w', w], ['r', r], ['fit', fit ?? 'exponential'], ...(fit === undefined ? rates : [])].map(
-    ([name, value]) => [String(name), String(value)],
-  )
-  return { href: `#/quorum/experiments/pbs/${new URLSearchParams(values)}`, exact }
+  const link = `#/quorum/experiments/pbs/n=${n}&w=${w}&r=${r}&fit=${fit ?? 'exponential'}`
+  if (fit !== undefined) return { href: link, exact: true }
+  const rateOf = (latency: LatencyDistribution) =>
+    clamp(Number((1 / meanOfLatency(latency)).toPrecision(6)), RATES.least, RATES.most)
+  const isExact = (latency: LatencyDistribution) =>
+    typeof latency !== 'number' && latency.kind === 'exponential' && Math.abs(rateOf(latency) * latency.mean - 1) < 1e-4
+  const rates = names.map((leg) => `rate${leg}=${rateOf(legs[leg])}`)
+  return { href: [link, ...rates].join('&'), exact: Object.values(legs).every(isExact) }
 }
 
 /**
  * Whether the delays equal the preset `fit`. A preset is a delay distribution that was measured in a real system and
  * published.
  */
-function matchesPublishedFit(fit: (typeof LATENCY_PRESETS)[number], legs: QuorumMessageLatencies): boolean {
+function matchesPublishedFit(fit: LatencyPreset, legs: QuorumMessageLatencies): boolean {
   const fitted = quorumDelayModelForPreset(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
-  return JSON.stringify(numbersOf(fitted)) === JSON.stringify(numbersOf(legs))
+  return toRoundedJson(fitted) === toRoundedJson(legs)
 }
 
-const numbersOf = ({ W, A, R, S }: QuorumMessageLatencies) =>
-  [W, A, R, S].map((latency) =>
-    typeof latency === 'number' || latency.kind !== 'mixture' ? sortedFields(latency) : latency.parts.map(sortedFields),
-  )
-
 /** Sorts the fields by name and rounds numbers to four digits, so that equivalent notations compare as equal. */
-function sortedFields(latency: object | number): unknown {
-  if (typeof latency === 'number') return latency
-  return Object.entries(latency)
-    .map(([name, value]) => [name, typeof value === 'number' ? value.toPrecision(4) : value])
-    .sort(([a], [b]) => (String(a) < String(b) ? -1 : 1))
+function toRoundedJson(legs: QuorumMessageLatencies): string {
+  return toCanonicalJson(
+    JSON.parse(JSON.stringify(legs), (_, value) => (typeof value === 'number' ? value.toPrecision(4) : value)),
+  )
 }

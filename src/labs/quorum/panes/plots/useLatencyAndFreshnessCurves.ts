@@ -3,7 +3,7 @@ import { useWorkerTask } from '../../../../ui/hooks/useWorkerTask.ts'
 import type { LatencyAndFreshnessCurves, StalenessSimulationInput } from './curves.ts'
 import type { stalenessSimulationWorkerTask } from './worker.ts'
 
-/** Waits briefly, because the user may still be moving a slider. */
+/** The simulation starts after this delay, because the user may still be moving a slider. */
 const DEBOUNCE_ms = 120
 
 const createWorker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })

@@ -20,7 +20,8 @@ export function DivideAndConquerFigure({
   const hasCounts = phase !== 'partition'
   const hasTotal = phase === 'combine'
   const columns = parts.map((_, i) => (100 * (i + 0.5)) / parts.length)
-  // The arrows of the partition and combine phases meet near the center, but not in one point.
+  // The arrows of the partition and combine phases converge toward the center. They stay apart, so that their heads do
+  // not overlap.
   const nearCenter = columns.map((x) => 50 + (x - 50) / 4)
   return (
     <div className={styles.flow} data-flows>

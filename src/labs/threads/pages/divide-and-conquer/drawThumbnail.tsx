@@ -1,22 +1,16 @@
+import { range } from 'd3-array'
 import type { ReactNode } from 'react'
 import { divideAndConquerUrlCodec } from '../../../../page-models/threads/divide-and-conquer/urlState.ts'
+import { rectAround } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 
 /** Draws the work at the top, one box for each worker below it, and the result at the bottom. */
 export function drawDivideAndConquerThumbnail(urlState: string, { width, height }: ElementSize): ReactNode {
   const { workers } = divideAndConquerUrlCodec.read(urlState)
-  const columns = Array.from({ length: workers }, (_, i) => (width * (i + 0.5)) / workers)
+  const columns = range(workers).map((i) => (width * (i + 0.5)) / workers)
   const [center, top, middle, bottom] = [width / 2, height * 0.15, height / 2, height * 0.85]
   const box = (x: number, y: number, boxWidth: number, fill: string) => (
-    <rect
-      key={x}
-      x={x - boxWidth / 2}
-      y={y - height * 0.08}
-      width={boxWidth}
-      height={height * 0.16}
-      rx={6}
-      fill={fill}
-    />
+    <rect key={x} {...rectAround({ x, y }, boxWidth, height * 0.16)} rx={6} fill={fill} />
   )
   return (
     <g stroke="var(--ink)" strokeWidth={2}>

@@ -45,15 +45,15 @@ export function DataGrowthPage(props: LabPageProps) {
 
 /** Explains which of the page's default values are published figures and which are assumptions. */
 function DataGrowthSources() {
+  const { disk_percent, rate_percent, data_percent } = dataGrowthUrlCodec.defaults
   return (
     <>
       <CalculatorSection title="Published figures">
         <p>
           In 1990 a typical disk stored 1,370 MB and read 4.4 MB/s. About 20 years later, it stored 1 TB and read 100
-          MB/s (Tom White, <cite>Hadoop: The Definitive Guide</cite>). So capacity grew by{' '}
-          {dataGrowthUrlCodec.defaults.disk_percent}% per year and read speed by{' '}
-          {dataGrowthUrlCodec.defaults.rate_percent}%. IDC forecast that the world’s data would grow tenfold from 2006
-          to 2011, which is {dataGrowthUrlCodec.defaults.data_percent}% per year.
+          MB/s (Tom White, <cite>Hadoop: The Definitive Guide</cite>). So capacity grew by {disk_percent}% per year and
+          read speed by {rate_percent}%. IDC forecast that the world’s data would grow tenfold from 2006 to 2011, which
+          is {data_percent}% per year.
         </p>
       </CalculatorSection>
       <CalculatorSection title="Assumptions">

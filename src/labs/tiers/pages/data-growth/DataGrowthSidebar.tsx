@@ -25,7 +25,7 @@ export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps
   const { show, year, machines } = settings
   const presenting = useView((view) => view.presenting)
   const projection = projectDataGrowth(settings, year)
-  // Presenter mode has space only for the values that the chart shows.
+  // Presenter mode has little space, so it lists only the scan times or the sizes, depending on the selected chart.
   const scanTimes = [...new Set([1, machines])].map(
     (count) => [formatMachineCount(count), formatReadableDuration(projection.alone_s / count)] as const,
   )

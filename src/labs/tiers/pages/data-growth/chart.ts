@@ -9,19 +9,31 @@ import {
 } from '../../../../page-models/tiers/data-growth/growth.ts'
 import { growthRatesOfChart, SLIDE_CHART_LAST_YEAR } from '../../../../page-models/tiers/data-growth/growthRates.ts'
 import type { DataGrowthSettings } from '../../../../page-models/tiers/data-growth/urlState.ts'
-import type { ChartCurve, ChartModel, CurveColor } from '../../../../ui/chart/chartModel.ts'
+import type { ChartAxis, ChartCurve, ChartModel, CurveColor } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { formatByteSize } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 
-const YEAR_AXIS_LABEL = 'Year (projected, not measured)'
+const YEAR_AXIS: ChartAxis = {
+  label: 'Year (projected, not measured)',
+  scale: 'linear',
+  from: GROWTH_FIRST_YEAR,
+  to: GROWTH_LAST_YEAR,
+  text: String,
+}
 
-const line = (name: string, tone: CurveColor, mark: number, of: (year: number) => number): ChartCurve => ({
+const line = (
+  name: string,
+  tone: CurveColor,
+  mark: number,
+  of: (year: number) => number,
+  years = GROWTH_YEARS,
+): ChartCurve => ({
   name,
   tone,
   mark,
   shape: 'line',
-  points: GROWTH_YEARS.map((year) => [year, of(year)]),
+  points: years.map((year) => [year, of(year)]),
 })
 
 const SOURCE_CURVE_COLORS: readonly CurveColor[] = ['cat-2', 'cat-3', 'now', 'cat-5']
@@ -31,15 +43,11 @@ function dataSourcesChart(settings: DataGrowthSettings): ChartModel {
   const years = GROWTH_YEARS.filter((year) => year <= SLIDE_CHART_LAST_YEAR)
   return {
     title: 'Data sources',
-    x: { label: YEAR_AXIS_LABEL, scale: 'linear', from: GROWTH_FIRST_YEAR, to: SLIDE_CHART_LAST_YEAR, text: String },
+    x: { ...YEAR_AXIS, to: SLIDE_CHART_LAST_YEAR },
     y: { label: `Growth factor since ${GROWTH_FIRST_YEAR}`, scale: 'linear', from: 0 },
-    curves: growthRatesOfChart(settings).map(({ name, percent }, i) => ({
-      name,
-      tone: SOURCE_CURVE_COLORS[i] ?? 'plain',
-      mark: i,
-      shape: 'line',
-      points: years.map((year) => [year, growthFactorUpToYear(percent, year)]),
-    })),
+    curves: growthRatesOfChart(settings).map(({ name, percent }, i) =>
+      line(name, SOURCE_CURVE_COLORS[i] ?? 'plain', i, (year) => growthFactorUpToYear(percent, year), years),
+    ),
   }
 }
 
@@ -48,18 +56,7 @@ export function dataGrowthChart(settings: DataGrowthSettings): ChartModel {
   if (settings.show === 'science') return dataSourcesChart(settings)
   const { title, y, curves } = selectedCurves(settings)
   const { year } = settings
-  return {
-    title,
-    y,
-    x: {
-      label: YEAR_AXIS_LABEL,
-      scale: 'linear',
-      from: GROWTH_FIRST_YEAR,
-      to: GROWTH_LAST_YEAR,
-      text: String,
-    },
-    curves: [...curves, createVerticalLine(String(year), year, 1)],
-  }
+  return { title, x: YEAR_AXIS, y, curves: [...curves, createVerticalLine(String(year), year, 1)] }
 }
 
 function selectedCurves(settings: DataGrowthSettings): Omit<ChartModel, 'x'> {
@@ -93,13 +90,7 @@ function selectedCurves(settings: DataGrowthSettings): Omit<ChartModel, 'x'> {
     curves: [
       line('1 machine', 'cat-2', 1, (year) => at(year).alone_s / 3600),
       ...cluster((year) => at(year).together_s / 3600),
-      {
-        name: 'one day',
-        tone: 'reference',
-        mark: 0,
-        shape: 'line',
-        points: [GROWTH_FIRST_YEAR, GROWTH_LAST_YEAR].map((year) => [year, SECONDS_PER_DAY / 3600]),
-      },
+      line('one day', 'reference', 0, () => SECONDS_PER_DAY / 3600, [GROWTH_FIRST_YEAR, GROWTH_LAST_YEAR]),
     ],
   }
 }

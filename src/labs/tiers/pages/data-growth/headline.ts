@@ -18,14 +18,12 @@ import {
 export function dataGrowthHeadline(settings: DataGrowthSettings): string {
   const { show, year } = settings
   const { data_bytes, disk_bytes, alone_s } = projectDataGrowth(settings, year)
-  if (show === 'science') {
-    const factor = (percent: number) => formatTwoSignificantDigits(growthFactorUpToYear(percent, SLIDE_CHART_LAST_YEAR))
-    return `From ${GROWTH_FIRST_YEAR} to ${SLIDE_CHART_LAST_YEAR}, the amount of all data grows *${factor(settings.data_percent)}×*, and transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×.`
-  }
-  if (show === 'growth') {
-    const factor = (percent: number) => formatTwoSignificantDigits(growthFactorUpToYear(percent, year))
-    return `From ${GROWTH_FIRST_YEAR} to ${year}, data grows *${factor(settings.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×, and disk read speed grows ${factor(settings.rate_percent)}×.`
-  }
+  const lastYear = show === 'science' ? SLIDE_CHART_LAST_YEAR : year
+  const factor = (percent: number) => formatTwoSignificantDigits(growthFactorUpToYear(percent, lastYear))
+  if (show === 'science')
+    return `From ${GROWTH_FIRST_YEAR} to ${lastYear}, the amount of all data grows *${factor(settings.data_percent)}×*, and transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×.`
+  if (show === 'growth')
+    return `From ${GROWTH_FIRST_YEAR} to ${lastYear}, data grows *${factor(settings.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×, and disk read speed grows ${factor(settings.rate_percent)}×.`
   const first = firstYearWithTooFewMachines(settings, show === 'size' ? 'toHold' : 'toRead', 1)
   if (show === 'size') {
     const limitText = first

@@ -44,6 +44,7 @@ export function EditableLoadChart({ load, costs, size, onStroke, onOwn }: Editab
   const unit = plot.height / MAX_MACHINES_NEEDED
   const y = (machines: number) => plot.height - machines * unit
   const card = placeIdleCapacityLabel(load, owned, cheapest.owned + LABEL_px / unit, plot, isWide ? CARD : NARROW_CARD)
+  const markedSlot = pointed ?? load.indexOf(peak)
   const isNear = Math.abs(owned - cheapest.owned) * unit < LABEL_px
   const drag = (event: PointerEvent<HTMLElement>) => {
     const track = event.currentTarget
@@ -55,7 +56,7 @@ export function EditableLoadChart({ load, costs, size, onStroke, onOwn }: Editab
       <svg {...size} aria-hidden="true">
         <g transform={`translate(${MARGIN.left} ${MARGIN.top})`}>
           <Axes load={load} plot={plot} />
-          <MachineDemandBars load={load} owned={owned} marked={pointed ?? load.indexOf(peak)} size={plot} />
+          <MachineDemandBars load={load} owned={owned} marked={markedSlot} size={plot} />
           <path
             d={`M0 ${y(cheapest.owned)}H${plot.width}`}
             stroke="var(--ink)"
@@ -88,12 +89,7 @@ export function EditableLoadChart({ load, costs, size, onStroke, onOwn }: Editab
               : 'Draw'
             : `${periodOfLoadProfile(load).slots[pointed]}: ${formatMachineCount(load[pointed] ?? 0)}`}
         </span>
-        <LoadProfileDrawingArea
-          load={load}
-          slot={pointed ?? load.indexOf(peak)}
-          onPoint={setPointed}
-          onStroke={onStroke}
-        />
+        <LoadProfileDrawingArea load={load} slot={markedSlot} onPoint={setPointed} onStroke={onStroke} />
         {/* Keyboard users change this value with the slider in the sidebar. */}
         <div className={styles.track} onPointerDown={drag} onPointerMove={drag} aria-hidden="true">
           <span className={styles.handle} style={{ top: y(owned) }} title="Drag to change the number of machines owned">

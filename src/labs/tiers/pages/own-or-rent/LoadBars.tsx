@@ -13,7 +13,8 @@ interface MachineDemandBarsProps {
 }
 
 /**
- * Draws a load against the line of owned machines. The hatched area below the line is idle capacity, and the red bars
+ * Draws the demand in each time slot as a bar, and the number of owned machines as a horizontal line. The hatched area
+ * below the line is idle capacity, and the red bars
  * above it are rejected requests.
  */
 export function MachineDemandBars({ load, owned, marked, size: { width, height } }: MachineDemandBarsProps) {

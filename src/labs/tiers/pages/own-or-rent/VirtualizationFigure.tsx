@@ -8,7 +8,7 @@ import styles from './VirtualizationFigure.module.css'
 
 const APP_NUMBERS = [1, 2, 3]
 
-const drawShapes = (layer: ServiceModelLayer, key: string | number = layer) => (
+const drawLayer = (layer: ServiceModelLayer, key: string | number = layer) => (
   <div key={key} className={styles.layer} data-layer={layer}>
     {SERVICE_LAYER_LABELS[layer]}
   </div>
@@ -27,14 +27,14 @@ export function VirtualizationFigure() {
               layers.includes('hypervisor') ? (
                 <div key={number} className={styles.virtualMachine}>
                   <small>virtual machine</small>
-                  {layers.filter(hasMultipleInstances).map((layer) => drawShapes(layer))}
+                  {layers.filter(hasMultipleInstances).map((layer) => drawLayer(layer))}
                 </div>
               ) : (
-                drawShapes('app', number)
+                drawLayer('app', number)
               ),
             )}
           </div>
-          {layers.filter((layer) => !hasMultipleInstances(layer)).map((layer) => drawShapes(layer))}
+          {layers.filter((layer) => !hasMultipleInstances(layer)).map((layer) => drawLayer(layer))}
         </section>
       ))}
     </div>

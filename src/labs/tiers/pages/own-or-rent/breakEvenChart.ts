@@ -1,4 +1,4 @@
-import { integersBetween } from '../../../../engine/text/collections.ts'
+import { range } from 'd3-array'
 import type { CapacityPlan, CapacityPlanCosts } from '../../../../page-models/tiers/own-or-rent/costs.ts'
 import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
@@ -6,7 +6,7 @@ import { formatCentsAsDollars } from './text.ts'
 
 /** Returns a chart of the hourly cost of an owned and a rented machine, as a function of utilization. */
 export function breakEvenChart({ own_ct, rent_ct }: CapacityPlan, { use, owned }: CapacityPlanCosts): ChartModel {
-  const percents = integersBetween(0, 10).map((tenth) => tenth * 10)
+  const percents = range(0, 101, 10)
   return {
     title: 'Cost by utilization',
     x: { label: 'Utilization', scale: 'linear', from: 0, to: 100, text: (percent) => `${Math.round(percent)}%` },

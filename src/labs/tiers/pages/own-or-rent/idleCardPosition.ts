@@ -1,3 +1,4 @@
+import { least } from 'd3-array'
 import { type LoadProfile, MAX_MACHINES_NEEDED } from '../../../../page-models/tiers/own-or-rent/loadProfiles.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -23,5 +24,5 @@ export function placeIdleCapacityLabel(
     const fits = first + covered <= load.length && (owned - low) * unit >= card.height
     return fits ? [{ x: (first + covered / 2) * band, y: plot.height - ((owned + low) / 2) * unit }] : []
   })
-  return candidates.sort((a, b) => Math.abs(a.x - plot.width / 2) - Math.abs(b.x - plot.width / 2))[0]
+  return least(candidates, ({ x }) => Math.abs(x - plot.width / 2))
 }

@@ -28,7 +28,7 @@ export function describeLoadProfile(load: LoadProfile, { peak, mean, owned, turn
   if (owned < peak)
     return `${need} If you own ${owned} and rent none, ${formatCapacityPercent(turnedAway)} of the requests are rejected.`
   const times = formatTwoSignificantDigits(owned / mean)
-  // A third line of text would move the chart while the user draws on it, so this sentence is short.
+  // Keep this headline within two lines. A third line would move the chart while the user draws on it.
   return `${need} If you own ${owned}, you pay for ${times === '1' ? 'about' : `${times} times`} the machine-hours that you use.`
 }
 

@@ -6,7 +6,7 @@ import { isSlowReply, type SampledRequest } from './sampleRequests.ts'
 const TICKS_ms = [0, 20, 40, 60, 80, 100, 120]
 const AXIS_END_ms = 120
 const [TOP, BOTTOM] = [28, 44]
-/** A row needs this height for its two labels. */
+/** A row shows the request's number and its latency only if it is at least this many pixels high. */
 const MIN_LABELED_HEIGHT = 14
 
 /** One row per request: a dot for each reply, and a bar that ends at the slowest reply. */

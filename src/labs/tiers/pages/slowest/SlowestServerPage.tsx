@@ -2,7 +2,7 @@ import { ArrowRight, Play } from 'lucide-react'
 import { useDeferredValue, useMemo } from 'react'
 import { slowRequestProbability } from '../../../../experiments/tiers/loadTest.ts'
 import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
-import { formatLink } from '../../../../store/url/link.ts'
+import { formatLinkToNewScenario } from '../../../../store/url/link.ts'
 import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
@@ -12,7 +12,6 @@ import { CalculatorPage, CalculatorSection } from '../../../../ui/page/Calculato
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
-import type { TiersScenario } from '../../typedRun.ts'
 import { formatChanceOfSlowRequest, slowestServerHeadline } from './headline.ts'
 import { SampledRequestRows } from './SampledRequestRows.tsx'
 import styles from './Slowest.module.css'
@@ -45,15 +44,10 @@ function chanceOfSlowRequestChart(fanOut: number): ChartModel {
   }
 }
 
-const pathOf = (scenario: TiersScenario) => {
-  const tree = { branches: [{ origin: undefined }] }
-  return formatLink({ source: { builtIn: undefined }, scenario, tree, branch: 0, cursor: 0 }, undefined, 'keySteps')
-}
-
 /** The first lesson of the lab: the more servers a request needs, the more often one of them is slow. */
 export function SlowestServerPage(props: LabPageProps) {
   const [{ fanOut: chosenFanOut }, set] = usePageState(props, slowestServerUrlCodec)
-  // Deferred, so that simulating the sample does not block the slider.
+  // The figure uses a deferred value, so that the slider stays responsive while the requests are simulated.
   const fanOut = useDeferredValue(chosenFanOut)
   const requests = useMemo(() => simulateSampleRequests(fanOut), [fanOut])
   const example = pickExampleRequest(requests)
@@ -87,7 +81,7 @@ export function SlowestServerPage(props: LabPageProps) {
           </div>
           <a
             className={`${buttons.button} ${buttons.solid} ${styles.link}`}
-            href={`#${pathOf(example.scenario)}`}
+            href={`#${formatLinkToNewScenario(example.scenario, undefined, 'keySteps')}`}
             data-aside
           >
             <Play size={16} aria-hidden="true" />

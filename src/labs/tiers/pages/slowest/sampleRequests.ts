@@ -1,5 +1,6 @@
 import { Recorder } from '../../../../engine/record/recorder.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
+import { formatCount } from '../../../../engine/text/plural.ts'
 import { DATA_CENTER_NETWORK } from '../../../../experiments/tiers/loadTest.ts'
 import { narratedTiersProtocol } from '../../../../narration/tiers/protocol.ts'
 import { createTiersConfig, type TiersConfig } from '../../../../protocols/tiers/config.ts'
@@ -50,7 +51,7 @@ export const pickExampleRequest = (requests: readonly SampledRequest[]): Sampled
   (requests.find(({ isSlow }) => isSlow) ?? requests[0]) as SampledRequest
 
 function scenarioOf(config: TiersConfig, number: number): TiersScenario {
-  const servers = config.fanOut === 1 ? '1 server' : `${config.fanOut} servers`
+  const servers = formatCount(config.fanOut, 'server')
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'tiers',

@@ -5,7 +5,7 @@ import { softwareStacksUrlCodec } from '../../../../page-models/tiers/software-s
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { componentGridArea } from './componentGrid.ts'
 
-/** The start and size of each stack and each layer, as fractions of the thumbnail. */
+/** The start and size of each stack (x) and each layer (y), as fractions of the thumbnail's width and height. */
 const STACK_X_RANGES = { generic: [0.05, 0.1], hadoop: [0.19, 0.3], bdas: [0.53, 0.43] } as const
 const LAYER_Y_RANGES = { processing: [0.1, 0.42], resources: [0.55, 0.13], storage: [0.71, 0.2] } as const
 const FILLS = { chosen: 'ink', base: 'cat-1', counterpart: 'chg', stopped: 'fail', gone: 'paper', none: 'band-b' }

@@ -6,7 +6,6 @@ import {
   curveToSvgPath,
   formatSvgPoint,
   ORIGIN_POINT,
-  type PixelRect,
   padRect,
   pointOnCurve,
   rectAround,
@@ -23,21 +22,27 @@ import {
   THREAD_PHASE_LABELS,
   type ThreadsViewModel,
 } from '../model/threadsViewModel.ts'
+import { DiningPhilosophers } from './DiningPhilosophers.tsx'
 import styles from './figure.module.css'
 import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
 
 const centeredRect = ({ width, height }: CenteredBox, padding = 0) =>
   padRect(rectAround(ORIGIN_POINT, width, height), padding)
 
-interface SharedMemoryFigureProps {
+interface ThreadsFigureProps {
   picture: ThreadsViewModel
   plan: ThreadsLayout
-  room: PixelRect
   chosen?: unknown
 }
 
+/** Draws the dining philosophers at their table, and any other program as threads above their shared memory. */
+export function ThreadsFigure(props: ThreadsFigureProps) {
+  const { table } = props.plan
+  return table ? <DiningPhilosophers {...props} table={table} /> : <SharedMemoryFigure {...props} />
+}
+
 /** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
-export function SharedMemoryFigure({ picture, plan, room, chosen }: SharedMemoryFigureProps) {
+function SharedMemoryFigure({ picture, plan, chosen }: ThreadsFigureProps) {
   const { survey, actor, lastAccess } = picture
   const { blockedForever, race } = survey
   const at = (name: string) => plan.nodes.get(name) as CenteredBox
@@ -64,20 +69,18 @@ export function SharedMemoryFigure({ picture, plan, room, chosen }: SharedMemory
                 key={other}
                 from={name}
                 to={other}
-                d={curveToSvgPath(curveOfWaitForGraphEdge(at(name), at(other), room))}
+                d={curveToSvgPath(curveOfWaitForGraphEdge(at(name), at(other), plan.area))}
                 isDead={isDead}
               />
             ))}
             {holds.map(
               (on) =>
-                !isLastAccess(name, on) && (
-                  <Connector key={on} way={curveBetweenShapes(at(name), cell(on))} look={styles.holds} words="holds" />
-                ),
+                !isLastAccess(name, on) && <HeldLockLine key={on} curve={curveBetweenShapes(at(name), cell(on))} />,
             )}
             {waitsAt && !isLastAccess(name, waitsAt) && (
-              <Connector
-                way={curveBetweenShapes(at(name), cell(waitsAt))}
-                look={isDead ? styles.waitsForever : styles.waitsAt}
+              <path
+                className={isDead ? styles.waitsForever : styles.waitsAt}
+                d={curveToSvgPath(curveBetweenShapes(at(name), cell(waitsAt)))}
               />
             )}
             <ThreadCard
@@ -155,15 +158,13 @@ function ThreadCard({ seen, spot, className, isChosen }: ThreadCardProps) {
   )
 }
 
-function Connector({ way, look, words }: { way: BezierCurve; look: string | undefined; words?: string }) {
+function HeldLockLine({ curve }: { curve: BezierCurve }) {
   return (
     <>
-      <path className={look} d={curveToSvgPath(way)} />
-      {words && (
-        <text className={`${styles.text} ${styles.onLine}`} {...pointOnCurve(way, 0.78)}>
-          {words}
-        </text>
-      )}
+      <path className={styles.holds} d={curveToSvgPath(curve)} />
+      <text className={`${styles.text} ${styles.onLine}`} {...pointOnCurve(curve, 0.78)}>
+        holds
+      </text>
     </>
   )
 }
@@ -183,7 +184,7 @@ function AccessArrow({ thread, cell, used: { op, value = 0, answer } }: AccessAr
     <g className={styles.use}>
       <path d={curveToSvgPath(way)} markerEnd="url(#head-message)" />
       <g transform={`translate(${formatSvgPoint(pointOnCurve(way, op === 'read' ? 0.6 : 0.4))})`}>
-        <rect x={-width / 2} y={-12} width={width} height={24} rx={12} />
+        <rect {...rectAround(ORIGIN_POINT, width, 24)} rx={12} />
         <text className={styles.code} dy="0.35em">
           {text}
         </text>
