@@ -16,7 +16,10 @@ export interface LectureCatalog {
   /** The pages whose headlines can be checked, as `LAB/PAGE`. */
   readonly pages: readonly string[]
   loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[] | undefined>
-  /** Returns a stop's scenario, ready to run. Without it, the key steps of earlier releases are not upgraded. */
+  /**
+   * Returns a scenario of the lecture, ready to run. If this function is omitted, key steps that were written for an
+   * earlier release are not converted.
+   */
   loadScenario?(scenario: string | Scenario): Promise<Scenario>
 }
 
@@ -54,7 +57,10 @@ export async function readLecture(text: string, catalog: LectureCatalog): Promis
   return { ok: true, lecture: { ...file, sections }, warnings: [...duplicateFieldWarnings(text), ...warnings] }
 }
 
-/** A stop whose scenario cannot be loaded stays as it is. Its error is reported when the stop is shown or checked. */
+/**
+ * Converts the stops (the lecture's examples) from earlier releases. If a stop's scenario cannot be loaded, the stop
+ * stays unchanged, and the error is reported when the stop is shown or checked.
+ */
 const upgradeStops = (stops: LectureStop[], { loadScenario }: LectureCatalog) =>
   loadScenario ? Promise.all(stops.map((stop) => upgradeLectureStop(stop, loadScenario).catch(() => stop))) : stops
 

@@ -60,7 +60,9 @@ export async function loadNamesForLegacyNumbers(scenario: string): Promise<Names
   }
 }
 
-/** The kind of timer that a lab has gained since the first release. Old step and message numbers do not count it. */
+/**
+ * For each lab, the kind of timer that was added after the first release. Its steps are missing from the old numbering.
+ */
 const ADDED_TIMER_KINDS: Readonly<Record<string, string>> = { mapreduce: 'mapped' }
 
 /**

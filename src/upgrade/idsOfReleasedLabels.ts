@@ -4,14 +4,14 @@ import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
 import { remapUserActionsByEventName } from '../engine/run/realignActions.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
-import { releasedLabelsOf } from './releasedLabels.ts'
+import { formatReleasedLabel, releasedLabelsOf } from './releasedLabels.ts'
 
 /** How long to record before the page gets a chance to draw. */
 const TIME_SLICE_ms = 30
 
 /**
- * Maps labels of the first release to the ids of their milestones. A label omits some arguments of its milestone, so
- * this function records the run until all `wanted` labels have occurred.
+ * Maps milestone labels of the first release to today's milestone ids. An id cannot be computed from the label alone,
+ * so this function records the run until it has seen all `wanted` labels.
  */
 export async function findIdsOfReleasedLabels(
   scenario: Scenario,
@@ -19,7 +19,7 @@ export async function findIdsOfReleasedLabels(
 ): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>()
   const labels = releasedLabelsOf(scenario)
-  // In a newer lab, the only label that can differ from its id is that of a repeated mark, such as "again (2)".
+  // A lab that is newer than the first release has no old labels, except for numbered marks such as "again (2)".
   if (labels === undefined && !wanted.some((label) => label.endsWith(')'))) return ids
   const protocol = getLoadedProtocol(scenario.lab)
   const numberLabel = createDuplicateLabelNumberer()
@@ -31,7 +31,7 @@ export async function findIdsOfReleasedLabels(
       const known = recording.milestones.length
       if (recorder.advance(1)) break
       for (const { kind, args, id } of addNumbersToRepeatedMilestones(recording.milestones).slice(known)) {
-        const label = kind === 'mark' ? String(args[0]) : labels?.[kind]?.(...(args as never[]))
+        const label = kind === 'mark' ? String(args[0]) : formatReleasedLabel(labels?.[kind], args)
         const numbered = label && numberLabel(label)
         if (numbered && wanted.includes(numbered)) ids.set(numbered, id)
       }
@@ -40,7 +40,7 @@ export async function findIdsOfReleasedLabels(
       sliceStart = performance.now()
     }
   } catch {
-    // The real run fails at the same step, and reports the error.
+    // Ignore the error here. It occurs again when the scenario is run, and is reported then.
   }
   return ids
 }

@@ -4,8 +4,8 @@ import { type Scenario, withChangeAtStep } from '../engine/scenario/scenario.ts'
 export type BuiltInScenarioFinder = (scenario: Scenario) => Promise<Scenario | undefined>
 
 /**
- * Adds `changed_at_step` to a branch of a built-in scenario that an earlier release saved. Such a file has the title and
- * the key steps of the built-in scenario, and the user's actions have `at_event`.
+ * Earlier releases saved a changed run of a built-in scenario without `changed_at_step`. This function adds the field.
+ * It recognizes such a file by the built-in scenario's title and key steps, and by user actions that have `at_event`.
  */
 export async function markSavedBranch(scenario: Scenario, findBuiltIn: BuiltInScenarioFinder): Promise<Scenario> {
   const step = scenario.actions.find(({ at_event }) => at_event !== undefined)?.at_step

@@ -1,4 +1,4 @@
-import { type EventTraceOfRun, eventNames, messageNames, type TracedMessage } from '../engine/run/eventNames.ts'
+import { type EventTraceOfRun, eventNames, messageNames } from '../engine/run/eventNames.ts'
 import { withEventNames } from '../engine/run/realignActions.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { runAndTraceEvents } from '../engine/run/runTrace.ts'
@@ -113,8 +113,8 @@ export async function migrateLegacyUserActions(scenario: Scenario): Promise<User
   /** The actions processed so far, in their final form: migrated if needed, and otherwise unchanged. */
   const kept: ScenarioAction[] = []
   /**
-   * The actions processed so far, each moved to the event that the user originally chose. This can differ from `kept`,
-   * which leaves an action unchanged if it already has an effect.
+   * The actions processed so far, each moved to the event that the user originally chose. Unlike in `kept`, an action
+   * is moved here even if it also has an effect with its old numbers.
    */
   const intended: Translation[] = []
   for (const [index, before] of candidates) {
@@ -177,7 +177,7 @@ function translate(
   const run = outlineRun(scenario)
   const id = Number(action.message)
   const [first, previous] = [earlier[0], earlier.at(-1)]
-  const wasSentInTrunk = (trunk.sentStep(id) ?? Number.POSITIVE_INFINITY) <= stepOf(first?.old ?? action)
+  const wasSentInTrunk = (trunk.sentStep(id) ?? Infinity) <= stepOf(first?.old ?? action)
   if (previous === undefined) {
     return action.message === undefined || wasSentInTrunk ? translateByNames(action, trunk, run) : undefined
   }
@@ -190,19 +190,17 @@ function translate(
     const at_step = nearestPossibleStep(action, scenario, stepOf(previous.now) + 1, expected)
     return at_step === undefined ? undefined : withEventNames({ ...action, at_step }, run)
   }
-  const message = wasSentInTrunk ? findMessage(run, trunk.message(id)) : undefined
-  return message && retargetToMessage(action, message, expected, run)
+  return wasSentInTrunk ? placeAction(action, expected, trunk.message(id), run) : undefined
 }
 
 function translateByNames(action: ScenarioAction, names: Names, run: EventTraceOfRun): ScenarioAction | undefined {
   const oldEvents = Array.from({ length: Math.min(stepOf(action), MAX_STEPS) }, (_, i) => names.event(i + 1))
   if (oldEvents.includes(undefined)) return undefined
-  const at_step = stepAfter(stepOf(action), names, run)
-  if (action.message === undefined) return withEventNames({ ...action, at_step }, run)
+
   const name = names.message(Number(action.message))
   // If the message had already arrived in the old run, the action had no effect there either, so it is not migrated.
-  const message = oldEvents.includes(name) ? undefined : findMessage(run, name)
-  return message && retargetToMessage(action, message, at_step, run)
+  if (action.message !== undefined && oldEvents.includes(name)) return undefined
+  return placeAction(action, stepAfter(stepOf(action), names, run), name, run)
 }
 
 /**
@@ -255,21 +253,22 @@ function nearestPossibleStep(
 function carryOver(action: ScenarioAction, scenario: Scenario): ScenarioAction | undefined {
   const run = outlineRun(scenario)
   const at_step = eventNames(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)
-  if (action.message === undefined) return withEventNames({ ...action, at_step }, run)
-  const message = findMessage(run, action.message_name)
-  return message && retargetToMessage(action, message, at_step, run)
+  return placeAction(action, at_step, action.message_name, run)
 }
 
-function findMessage(run: EventTraceOfRun, name: unknown): TracedMessage | undefined {
-  return run.messages[messageNames(run).indexOf(String(name))]
-}
-
-/** Returns the action applied to the given message, at the step nearest to `step` at which the message is in flight. */
-function retargetToMessage(
+/**
+ * Moves an action to `step`. An action on a message is applied to the message called `messageName`, at the nearest step
+ * at which that message is in flight. Returns undefined if the run has no such message.
+ */
+function placeAction(
   action: ScenarioAction,
-  { id, sentStep, endStep }: TracedMessage,
   step: number,
+  messageName: unknown,
   run: EventTraceOfRun,
-): ScenarioAction {
-  return withEventNames({ ...action, message: id, at_step: Math.max(sentStep, Math.min(step, endStep - 1)) }, run)
+): ScenarioAction | undefined {
+  if (action.message === undefined) return withEventNames({ ...action, at_step: step }, run)
+  const message = run.messages[messageNames(run).indexOf(String(messageName))]
+  if (message === undefined) return undefined
+  const at_step = Math.max(message.sentStep, Math.min(step, message.endStep - 1))
+  return withEventNames({ ...action, message: message.id, at_step }, run)
 }

@@ -66,7 +66,9 @@ const NODE_EVENT_NAME = /^(?!get returns |\S+ is )(?:(?:timer|drop|delay|duplica
 
 const OTHER_STEP_NAMES = ['start', 'end', 'partition', 'heal', 'advance']
 
-/** Returns each `at` that does not look like one of today's names for a step. It is an old label or a mistake. */
+/**
+ * Returns the `at` fields of the key steps that are not in today's format. Each is either an old label or a mistake.
+ */
 function listPossibleLabels(keySteps: readonly ScenarioKeyStep[], actions: readonly ScenarioAction[]): string[] {
   const names = new Set([...OTHER_STEP_NAMES, ...actions.map(({ mark, mark_id }) => mark_id ?? mark)])
   const isCurrent = (name: string) => names.has(name) || MILESTONE_ID.test(name) || NODE_EVENT_NAME.test(name)

@@ -4,7 +4,9 @@ import { deriveNamesForLegacyNumbers, loadNamesForLegacyNumbers } from './firstR
 /** The run is simulated for at most this many old steps, which takes a few seconds. */
 const MAX_STEPS = 1_000_000
 
-/** The action that starts a branch. Branch 0 is the original run, and branch `n` is entry `n - 1` of the link's list. */
+/**
+ * The action that starts a branch. Branch 0 is the original run, and branch `n` is entry `n - 1` of the link's list.
+ */
 interface Fork {
   readonly parent: number
   readonly action: ScenarioAction
@@ -15,7 +17,8 @@ interface Fork {
  * for the original run, so steps after a fork keep just their numbers.
  *
  * @param builtIn The name of the scenario, if it is built in.
- * @returns the branches with named actions, and the name of the event at the cursor. Undefined if no number has changed.
+ * @returns the branches with named actions, and the name of the event at the cursor. Undefined if no number has
+ * changed.
  */
 export async function nameStepsOfOldLink<Branch extends Fork>(
   { branches, branch, cursor }: { branches: readonly Branch[]; branch: number; cursor: number },
@@ -47,7 +50,7 @@ export async function nameStepsOfOldLink<Branch extends Fork>(
 /** Returns the number of steps that a branch shares with the original run. */
 function stepsSharedWithOriginal(branches: readonly Fork[], id: number): number {
   const origin = branches[id - 1]
-  if (origin === undefined) return Number.POSITIVE_INFINITY
+  if (origin === undefined) return Infinity
   return Math.min(origin.action.at_step as number, stepsSharedWithOriginal(branches, origin.parent))
 }
 
