@@ -1,6 +1,7 @@
 import { type Address, nodeInSentence, type Sentence, sentenceToText } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import { type NarrationLabels, narrateStep } from '../engine/record/narrate.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
 
 /** The approximate number of characters that fit into two lines of narration. */
 const MAX_CAPTION_LENGTH = 140
@@ -10,16 +11,10 @@ const MAX_CAPTION_LENGTH = 140
  * guesses the next step.
  */
 function withQuestion(narration: Sentence, { next }: Frame<unknown>): Sentence {
-  const question: Sentence =
-    next?.kind === 'message'
-      ? [
-          typeof next.node === 'number' ? ' What does node ' : ' What does ',
-          nodeInSentence(next.node as Address),
-          ' do next?',
-        ]
-      : next === undefined
-        ? []
-        : [' What happens next?']
+  if (next === undefined) return narration
+  const opening = typeof next.node === 'number' ? ' What does node ' : ' What does '
+  const question =
+    next.kind === 'message' ? [opening, nodeInSentence(next.node as Address), ' do next?'] : [' What happens next?']
   const both = [...narration, ...question]
   return sentenceToText(both).length <= MAX_CAPTION_LENGTH ? both : narration
 }
@@ -27,13 +22,7 @@ function withQuestion(narration: Sentence, { next }: Frame<unknown>): Sentence {
 /**
  * Returns the caption for step 0: as many sentences of the scenario's summary as fit into two lines, or else the title.
  */
-export function captionBeforeFirstStep({
-  summary,
-  title,
-}: {
-  readonly summary: string
-  readonly title: string
-}): string {
+export function captionBeforeFirstStep({ summary, title }: Pick<Scenario, 'summary' | 'title'>): string {
   let opening = ''
   for (const sentence of summary.split(/(?<=[.!?])\s+/)) {
     const longer = opening === '' ? sentence : `${opening} ${sentence}`

@@ -21,11 +21,12 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepSelec
   const milestones = recording.milestones.filter(({ step }) => step > start)
   const firstOfKind = new Map(milestones.toReversed().map(({ kind, step }) => [kind, step]))
   const all = milestones.map(({ step }) => step)
+  const positionOf = (step: number) => recording.timelinePositionOf(step)
   const addMostDistant = (candidates: readonly number[]): boolean => {
-    const positions = [...chosen].map((step) => recording.timelinePositionOf(step))
+    const positions = [...chosen].map(positionOf)
     let best = { step: start, distance: 0 }
     for (const step of candidates) {
-      const position = recording.timelinePositionOf(step)
+      const position = positionOf(step)
       const distance = Math.min(...positions.map((other) => Math.abs(other - position)))
       if (step > start && distance > best.distance) best = { step, distance }
     }
@@ -35,11 +36,7 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepSelec
   const sorted = () => [...chosen].sort((a, b) => a - b)
   const midpoints = () =>
     sorted().map((step, i, steps) =>
-      recording.stopAt(
-        Math.round(
-          (recording.timelinePositionOf(step) + recording.timelinePositionOf(steps[i + 1] ?? recording.length)) / 2,
-        ),
-      ),
+      recording.stopAt(Math.round((positionOf(step) + positionOf(steps[i + 1] ?? recording.length)) / 2)),
     )
   for (const candidates of [plan.preferred, all.slice(-1), [...firstOfKind.values()], all]) {
     while (chosen.size < plan.target && addMostDistant(candidates));

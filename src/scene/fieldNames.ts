@@ -14,6 +14,10 @@ export function formatFieldName(name: string, labels: FieldLabels = {}): string 
   return name.replaceAll(/_|(?=[A-Z])/g, ' ').toLowerCase()
 }
 
+/** Turns a name such as `fixFingers` into the words `fix fingers`. */
+export const splitCamelCase = (name: string): string =>
+  name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
+
 const ORDINAL_RULES = new Intl.PluralRules('en', { type: 'ordinal' })
 const ORDINAL_SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' }
 

@@ -25,15 +25,12 @@ export interface DisplayedStepDetails {
 
 export function getDisplayedStepDetails(frame: Frame<unknown>): DisplayedStepDetails {
   const { last: done, next } = frame
-  const arrives = next !== undefined && (next.kind === 'message' || next.kind === 'lost')
+  const arrives = next?.kind === 'message' || next?.kind === 'lost'
   const coming = arrives && frame.revealsFuture ? next : undefined
   // The creation of a node is already visible in the figure, so it is not listed as a change.
-  const changes =
-    done === undefined
-      ? []
-      : visibleStateChanges(done, frame.recording).filter(
-          (change) => change.before !== null || change.field !== 'status',
-        )
+  const changes = (done ? visibleStateChanges(done, frame.recording) : []).filter(
+    (change) => change.before !== null || change.field !== 'status',
+  )
   const nodes = new Set<Address>()
   const add = (value: unknown) => {
     if ((typeof value === 'number' || typeof value === 'string') && frame.status(value) !== undefined) nodes.add(value)

@@ -9,7 +9,8 @@ export interface LocatedKeyStep {
   readonly step: number
   readonly definition: ScenarioKeyStep
   /**
-   * True if the key step was chosen automatically and is not in the scenario file. Its headline (`definition.claim`) is then
+   * True if the key step was chosen automatically and is not in the scenario file. Its headline (`definition.claim`) is
+   * then
    * the ordinary narration of the step.
    */
   readonly isDerived?: boolean
@@ -27,24 +28,26 @@ export function locateKeySteps(
 ): LocatedKeyStep[] {
   const steps = findStepNumbersOfKeySteps(recording, keySteps, byEvent)
   return keySteps
-    .flatMap((definition, i) => {
-      const step = steps[i]
-      return step === undefined ? [] : [{ step, definition }]
-    })
+    .flatMap((definition, i) => (steps[i] === undefined ? [] : { step: steps[i], definition }))
     .sort((a, b) => a.step - b.step)
 }
 
-/** A character of a word or number. Scripts without spaces are left out, because their markup always touches a word. */
+/**
+ * Matches a letter or digit. Next to such a character, `*` and `[` are ordinary text and not markup. Writing systems
+ * without spaces, such as Chinese, are not matched, because their markup is always next to a letter.
+ */
 export const HEADLINE_WORD_CHARACTER = /[\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{N}_]/u
 const WORD = HEADLINE_WORD_CHARACTER.source
 
-/** A highlight starts before a word and ends after one, so the asterisks in `2*f+1` and `2 * f` are text. */
+/** Matches `*highlighted text*` in a headline. It does not match the multiplication signs in `2*f+1` or `2 * f`. */
 export const HEADLINE_HIGHLIGHT = new RegExp(
   String.raw`((?<!${WORD}|[)\]*])\*(?!\s)[^*]+(?<!\s)\*(?!${WORD}|\*))`,
   'gu',
 )
 
-/** Brackets after a name are an index, as in `a[50]` and `a[1][2]`. Brackets with a comma are an interval or a list. */
+/**
+ * Matches a node's name in brackets, such as `[50]`. It does not match an index (`a[50]`) or an interval (`[1, 5]`).
+ */
 const NODE_NAME = new RegExp(String.raw`(?<!${WORD}(?:\[[^[\]]*\])*)\[([^[\](),]+)\]`, 'gu')
 
 /**

@@ -1,7 +1,7 @@
 import type { Sentence, SentenceSegment } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { NarrationLabels } from '../engine/record/narrate.ts'
-import type { MessageRecord, Step } from '../engine/record/step.ts'
+import type { MessageRecord } from '../engine/record/step.ts'
 import { visibleStateChanges } from './frameFocus.ts'
 
 /** A node, call, key or changed value that a narration sentence refers to. */
@@ -21,7 +21,7 @@ export interface NarrationHighlightTargets {
   readonly lines: readonly string[]
   readonly fields: readonly string[]
   /** The step that the "Why?" panel explains for the mentioned item. Undefined if the item is a node. */
-  readonly origin?: number | undefined
+  readonly origin?: number
 }
 
 const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()[\]]+/).includes(word) === true
@@ -32,19 +32,15 @@ export function findNarrationHighlightTargets(
   frame: Frame<unknown>,
   names: NarrationLabels,
 ): NarrationHighlightTargets {
-  const lastStep = frame.last
-  const narratedSteps = lastStep === undefined ? [] : [lastStep]
-  const matchingNotes = (step: Step<unknown>) =>
-    step.notes.filter(
+  const step = frame.last
+  const lines = (step?.notes ?? [])
+    .filter(
       ({ says = [], sends = [], value }) =>
-        hasWord(value, text) ||
-        [...says, ...sends].some(
-          (part) => typeof part === 'object' && sentenceSegmentToMentionedItem(part).text === text,
-        ),
+        hasWord(value, text) || listMentionedItems([...says, ...sends]).some((item) => item.text === text),
     )
-  const lines = narratedSteps.flatMap(matchingNotes).flatMap(({ line }) => line ?? [])
+    .flatMap(({ line }) => line ?? [])
   if (kind === 'node') {
-    const steps = narratedSteps.filter(({ node }) => String(node) === text).map(({ index }) => index)
+    const steps = step && String(step.node) === text ? [step.index] : []
     return { nodes: [text], messages: [], steps, lines, fields: [] }
   }
   // In Predict mode, the narration asks about the next step, so it can mention the message that is about to arrive.
@@ -60,7 +56,7 @@ export function findNarrationHighlightTargets(
       origin: sentStep,
     }
   }
-  const step = lastStep
+
   const handled = [...(step?.sent ?? []), step?.messageId ?? -1].flatMap((id) => frame.recording.message(id) ?? [])
   const named = handled.filter(({ message }) => names.label(message) === text || hasWord(names.label(message), text))
   // Some calls, such as a user's get, match no message label. For such a call, highlight the messages that the step
@@ -91,7 +87,7 @@ export function sentenceSegmentToMentionedItem(segment: Exclude<SentenceSegment,
   return { kind, text: String(Object.values(segment)[0]) }
 }
 
-/** Returns the distinct mentions in a sentence. */
+/** Returns the nodes, calls, keys and changed values that a sentence mentions, without duplicates. */
 export function listMentionedItems(sentence: Sentence): MentionedItem[] {
   const all = sentence.filter((segment) => typeof segment === 'object').map(sentenceSegmentToMentionedItem)
   return [...new Map(all.map((item) => [`${item.kind} ${item.text}`, item])).values()]

@@ -2,7 +2,7 @@ import { isPropertyViolated, type Property } from '../engine/checker/property.ts
 import { sentenceToText } from '../engine/kernel/role.ts'
 import { findPseudocodeLine } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
-import { propertySuiteOf } from '../engine/run/protocol.ts'
+import { type PseudocodeProcedure, propertySuiteOf } from '../engine/run/protocol.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../engine/text/plural.ts'
 import type { AnyProtocol } from '../narration/registry.ts'
@@ -26,44 +26,47 @@ export function summarizeRun(
   scenario: Scenario,
   options: SummaryOptions = {},
 ): string {
-  const causes = [...formatCodeChanges(protocol, scenario), ...formatFaults(recording)]
-  const failure = protocol.progress?.userCodeFailure?.(recording.frame(recording.length))
-  return [
-    ...(failure === undefined ? [] : [sentenceToText(failure.says).replace(/[.]?$/, '.')]),
-    ...(causes.length > 0 ? causes : ['No node crashed and no message was lost.']),
-    ...(options.hasOpenEndedOperations ? [] : formatOperations(recording)),
+  const { without = [], instead = {}, ...original } = scenario
+  const listing = protocol.listing(original)
+  const causes = joinSentences(
+    formatChangedLines(listing, without, 'disabled'),
+    formatChangedLines(listing, Object.keys(instead), 'changed'),
+    formatFaults(recording),
+  )
+  const pending = recording.operationRecords.filter(({ returnedStep }) => returnedStep > recording.length).length
+  return joinSentences(
+    describeUserCodeFailure(protocol, recording),
+    causes || 'No node crashed and no message was lost.',
+    pending > 0 &&
+      !options.hasOpenEndedOperations &&
+      `${formatCountWithSeparators(pending, 'operation')} had not finished when the run ended.`,
     formatInvariants(
       recording,
       propertySuiteOf(protocol, scenario).properties,
       options.hiddenProperties?.(scenario.config) ?? [],
     ),
-  ].join(' ')
+  )
 }
 
-function formatCodeChanges(protocol: AnyProtocol, { without = [], instead = {}, ...original }: Scenario): string[] {
-  const formatLines = ([first, ...others]: readonly string[], change: string) => {
-    if (first === undefined) return []
-    if (others.length > 0) return [`${others.length + 1} lines of code were ${change}.`]
-    return [`The line “${findPseudocodeLine(protocol.listing(original), first)?.line.text ?? first}” was ${change}.`]
-  }
-  return [...formatLines(without, 'disabled'), ...formatLines(Object.keys(instead), 'changed')]
+const joinSentences = (...sentences: (string | false | undefined)[]): string => sentences.filter(Boolean).join(' ')
+
+function formatChangedLines(
+  listing: readonly PseudocodeProcedure[],
+  [first, ...others]: readonly string[],
+  change: string,
+): string {
+  if (first === undefined) return ''
+  if (others.length > 0) return `${others.length + 1} lines of code were ${change}.`
+  return `The line “${findPseudocodeLine(listing, first)?.line.text ?? first}” was ${change}.`
 }
 
-function formatFaults({ steps, messages }: Recording<unknown>): string[] {
+function formatFaults({ steps, messages }: Recording<unknown>): string {
   const crashed = new Set(steps.filter(({ kind }) => kind === 'crash').map(({ node }) => node)).size
   const lost = messages.filter((message) => message.lost !== undefined).length
-  const faults = [
-    ...(crashed > 0 ? [`${formatCountWithSeparators(crashed, 'node')} crashed`] : []),
-    ...(lost > 0 ? [`${formatCountWithSeparators(lost, 'message')} ${lost === 1 ? 'was' : 'were'} lost`] : []),
-  ]
-  return faults.length === 0 ? [] : [`In this run, ${LIST.format(faults)}.`]
-}
-
-function formatOperations({ operationRecords, length }: Recording<unknown>): string[] {
-  const pending = operationRecords.filter(({ returnedStep }) => returnedStep > length).length
-  return pending === 0
-    ? []
-    : [`${formatCountWithSeparators(pending, 'operation')} had not finished when the run ended.`]
+  const faults: string[] = []
+  if (crashed > 0) faults.push(`${formatCountWithSeparators(crashed, 'node')} crashed`)
+  if (lost > 0) faults.push(`${formatCountWithSeparators(lost, 'message')} ${lost === 1 ? 'was' : 'were'} lost`)
+  return faults.length === 0 ? '' : `In this run, ${LIST.format(faults)}.`
 }
 
 function formatInvariants(
@@ -86,4 +89,10 @@ function formatInvariants(
 
 function formatLabels([first, ...others]: readonly string[]): string {
   return `The invariant “${first}”${others.length > 0 ? ` and ${others.length} more` : ''}`
+}
+
+/** If a function that the user wrote, such as a map function, has failed by the end of the run, returns the error. */
+export function describeUserCodeFailure(protocol: AnyProtocol, recording: Recording<unknown>): string | undefined {
+  const failure = protocol.progress?.userCodeFailure?.(recording.frame(recording.length))
+  return failure && sentenceToText(failure.says).replace(/[.]?$/, '.')
 }

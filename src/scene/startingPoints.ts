@@ -1,9 +1,11 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
+import { findPseudocodeLine } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { lastPseudocodeLineId } from '../engine/record/step.ts'
 import type { PseudocodeProcedure } from '../engine/run/protocol.ts'
+import { groupItemsBy } from './groupItemsBy.ts'
 import { messagesMentionedInNarration } from './visibleMessages.ts'
 
 type AnyRecording = Recording<unknown>
@@ -47,7 +49,7 @@ export function suggestLineToDisable(
   lines: readonly string[],
 ): string | undefined {
   const running = last && lastPseudocodeLineId(last)
-  const procedure = listing.find((candidate) => candidate.lines.some(({ id }) => id === running))
+  const procedure = findPseudocodeLine(listing, running ?? '')?.procedure
   return procedure?.lines.find(({ id }) => lines.includes(id) && last?.notes.some(({ line }) => line === id))?.id
 }
 
@@ -72,8 +74,7 @@ export function suggestNodesToCrash(recording: AnyRecording, cursor: number): re
     (node): node is Address => node !== null && frame.status(node) === 'up',
   )
   const roleOf = (node: Address) => (frame.state(node) as { role?: unknown } | undefined)?.role
-  const counts = new Map<unknown, number>()
-  for (const node of running) counts.set(roleOf(node), (counts.get(roleOf(node)) ?? 0) + 1)
-  const peersOf = (node: Address) => counts.get(roleOf(node)) ?? 0
+  const nodesByRole = groupItemsBy(running, roleOf)
+  const peersOf = (node: Address) => nodesByRole.get(roleOf(node))?.length ?? 0
   return running.sort((a, b) => peersOf(b) - peersOf(a))
 }

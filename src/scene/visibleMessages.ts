@@ -9,7 +9,9 @@ import { kindOfHandlerInput } from '../engine/run/eventNames.ts'
  */
 export type MessageEmphasis = 'told' | 'next' | 'waiting' | 'lost'
 
-/** The display state of a message, shared by all views. */
+/**
+ * How a message is highlighted and animated at the current step. The figure, the timeline and the sidebar all use it.
+ */
 export interface MessageAppearance {
   readonly tone: MessageEmphasis
   /**
@@ -20,7 +22,7 @@ export interface MessageAppearance {
   readonly sentNow: boolean
   /** Whether the message was lost because its receiver was down. */
   readonly lostAtReceiver: boolean
-  /** Set if a key step stops to show this message in flight. The message then always keeps its label. */
+  /** Present if the current key step is about this message. Such a message is never shrunk to a dot without a label. */
   readonly isFeatured?: true
 }
 
@@ -33,17 +35,17 @@ export interface VisibleMessage {
 export function visibleMessages(frame: Frame<unknown>): VisibleMessage[] {
   const narrated = new Set(messagesMentionedInNarration(frame).map(({ id }) => id))
   const arriving = nextArrivingMessage(frame)
-  const look = (record: MessageRecord, lost: boolean): MessageAppearance => ({
-    tone: lost ? 'lost' : narrated.has(record.id) ? 'told' : record.id === arriving ? 'next' : 'waiting',
-    arrives: record.id === arriving,
-    sentNow: record.sentStep === frame.cursor,
-    lostAtReceiver: lost && record.lost === 'receiverDown',
-    ...(frame.featuredMessages?.includes(record.id) && { isFeatured: true }),
+  const show = (record: MessageRecord, lost: boolean): VisibleMessage => ({
+    record,
+    look: {
+      tone: lost ? 'lost' : narrated.has(record.id) ? 'told' : record.id === arriving ? 'next' : 'waiting',
+      arrives: record.id === arriving,
+      sentNow: record.sentStep === frame.cursor,
+      lostAtReceiver: lost && record.lost === 'receiverDown',
+      ...(frame.featuredMessages?.includes(record.id) && { isFeatured: true }),
+    },
   })
-  return [
-    ...frame.inFlight.map((record) => ({ record, look: look(record, false) })),
-    ...frame.lostNow.map((record) => ({ record, look: look(record, true) })),
-  ]
+  return [...frame.inFlight.map((record) => show(record, false)), ...frame.lostNow.map((record) => show(record, true))]
 }
 
 /** Returns the messages that a frame shows, the most important first. */
@@ -56,8 +58,7 @@ export function messagesByImportance(frame: Frame<unknown>): VisibleMessage[] {
  * message that it acted on.
  *
  * Messages whose arrival is unimportant (`isRoutineStep`), such as regular heartbeats, are normally left out. They are
- * included if the narration names a call and all sent messages are of one kind, because the call must then mean those
- * messages.
+ * included if the narration quotes a message, such as `ping()`, and the step sent only one kind of message.
  */
 export function messagesMentionedInNarration(frame: Frame<unknown>): MessageRecord[] {
   const { last, inFlight, recording, featuredMessages } = frame

@@ -1,7 +1,7 @@
 import { cancelDrag } from './dragStore.ts'
 import { sendRequestToOpenMenu } from './menuRequest.ts'
 import { abortPlayback, usePlayer } from './player/player.ts'
-import { mainSession, type SessionState } from './session/session.ts'
+import { keyStepsUseLogicalTime, mainSession, type SessionState } from './session/session.ts'
 import { resetSidebarForNewLesson } from './sidebar.ts'
 import { LOGICAL_TIME_CLOSED, mainView, type ViewState } from './view.ts'
 
@@ -14,7 +14,8 @@ export function connectStores(): void {
   mainView.subscribe(onViewChange)
 }
 
-function onSessionChange({ opened }: SessionState, { opened: before }: SessionState): void {
+function onSessionChange(session: SessionState, { opened: before }: SessionState): void {
+  const { opened } = session
   resetSidebarForNewLesson(opened, before)
   if (opened?.frame === before?.frame) return
   // Another step is now shown. Cancel any drag and any request to open a menu, because both applied to the previous
@@ -22,9 +23,8 @@ function onSessionChange({ opened }: SessionState, { opened: before }: SessionSt
   cancelDrag()
   sendRequestToOpenMenu(undefined)
   if (mainView.getState().switchesChangedAtStep.length > 0) mainView.setState({ switchesChangedAtStep: [] })
-  // The next key step sets up the logical time diagram for its own headline.
-  const followsKeySteps =
-    usePlayer.getState().steppingMode === 'keySteps' && opened?.scenario.beats?.some((keyStep) => keyStep.logical_time)
+  // Discard the user's settings for the logical time diagram, so that the next key step can apply its own.
+  const followsKeySteps = usePlayer.getState().steppingMode === 'keySteps' && keyStepsUseLogicalTime(session)
   if (followsKeySteps && opened?.cursor !== before?.cursor && mainView.getState().logicalTime !== LOGICAL_TIME_CLOSED)
     mainView.setState({ logicalTime: undefined })
 }

@@ -1,21 +1,19 @@
 import { createJSONStorage, type PersistStorage, type StateStorage } from 'zustand/middleware'
 
-const embedOption =
-  new URLSearchParams(globalThis.location?.search).get('embed') ??
-  globalThis.document?.documentElement.dataset.embed ??
-  null
+const query = new URLSearchParams(globalThis.location?.search)
+const embedOption = query.get('embed') ?? globalThis.document?.documentElement.dataset.embed
 
 /**
  * Whether the page is embedded and shows only the run. An iframe requests this with `?embed` before the `#` of its URL.
  * An exported HTML file sets `data-embed` on its root element.
  */
-export const isEmbedded = embedOption !== null
+export const isEmbedded = embedOption !== undefined
 
-/** Whether the page is the iframe of a `LectureScreenPreview`. */
-export const isLecturePreview = new URLSearchParams(globalThis.location?.search).has('preview')
+/** Whether the page runs in an iframe that previews one screen of a lecture (see `LectureScreenPreview`). */
+export const isLecturePreview = query.has('preview')
 
 /** Whether the page is the iframe from which a lecture is exported. */
-export const isCaptureFrame = new URLSearchParams(globalThis.location?.search).get('preview') === 'capture'
+export const isCaptureFrame = query.get('preview') === 'capture'
 
 /** The theme at page load. `?embed=light` forces the light theme, for slides that are always white. */
 export const initialTheme = embedOption === 'light' || embedOption === 'dark' ? embedOption : 'system'

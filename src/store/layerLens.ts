@@ -19,7 +19,7 @@ export interface ProtocolLayerView {
   readonly panes: readonly PaneId[]
   /** Whether the timeline shows the layer's tasks as bars, instead of its messages as arrows. */
   readonly hasBars: boolean
-  /** The names of the run's properties that concern other layers. */
+  /** The names of the invariants to hide, because they are about other layers. */
   readonly hidden: readonly string[]
   /** Returns the views of all layers of the run, including this one. */
   all(): readonly ProtocolLayerView[]

@@ -19,7 +19,9 @@ export interface Notice {
   readonly clearsOnStep?: boolean
   /** Whether an info notice stays until it is dismissed, instead of disappearing after a few seconds. */
   readonly isPersistent?: boolean
-  /** Whether presenter mode shows the notice beside the topic line, where it does not cover the figure. */
+  /**
+   * Whether presenter mode shows the notice at the top, beside the topic's name, so that it does not cover the figure.
+   */
   readonly isBesideTopicLine?: boolean
   readonly action?: { readonly label: string; run(): void }
 }
@@ -70,11 +72,13 @@ export const SHOW_UNTIL_NAVIGATION: NoticeOptions = { clearsOnNavigation: true }
 /** The options of a notice about the current step. */
 export const SHOW_UNTIL_NEXT_STEP: NoticeOptions = { clearsOnNavigation: true, clearsOnStep: true }
 
-export const showInfoNotice = (title: string, lines: readonly string[], options?: NoticeOptions): number =>
-  useNotices.getState().show({ kind: 'info', title, lines, ...options })
+const createNoticeShower =
+  (kind: Notice['kind']) =>
+  (title: string, lines: readonly string[], options?: NoticeOptions): number =>
+    useNotices.getState().show({ kind, title, lines, ...options })
 
-export const showErrorNotice = (title: string, lines: readonly string[], options?: NoticeOptions): number =>
-  useNotices.getState().show({ kind: 'error', title, lines, ...options })
+export const showInfoNotice = createNoticeShower('info')
+export const showErrorNotice = createNoticeShower('error')
 
 /** Reports that a lazily loaded part of the app could not be fetched. */
 export const showLoadErrorNotice = (partName: string): number =>

@@ -6,7 +6,10 @@ type Theme = 'system' | 'light' | 'dark'
 
 interface Preferences {
   readonly theme: Theme
-  /** Whether single-letter shortcuts are enabled (WCAG 2.1.4 requires a switch). The arrow keys always work. */
+  /**
+   * Whether single-letter shortcuts are enabled (the accessibility rule WCAG 2.1.4 requires a way to turn them off).
+   * The arrow keys always work.
+   */
   readonly letterKeys: boolean
   /** Whether the introduction for first-time visitors still has to be shown. */
   readonly isNewcomer: boolean

@@ -1,7 +1,10 @@
 import { create } from 'zustand'
 import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 
-/** The key steps of a page that is not a run. Their `at` is the page's URL state. */
+/**
+ * The key steps of a lecture for a page without a run, such as a calculator. Each key step's `at` holds the page's
+ * settings.
+ */
 interface PresentedPageKeySteps {
   readonly keySteps: readonly ScenarioKeyStep[]
   readonly currentIndex: number
@@ -10,7 +13,7 @@ interface PresentedPageKeySteps {
 }
 
 interface PresentedStop {
-  /** The topic line, as "Section · Stop title". */
+  /** The small heading above the figure, in the form "Section title · Stop title". */
   readonly topic: string | undefined
   /** Undefined if the stop is a run, whose key steps are in its scenario. */
   readonly page: PresentedPageKeySteps | undefined

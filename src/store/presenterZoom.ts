@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
 import { isEmbedded } from './embedded.ts'
-import { useView } from './view.ts'
+import { useIsPresenting } from './view.ts'
 
 /**
  * The screen that presenter mode is designed for (an embed or a projector): its size in CSS pixels, and the zoom at
@@ -25,7 +25,7 @@ function presenterZoom(): number {
 
 /** Returns the scale of the page's content: 1 normally, or a factor that fits the window in presenter mode. */
 export function usePresenterZoom(): number {
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const zoom = useSyncExternalStore(subscribe, presenterZoom)
   return presenting ? zoom : 1
 }

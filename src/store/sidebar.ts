@@ -4,7 +4,7 @@ import type { LoadedRun } from './session/openRun.ts'
 
 export type SidebarTab = 'step' | 'invariants' | 'try'
 
-/** The tab that shows a pane on a wide screen. */
+/** Returns the sidebar tab that contains a pane when the screen is wide. */
 export const sidebarTabOf = (pane: PaneId): SidebarTab =>
   pane === 'Checks' ? 'invariants' : pane === 'TryIt' ? 'try' : 'step'
 

@@ -2,8 +2,8 @@ import { create } from 'zustand'
 import { mainView } from './view.ts'
 
 /**
- * Whether the run has ended and a summary is available. The sidebar shows the summary; in presenter mode, the user must
- * ask for it.
+ * Whether the run has ended and a summary is available. Normally the sidebar then shows the summary. In presenter mode,
+ * it appears only when the user asks for it.
  */
 export const useRunSummaryAvailability = create<{ readonly isAvailable: boolean }>()(() => ({ isAvailable: false }))
 

@@ -64,9 +64,12 @@ export interface ViewState {
   readonly narrationPrompt: Sentence | undefined
   /** The word that the user selected to highlight throughout the run, such as a key in a word count job. */
   readonly followedWord: string | undefined
-  /** The figure layers that the user switched on or off, by lab-specific name. */
+  /** The toggles of the View menu that the user has turned on or off, by name. */
   readonly toggles: Readonly<Record<string, boolean>>
-  /** The layers, and `pseudocode`, that the user switched at this step. They take priority over a key step's `show`. */
+  /**
+   * The names of the toggles (and `pseudocode`) that the user has changed at this step. A key step cannot override
+   * them.
+   */
   readonly switchesChangedAtStep: readonly string[]
   /**
    * The user's settings for the logical time diagram, as a URL segment such as `clocks-vector`. If undefined, the
@@ -137,3 +140,6 @@ export const useViewStore = () => use(ViewStoreContext)
 
 /** Selects from the view of the run that the component belongs to. */
 export const useView = <Selected>(select: (view: ViewState) => Selected) => useRunStore(useViewStore(), select)
+
+/** Whether presenter mode is on. */
+export const useIsPresenting = (): boolean => useView((view) => view.presenting)

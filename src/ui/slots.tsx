@@ -1,4 +1,4 @@
-import { type ComponentType, createContext, type RefObject, use } from 'react'
+import { type ComponentType, createContext, use } from 'react'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
 import type { CodeMutation } from '../engine/scenario/codeMutations.ts'
@@ -6,6 +6,7 @@ import type { MentionedItem } from '../scene/mention.ts'
 import type { SpaceTimeLayout } from '../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
+import type { HtmlElementRef } from './hooks/useElementSize.ts'
 import type { InvariantRowModel } from './invariants/InvariantRow.tsx'
 import type { MenuItem } from './menus/ContextMenu.tsx'
 import type { PseudocodeLineVariant } from './panes/lineVariant.ts'
@@ -18,10 +19,10 @@ export interface FeatureSlotProps {
    * Covers parts of the run page. In Predict mode, the component can replace the sidebar by using the CSS class
    * `sidebarClass`.
    */
-  PageOverlay: { opened: LoadedRun; figure: RefObject<HTMLElement | null>; sidebarClass: string | undefined }
-  /** Beside the topic line, above the narration. */
+  PageOverlay: { opened: LoadedRun; figure: HtmlElementRef; sidebarClass: string | undefined }
+  /** Appears above the narration, beside the scenario's title. */
   NarrationAction: object
-  /** Below the panes of the sidebar's Step tab. */
+  /** Appears below the panes of the sidebar's Step tab. */
   SidebarFooter: object
   /** The last row of the figure's View menu. */
   ViewMenuItem: object
@@ -29,14 +30,15 @@ export interface FeatureSlotProps {
   TimelineOverlay: { axis: StepAxis; layout: SpaceTimeLayout; trackY: number }
   /** SVG that moves with a message in the figure. `x` and `y` are relative to the message's center. */
   MessageBadge: { message: MessageId; x: number; y: number; zoom: number }
-  /** After the list of messages in flight. */
+  /** Appears after the list of messages in flight. */
   InFlightAction: { opened: LoadedRun; className: string | undefined }
   /**
-   * Inside the card that appears for a hovered item of the narration. If `mention` is undefined, the item is a glossary
+   * Appears inside the card that opens for a hovered item of the narration. If `mention` is undefined, the item is a
+   * glossary
    * term.
    */
   HoverActions: { opened: LoadedRun; mention: MentionedItem | undefined }
-  /** After a line of pseudocode that the user can disable or replace. `text` is the original line. */
+  /** Appears beside a line of pseudocode that the user can disable or replace. `text` is the original line. */
   ListingLineMenu: { mutation: CodeMutation; variant: PseudocodeLineVariant; text: string }
 }
 

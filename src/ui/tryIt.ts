@@ -11,11 +11,11 @@ export interface TryItTabOptions<Run = LoadedRun> {
    */
   readonly hasNoNetwork?: true
   /**
-   * The names of built-in scenarios, by entry of the Try it tab. An entry opens its scenario if it cannot be tried in
-   * the current run.
+   * For each entry of the Try it tab, the built-in scenario to open if the entry's feature does not work in the current
+   * run.
    */
   readonly examples?: Readonly<Partial<Record<'disable', string>>>
-  /** Plans the entry that opens the lab's editor for a job. */
+  /** Returns how the Try it tab opens the lab's job editor in this run, or why it cannot. */
   planJobEditor?(opened: Run): TryItActionOrWhyNot
 }
 

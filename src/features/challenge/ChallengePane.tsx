@@ -1,11 +1,11 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep, usePlayer } from '../../store/player/player.ts'
 import { describeAllowedChallengeActions } from '../../store/session/allowedMoves.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession, useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
+import { useIsPresenting, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
 import { InFlightMessageList } from '../../ui/panes/InFlightMessageList.tsx'
@@ -19,7 +19,7 @@ import { type ChallengeAttempt, evaluateChallengeAttempt, listChallengeAttempts 
  */
 const useRevealedHints = create<Readonly<Record<string, number>>>()(() => ({}))
 
-/** The menu labels of the actions on a message in flight. */
+/** For each action on a message in flight, the label of its item in the message's menu. */
 const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
   drop: 'Drop',
   delay: 'Delay',
@@ -29,8 +29,8 @@ const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
 
 /** Shows the goal of a challenge, the current branch's progress toward it, the attempts and the hints. */
 export function ChallengePane() {
-  const opened = useSession((session) => session.opened)
-  const presenting = useView((view) => view.presenting)
+  const opened = useLoadedRun()
+  const presenting = useIsPresenting()
   const showPane = useView((view) => view.showPane)
   const goal = opened?.scenario.goal
   const tree = opened?.tree
@@ -142,11 +142,13 @@ function ChallengeHelp({ opened, attempts }: { opened: LoadedRun; attempts: read
             onClick={() => {
               const [action, ...later] = solution
               if (action === undefined) return
-              usePlayer.getState().pause()
-              if (shown === undefined) mainSession.getState().addBranch({ parent: 0, action, later })
-              else mainSession.getState().switchTo(shown.branch)
-              usePlayer.getState().seek(action.at_step ?? 0)
-              usePlayer.getState().play()
+              const { pause, seek, play } = usePlayer.getState()
+              const { addBranch, switchTo } = mainSession.getState()
+              pause()
+              if (shown === undefined) addBranch({ parent: 0, action, later })
+              else switchTo(shown.branch)
+              seek(action.at_step ?? 0)
+              play()
             }}
           >
             Show a solution
@@ -161,7 +163,7 @@ function ChallengeHelp({ opened, attempts }: { opened: LoadedRun; attempts: read
 function tryAgain(): void {
   usePlayer.getState().pause()
   mainSession.getState().switchTo(0)
-  usePlayer.getState().seek(0)
+  jumpToStep(0)
 }
 
 /**

@@ -5,11 +5,13 @@ import { countChallengeActionsLeft, userActionsInBranch } from '../../store/sess
 import type { Branch, BranchId } from '../../store/session/branchTree.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
 
+type ChallengeRun = Pick<SessionSnapshot, 'protocol' | 'scenario' | 'tree'>
+
 /** A branch, evaluated as an attempt to reach the goal of a challenge. */
 export interface ChallengeAttempt extends ChallengeGoalVerdict {
   readonly branch: BranchId
   readonly moves: readonly ScenarioAction[]
-  /** Whether the attempt has no moves left. */
+  /** Whether the user has used all the moves that the challenge allows. */
   readonly isOver: boolean
   /** Whether the attempt is the sample solution rather than the user's own. */
   readonly isSampleSolution: boolean
@@ -23,7 +25,7 @@ const verdictCache = new WeakMap<Branch, ChallengeGoalVerdict>()
 
 /** Evaluates a branch against the goal. Returns undefined if the scenario is not a challenge. */
 export function evaluateChallengeAttempt(
-  { protocol, scenario, tree }: Pick<SessionSnapshot, 'protocol' | 'scenario' | 'tree'>,
+  { protocol, scenario, tree }: ChallengeRun,
   id: BranchId,
 ): ChallengeAttempt | undefined {
   const branch = tree.branch(id)
@@ -35,18 +37,15 @@ export function evaluateChallengeAttempt(
   const { allowed, solution } = scenario
   // Check that the moves are allowed. The UI refuses forbidden moves, but a branch can also come from a link or from
   // the model checker.
-  const left = allowed === undefined ? Number.POSITIVE_INFINITY : countChallengeActionsLeft(allowed, moves)
+  const left = allowed === undefined ? Infinity : countChallengeActionsLeft(allowed, moves)
   const isSampleSolution = id !== 0 && moves[0] === solution?.[0]
   return { ...verdict, met: verdict.met && left !== undefined, branch: id, moves, isOver: !left, isSampleSolution }
 }
 
 /** Returns one attempt for each branch from which no other branch forks. The original run is not an attempt. */
-export function listChallengeAttempts(
-  opened: Pick<SessionSnapshot, 'protocol' | 'scenario' | 'tree'>,
-): readonly ChallengeAttempt[] {
+export function listChallengeAttempts(opened: ChallengeRun): readonly ChallengeAttempt[] {
   const parents = new Set(opened.tree.origins.map(({ parent }) => parent))
-  return opened.tree.branches.flatMap(({ id }) => {
-    const attempt = id === 0 || parents.has(id) ? undefined : evaluateChallengeAttempt(opened, id)
-    return attempt === undefined ? [] : [attempt]
-  })
+  return opened.tree.branches
+    .filter(({ id }) => id !== 0 && !parents.has(id))
+    .flatMap(({ id }) => evaluateChallengeAttempt(opened, id) ?? [])
 }

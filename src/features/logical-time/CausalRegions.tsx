@@ -1,18 +1,13 @@
-import type { EventHistory, LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
+import type { LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
 import { happensBefore } from '../../engine/logical-time/happensBefore.ts'
 import { EVENT_RADIUS, type EventDiagramLayout, pathAcrossLanes } from './diagramLayout.ts'
 import styles from './EventDiagram.module.css'
 
-interface CausalRegionsProps {
-  history: EventHistory
-  layout: EventDiagramLayout
-  event: LogicalEvent
-}
-
 const PADDING = EVENT_RADIUS + 10
 
 /** Shades the causal past and the causal future of an event. The events between the regions are concurrent with it. */
-export function CausalRegions({ history, layout, event }: CausalRegionsProps) {
+export function CausalRegions({ layout, event }: { layout: EventDiagramLayout; event: LogicalEvent }) {
+  const { history } = layout
   const edgeOnLane = (lane: number, neighbor: LogicalEvent | undefined, offset: number, fallbackX: number) => {
     if (lane === event.nodeIndex) return layout.placeOf(event).x
     return neighbor === undefined ? fallbackX : layout.placeOf(neighbor).x + offset
@@ -24,10 +19,7 @@ export function CausalRegions({ history, layout, event }: CausalRegionsProps) {
     const firstEffect = events.find((other) => happensBefore(event, other))
     return edgeOnLane(lane, firstEffect, -PADDING, layout.width)
   })
-  const regionTo = (edgeX: number, xs: readonly number[]) => {
-    const boundary = pathAcrossLanes(layout, xs)
-    return `M${boundary}H${edgeX}V${layout.top}Z`
-  }
+  const regionTo = (edgeX: number, xs: readonly number[]) => `M${pathAcrossLanes(layout, xs)}H${edgeX}V${layout.top}Z`
   return (
     <g>
       <path className={styles.past} d={regionTo(0, pastXs)} />

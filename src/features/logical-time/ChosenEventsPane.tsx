@@ -1,6 +1,7 @@
+import type { ReactNode } from 'react'
 import type { EventHistory, LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
 import { type CausalOrder, causalOrderOf } from '../../engine/logical-time/happensBefore.ts'
-import { useSession } from '../../store/session/session.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import styles from './ChosenEventsPane.module.css'
 import { buildLogicalTimeModel, eventLetters } from './diagramModel.ts'
 import { describeLogicalEvent, explainLamportOrder, explainVectorOrder } from './eventText.ts'
@@ -15,7 +16,7 @@ const MAX_LISTED_EVENTS = 12
 
 /** The timestamps of the chosen events, compared entry by entry. */
 export function ChosenEventsPane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const settings = useLogicalTimeSettings()
   if (opened === undefined || settings === undefined) return null
   const { history, chosen } = buildLogicalTimeModel(opened, settings)
@@ -71,12 +72,11 @@ interface TimestampTableProps {
 function TimestampTable({ history, first, second }: TimestampTableProps) {
   const valuesOf = ({ lamport, vector }: LogicalEvent) => [...vector, lamport]
   const otherValues = second && valuesOf(second)
-  const row = (title: string, cells: readonly (number | string)[]) => (
+  const cells = (values: readonly ReactNode[]) => values.map((value, column) => <td key={column}>{value}</td>)
+  const row = (event: LogicalEvent) => (
     <tr>
-      <th scope="row">{title}</th>
-      {cells.map((cell, column) => (
-        <td key={column}>{cell}</td>
-      ))}
+      <th scope="row">{eventLetters(event)}</th>
+      {cells(valuesOf(event))}
     </tr>
   )
   const signs =
@@ -96,15 +96,9 @@ function TimestampTable({ history, first, second }: TimestampTableProps) {
           </tr>
         </thead>
         <tbody>
-          {row(eventLetters(first), valuesOf(first))}
-          {signs && (
-            <tr>
-              {['', ...signs].map((sign, column) => (
-                <td key={column}>{sign}</td>
-              ))}
-            </tr>
-          )}
-          {second && row(eventLetters(second), valuesOf(second))}
+          {row(first)}
+          {signs && <tr>{cells(['', ...signs])}</tr>}
+          {second && row(second)}
         </tbody>
       </table>
     </div>

@@ -1,7 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useState } from 'react'
 import { createPortal } from 'react-dom'
 import type { EventCut } from '../../engine/logical-time/consistentCut.ts'
-import type { EventHistory } from '../../engine/logical-time/eventHistory.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { getPointerPosition } from '../../ui/dom/pointerPosition.ts'
@@ -10,13 +9,14 @@ import { eventLetters } from './diagramModel.ts'
 import styles from './EventDiagram.module.css'
 
 interface DraggableCutProps {
-  history: EventHistory
   layout: EventDiagramLayout
   cut: EventCut
-  /** The group in which the line is drawn. It lies behind the timestamps, so that they stay readable. */
+  /**
+   * The SVG group in which the cut's line is drawn. The group lies behind the timestamps, so the line cannot hide them.
+   */
   lineGroup: SVGGElement
   onChange(cut: EventCut): void
-  /** Called with the new position of a handle that a key has moved. */
+  /** Called with a handle's new x coordinate after a key press has moved it, so that the parent can scroll there. */
   onReveal(x: number): void
 }
 
@@ -25,20 +25,24 @@ const KEY_OFFSETS: Readonly<Record<string, number>> = {
   ArrowDown: -1,
   ArrowRight: 1,
   ArrowUp: 1,
-  Home: Number.NEGATIVE_INFINITY,
-  End: Number.POSITIVE_INFINITY,
+  Home: -Infinity,
+  End: Infinity,
 }
 
-/** A cut as a dashed line, with one handle on each lane. A handle is a slider over the events of its node. */
-export function DraggableCut({ history, layout, cut, lineGroup, onChange, onReveal }: DraggableCutProps) {
-  // The positions after the user's last move, so that moving one handle does not shift the others.
+/**
+ * Draws a cut through the space-time diagram as a dashed line. On each node's lane, the user can drag a handle to
+ * choose how many of the node's events are inside the cut.
+ */
+export function DraggableCut({ layout, cut, lineGroup, onChange, onReveal }: DraggableCutProps) {
+  const { history } = layout
+  // Remember where the handles were after the user's last move, so that moving one handle does not shift the others.
   const [moved, setMoved] = useState<{ layout: EventDiagramLayout; cut: EventCut; xs: readonly number[] }>()
   const isAsMoved = moved?.layout === layout && moved.cut.join() === cut.join()
-  const xs = layOutCut(history, layout, cut, isAsMoved ? moved.xs : undefined)
+  const xs = layOutCut(layout, cut, isAsMoved ? moved.xs : undefined)
 
   function move(lane: number, count: number, x: number): number {
     const next = cut.with(lane, count)
-    const nextXs = layOutCut(history, layout, next, xs.with(lane, x))
+    const nextXs = layOutCut(layout, next, xs.with(lane, x))
     setMoved({ layout, cut: next, xs: nextXs })
     if (count !== cut[lane]) onChange(next)
     return nextXs[lane] as number
@@ -78,7 +82,7 @@ export function DraggableCut({ history, layout, cut, lineGroup, onChange, onReve
             aria-valuenow={count}
             aria-valuetext={last === undefined ? 'before the first event' : `after event ${eventLetters(last)}`}
             onPointerDown={(event) => {
-              // Without the focus, the arrow keys still step through the run after a drag.
+              // Do not focus the handle, so that the arrow keys still step through the run after a drag.
               event.preventDefault()
               event.currentTarget.setPointerCapture(event.pointerId)
             }}

@@ -21,7 +21,7 @@ interface EventDiagramProps {
   opened: LoadedRun
   model: LogicalTimeModel
   timestamps: TimestampKind
-  /** A key step leaves the later timestamps for the class to work out. */
+  /** Whether to hide the timestamps of events after the current step, so that students can work them out. */
   hidesFutureTimestamps: boolean
   verdict: CutVerdict | undefined
   onChoose(event: LogicalEvent): void
@@ -35,7 +35,7 @@ export function EventDiagram(props: EventDiagramProps) {
   const { cursor } = opened
   const { box, size, isNearView, onScroll, reveal } = useDiagramScroll()
   const layout = useMemo(() => {
-    // `clientWidth` is rounded, so the full width could cause a scrollbar.
+    // Subtract 1 pixel, because the measured width may be rounded up, which would cause a scrollbar.
     const space = { width: (size?.width ?? 0) - NODE_NAMES_WIDTH - 1, height: size?.height ?? 0 }
     return layOutEventDiagram(history, timestamps, space)
   }, [history, timestamps, size])
@@ -46,10 +46,10 @@ export function EventDiagram(props: EventDiagramProps) {
   const [cutGroup, setCutGroup] = useState<SVGGElement | null>(null)
   const isWiderThanView = size !== undefined && width > size.width - NODE_NAMES_WIDTH
   const tabStop = history.events[focusedIndex ?? -1] ?? current ?? history.events[0]
-  // If several of these positions change at once, the last one wins.
+  // Scroll to the current event, the cut and the chosen event. If several of them change at once, the last call wins.
   const [initialCut] = useState(cut)
   useRevealedPosition(reveal, current && size && placeOf(current))
-  useRevealedPosition(reveal, initialCut && size && { x: Math.max(...layOutCut(history, layout, initialCut)) })
+  useRevealedPosition(reveal, initialCut && size && { x: Math.max(...layOutCut(layout, initialCut)) })
   useRevealedPosition(reveal, first && size && placeOf(second ?? first))
 
   const path =
@@ -94,7 +94,7 @@ export function EventDiagram(props: EventDiagramProps) {
           role="group"
           aria-label="Events. Use the up and down arrow keys to move between events, and Enter to choose an event."
         >
-          {first && <CausalRegions history={history} layout={layout} event={first} />}
+          {first && <CausalRegions layout={layout} event={first} />}
           {laneYs.map((y) => (
             <path key={y} className={styles.lane} d={`M0 ${y}H${width}`} />
           ))}
@@ -113,7 +113,7 @@ export function EventDiagram(props: EventDiagramProps) {
               isNearView(placeOf(send).x, placeOf(receive).x) && (
                 <g key={record.id} className={styles.arrow} data-crossing={crossingOf(message)}>
                   <DiagramMessage
-                    message={{ id: record.id, lost: isLost, ...layOutEventArrow(history, layout, message) }}
+                    message={{ id: record.id, lost: isLost, ...layOutEventArrow(layout, message) }}
                     tense={receive.step <= cursor ? 'past' : 'future'}
                     highlighted={false}
                   />
@@ -144,7 +144,6 @@ export function EventDiagram(props: EventDiagramProps) {
         </svg>
         {cut && cutGroup && (
           <DraggableCut
-            history={history}
             layout={layout}
             cut={cut}
             lineGroup={cutGroup}

@@ -40,7 +40,7 @@ export function EventDot(props: EventDotProps) {
       aria-label={`Event ${letters}: ${description}${timestamp && `, timestamp ${timestamp}`}`}
       data-logical-event={letters}
       data-tone={tone}
-      // Without the focus, Space still plays the run after a click.
+      // Do not focus the event on a click, so that the Space key still plays the run afterward.
       onMouseDown={(mouseEvent) => mouseEvent.preventDefault()}
       onClick={onChoose}
       onKeyDown={onKeyDown}

@@ -3,9 +3,10 @@ import { checkCut, largestConsistentCut } from '../../engine/logical-time/consis
 import type { LogicalEvent } from '../../engine/logical-time/eventHistory.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { LabeledCheckbox } from '../../ui/controls/LabeledCheckbox.tsx'
 import { SegmentedControl } from '../../ui/controls/SegmentedControl.tsx'
 import { MAX_LABELED_VECTOR_LENGTH } from './diagramLayout.ts'
 import {
@@ -30,15 +31,15 @@ const TIMESTAMP_LABELS: Readonly<Record<TimestampKind, string>> = { none: 'None'
 
 /** The logical time diagram with its controls above it and its answers below it. It replaces the lab's figure. */
 export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings }) {
-  const opened = useSession((session) => session.opened)
-  const presenting = useView((view) => view.presenting)
+  const opened = useLoadedRun()
+  const presenting = useIsPresenting()
   const isAtKeyStep = useKeyStepLogicalTime() !== undefined
   if (opened === undefined) return null
   const model = buildLogicalTimeModel(opened, settings)
   const { history, chosen, cut } = model
   const verdict = cut && checkCut(history, cut)
   const update = (change: Partial<LogicalTimeSettings>) => showLogicalTime({ ...settings, ...change })
-  // A third event replaces the second one, so that the user can compare one event with several others.
+  // Choosing a third event replaces the second one, so that the user can compare one event with several others.
   const choose = (event: LogicalEvent) => {
     const next = chosen.includes(event) ? chosen.filter((other) => other !== event) : [...chosen.slice(0, 1), event]
     update({ events: next.map(eventLetters) })
@@ -57,14 +58,13 @@ export function LogicalTimeFigure({ settings }: { settings: LogicalTimeSettings 
                 onChange={(timestamps) => update({ timestamps })}
               />
             </div>
-            <label className={styles.checkbox} data-control>
-              <input
-                type="checkbox"
-                checked={cut !== undefined}
-                onChange={() => update({ cut: cut ? undefined : cutAfterStep(history, opened.cursor) })}
-              />
-              Cut
-            </label>
+            <LabeledCheckbox
+              className={styles.checkbox}
+              data-control
+              label="Cut"
+              checked={cut !== undefined}
+              onChange={() => update({ cut: cut ? undefined : cutAfterStep(history, opened.cursor) })}
+            />
           </>
         )}
         {chosen[0] && (

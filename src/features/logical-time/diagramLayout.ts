@@ -7,13 +7,14 @@ import {
 } from '../../engine/logical-time/eventHistory.ts'
 import { clamp, type Point, pointAtDistanceBeforeEnd } from '../../scene/graphics/geometry.ts'
 import { type MessageArrowPaths, messageArrowPaths } from '../../scene/timeline/spaceTimeLayout.ts'
+import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import type { TimestampKind } from './settings.ts'
 
 export const EVENT_RADIUS = 13
 /** Longer vectors do not fit beside the events, so only the sidebar shows them. */
 export const MAX_LABELED_VECTOR_LENGTH = 12
 
-/** The distance between two events of one node. It leaves space for a handle of the cut. */
+/** The minimum distance in pixels between two events of one node. A cut's drag handle must fit between them. */
 const MIN_LANE_GAP = 46
 const MIN_COLUMN_GAP = 12
 const MAX_COLUMN_GAP = 110
@@ -25,13 +26,14 @@ const CHARACTER_WIDTH = 8.4
 const ARROW_SCALE = 1.3
 
 export interface PlacedEvent extends Point {
-  /** The timestamp is on the side that the event's message does not use. */
+  /**
+   * Whether the timestamp is above the event. It goes on the side where it does not cover the event's message arrow.
+   */
   readonly isLabelAbove: boolean
 }
 
-export interface EventDiagramLayout {
-  readonly width: number
-  readonly height: number
+export interface EventDiagramLayout extends ElementSize {
+  readonly history: EventHistory
   /** The upper edge of the drawing, which is centered in the available space. */
   readonly top: number
   readonly laneHeight: number
@@ -45,11 +47,14 @@ export function formatEventTimestamp({ lamport, vector }: LogicalEvent, kind: Ti
   return kind === 'vector' && vector.length <= MAX_LABELED_VECTOR_LENGTH ? formatVectorTimestamp(vector) : ''
 }
 
-/** Places the events from left to right in the order of the run. The diagram exceeds `space` only if it must. */
+/**
+ * Places the events from left to right in the order of the run. The diagram is larger than `space` only if the events
+ * do not fit.
+ */
 export function layOutEventDiagram(
   history: EventHistory,
   timestamps: TimestampKind,
-  space: { readonly width: number; readonly height: number },
+  space: ElementSize,
 ): EventDiagramLayout {
   const gaps = Math.max(1, history.nodes.length - 1)
   const laneHeight = clamp((space.height - 2 * LANE_MARGIN - 8) / gaps, MIN_LANE_HEIGHT, MAX_LANE_HEIGHT)
@@ -59,15 +64,14 @@ export function layOutEventDiagram(
   const labelWidths = history.events.map((event) => formatEventTimestamp(event, timestamps).length * CHARACTER_WIDTH)
   const sides = history.events.map((event) => isLabelAbove(history, event))
   const place = (columnGap: number) => placeColumns(history, labelWidths, sides, columnGap, laneHeight < 68)
-  let columns = place(MIN_COLUMN_GAP)
-  if (columns.width > space.width) columns = place(2 * MIN_COLUMN_GAP)
-  else {
-    let gap = MAX_COLUMN_GAP
-    while (gap > MIN_COLUMN_GAP && place(gap).width > space.width) gap--
-    columns = place(gap)
-  }
-  const { xs, width } = columns
+  const fits = (columnGap: number) => place(columnGap).width <= space.width
+  // Use the widest gap that fits. If none fits, the diagram scrolls anyway, so it need not be as narrow as possible.
+  let gap = MAX_COLUMN_GAP
+  if (fits(MIN_COLUMN_GAP)) while (!fits(gap)) gap--
+  else gap = 2 * MIN_COLUMN_GAP
+  const { xs, width } = place(gap)
   return {
+    history,
     width: Math.max(width, space.width),
     height: top + lanesHeight + LANE_MARGIN,
     top: top - LANE_MARGIN,
@@ -118,12 +122,11 @@ function placeColumns(
 
 /** Returns the arrow of a message. A message that is never received ends before its receiver. */
 export function layOutEventArrow(
-  history: EventHistory,
   layout: EventDiagramLayout,
   { record, send, receive, isLost }: LogicalMessage,
 ): MessageArrowPaths {
   const from = layout.placeOf(send)
-  const receiverY = layout.laneYs[history.nodes.indexOf(record.to)] as number
+  const receiverY = layout.laneYs[layout.history.nodes.indexOf(record.to)] as number
   const isToSelf = receiverY === from.y
   const shortOfReceiver = Math.sign(from.y - receiverY || -1) * layout.laneHeight * 0.4
   const to =
@@ -134,21 +137,16 @@ export function layOutEventArrow(
 }
 
 /** Returns where a cut crosses each lane: as close to the preferred position as the neighboring events allow. */
-export function layOutCut(
-  history: EventHistory,
-  layout: EventDiagramLayout,
-  cut: EventCut,
-  preferredXs?: readonly number[],
-): number[] {
+export function layOutCut(layout: EventDiagramLayout, cut: EventCut, preferredXs?: readonly number[]): number[] {
   const margin = MIN_LANE_GAP / 2
-  const ranges = history.eventsByNode.map((events, lane) => {
+  const ranges = layout.history.eventsByNode.map((events, lane) => {
     const [last, next] = [events[(cut[lane] as number) - 1], events[cut[lane] as number]]
     return {
       min: (last ? layout.placeOf(last).x : 0) + margin,
       max: (next ? layout.placeOf(next).x : layout.width) - margin,
     }
   })
-  // A cut at one moment of the run becomes a straight line.
+  // By default, all lanes prefer the same x, so that the cut is a straight line wherever the events allow it.
   const straightX = Math.max(...ranges.map(({ min }) => min))
   return ranges.map(({ min, max }, lane) => clamp(preferredXs?.[lane] ?? straightX, min, max))
 }

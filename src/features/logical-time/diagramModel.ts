@@ -4,7 +4,8 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import type { LogicalTimeSettings } from './settings.ts'
 
-// Every event stores one number per node, so both limits are needed to bound time and memory.
+// Every event has a vector timestamp with one number per node. So time and memory grow with both the steps and the
+// nodes.
 export const MAX_DIAGRAM_STEPS = 2000
 export const MAX_DIAGRAM_NODES = 128
 
@@ -15,7 +16,7 @@ interface LimitedHistory {
   readonly limit: 'steps' | 'nodes' | undefined
 }
 
-/** The history, with the settings resolved against it. */
+/** The events of the diagram, with the events and the cut that the user has chosen among them. */
 export interface LogicalTimeModel extends LimitedHistory {
   /** At most two events, in the order in which the user chose them. */
   readonly chosen: readonly LogicalEvent[]
@@ -48,7 +49,8 @@ export function cutAfterStep(history: EventHistory, step: number): EventCut {
   return history.eventsByNode.map((events) => events.findLastIndex((event) => event.step <= step) + 1)
 }
 
-// The figure and the sidebar share one history, which is not rebuilt when the user steps.
+// Caches the event history of each recording, so that the figure and the sidebar share it and stepping does not rebuild
+// it.
 const histories = new WeakMap<Recording<unknown>, LimitedHistory & { readonly stepCount: number }>()
 
 function limitedHistoryOf(recording: Recording<unknown>, length: number): LimitedHistory {

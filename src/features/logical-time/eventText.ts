@@ -8,7 +8,7 @@ import { formatNodeName } from '../../scene/nodeName.ts'
 import { describeStepEvent } from '../../ui/timeline/timelineText.ts'
 import { eventLetters } from './diagramModel.ts'
 
-/** A short answer and its reason. */
+/** A statement below the logical time diagram, such as "The cut is consistent.", and the reason why it is true. */
 export interface ExplainedAnswer {
   readonly answer: string
   readonly reason: string

@@ -1,5 +1,6 @@
 import { Clock } from 'lucide-react'
 import { lazy, type ReactNode, Suspense } from 'react'
+import { LabeledCheckbox } from '../../ui/controls/LabeledCheckbox.tsx'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import type { RunPageFeature } from '../../ui/slots.tsx'
 import { showLogicalTime, useLogicalTimeSettings } from './settings.ts'
@@ -19,10 +20,7 @@ export const logicalTimeFeature: RunPageFeature = {
     },
   ],
   ViewMenuItem: () => (
-    <label>
-      <input type="checkbox" checked={false} onChange={() => showLogicalTime()} />
-      Logical time diagram
-    </label>
+    <LabeledCheckbox label="Logical time diagram" checked={false} onChange={() => showLogicalTime()} />
   ),
 }
 

@@ -1,10 +1,13 @@
 import type { KeyStepLogicalTime } from '../../engine/scenario/scenario.ts'
 import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
-import { usePlayer } from '../../store/player/player.ts'
-import { mainSession, useSession } from '../../store/session/session.ts'
+import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
+import { keyStepsUseLogicalTime, mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
 import { LOGICAL_TIME_CLOSED, mainView, useView } from '../../store/view.ts'
 
-/** The choices in the logical time diagram. They come from a key step or a link, so they may not fit the run. */
+/**
+ * The kind of timestamps, the chosen events and the cut. They may come from a link, so the run may not have these
+ * events.
+ */
 export type LogicalTimeSettings = KeyStepLogicalTime
 
 export type TimestampKind = LogicalTimeSettings['timestamps']
@@ -32,14 +35,14 @@ export function showLogicalTime(settings: LogicalTimeSettings = DEFAULT_SETTINGS
 }
 
 export function closeLogicalTime(): void {
-  const isOpenByDefault = mainSession.getState().opened?.scenario.beats?.some((keyStep) => keyStep.logical_time)
+  const isOpenByDefault = keyStepsUseLogicalTime(mainSession.getState())
   mainView.setState({ logicalTime: isOpenByDefault ? LOGICAL_TIME_CLOSED : undefined })
 }
 
 /** Returns the settings of the displayed key step, if it has any. */
 export function useKeyStepLogicalTime(): LogicalTimeSettings | undefined {
-  const opened = useSession((session) => session.opened)
-  const steppingMode = usePlayer((player) => player.steppingMode)
+  const opened = useLoadedRun()
+  const steppingMode = useSteppingMode()
   const targetKeyStep = usePlayer((player) => player.targetKeyStep)
   return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })?.definition.logical_time
 }
@@ -50,9 +53,7 @@ export function useKeyStepLogicalTime(): LogicalTimeSettings | undefined {
  */
 export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
   const segment = useView((view) => view.logicalTime)
-  const isOpenByDefault = useSession((session) =>
-    session.opened?.scenario.beats?.some((keyStep) => keyStep.logical_time),
-  )
+  const isOpenByDefault = useSession(keyStepsUseLogicalTime)
   const ofKeyStep = useKeyStepLogicalTime()
   if (segment === LOGICAL_TIME_CLOSED) return undefined
   if (segment !== undefined) return parseLogicalTimeSettings(segment)
@@ -60,8 +61,8 @@ export function useLogicalTimeSettings(): LogicalTimeSettings | undefined {
 }
 
 /**
- * Returns a general headline if the user has changed the cut or the events that the key step's headline is about. That
- * headline could now contradict the diagram.
+ * A key step's headline may describe a particular cut or pair of events. If the user has changed them, that headline
+ * could be false, so this hook returns a general sentence to show instead.
  */
 export function useChangedDiagramHeadline(): string | undefined {
   const shown = useLogicalTimeSettings()

@@ -4,14 +4,17 @@ import { type ElementSize, useElementSize } from '../../ui/hooks/useElementSize.
 
 /** The width of the column of node names, which stays in place while the diagram scrolls. */
 export const NODE_NAMES_WIDTH = 72
-/** The drawn range changes in steps of this many pixels, so that most scroll events cause no render. */
+/**
+ * Only the part of the diagram near the scroll position is drawn. That part moves in jumps of this many pixels, so most
+ * scroll events cause no render.
+ */
 const RANGE_STEP = 400
 const REVEAL_MARGIN = 30
 
 interface DiagramScroll {
   readonly box: RefObject<HTMLDivElement | null>
   readonly size: ElementSize | undefined
-  /** Whether anything between two x coordinates is in or near the visible area. A long run draws nothing else. */
+  /** Whether anything between two x coordinates is in or near the visible area. Other shapes are not drawn. */
   isNearView(left: number, right: number): boolean
   onScroll(): void
   /** Scrolls a position into view, unless it is already visible. */

@@ -3,8 +3,8 @@ import { useEffect, useRef } from 'react'
 import { defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import type { Property } from '../../engine/checker/property.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
-import { usePlayer } from '../../store/player/player.ts'
-import { useSession } from '../../store/session/session.ts'
+import { jumpToStep } from '../../store/player/player.ts'
+import { useLoadedRun, useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../ui/controls/NumberStepper.tsx'
 import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
@@ -12,54 +12,45 @@ import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import { useNodeChipStyle } from '../../ui/narration/useNodeChipStyle.ts'
 import type { ModelCheckProgress, NarratedCounterexample } from './counterexampleSearch.ts'
 import styles from './ModelCheckPanel.module.css'
-import { counterexampleOfReport, type FaultBudget, useModelCheckStore } from './modelCheckStore.ts'
+import {
+  counterexampleOfReport,
+  type FaultBudget,
+  isShowingCounterexample,
+  useModelCheckStore,
+} from './modelCheckStore.ts'
 import { formatModelCheckAnswer, formatModelCheckProgress } from './resultText.ts'
 
 interface FaultControl {
   readonly key: keyof FaultBudget
   readonly label: string
   readonly title: string
-  readonly isMessageLevel: boolean
 }
 
-/**
- * The faults that the model checker can inject. In some labs, the search runs each operation to its end instead of
- * delivering single messages. The controls marked `isMessageLevel` are hidden there.
- */
+/** One control for each kind of fault that the model checker can inject. */
 const FAULT_CONTROLS: readonly FaultControl[] = [
-  {
-    key: 'losses',
-    label: 'Lost messages',
-    title: 'Maximum number of messages that the model checker may drop',
-    isMessageLevel: true,
-  },
+  { key: 'losses', label: 'Lost messages', title: 'Maximum number of messages that the model checker may drop' },
   {
     key: 'duplicates',
     label: 'Duplicates',
     title: 'Maximum number of messages that the model checker may deliver twice',
-    isMessageLevel: true,
   },
-  {
-    key: 'crashes',
-    label: 'Crashes',
-    title: 'Maximum number of nodes that the model checker may crash',
-    isMessageLevel: false,
-  },
+  { key: 'crashes', label: 'Crashes', title: 'Maximum number of nodes that the model checker may crash' },
   {
     key: 'timeouts',
     label: 'Early timeouts',
     title: 'Maximum number of timers that may fire early, for example while a slow reply is still in flight',
-    isMessageLevel: true,
   },
   {
     key: 'rounds',
     label: 'Periodic timer events',
     title: 'Maximum number of times that the model checker may fire a periodic timer, such as a heartbeat timer',
-    isMessageLevel: true,
   },
 ]
 
-/** In a fully asynchronous search, the bound counts every timeout, not only the early ones. */
+/**
+ * Replaces the texts of "Early timeouts" if the search lets timers fire at any time. The limit then counts every
+ * timeout.
+ */
 const ALL_TIMEOUTS_TEXT = {
   label: 'Timeouts',
   title: 'Maximum number of timers that may fire in one run. They may fire at any time.',
@@ -69,7 +60,7 @@ const ALL_TIMEOUTS_TEXT = {
 export function ModelCheckPanel() {
   const numberOf = useStepNumberFormatter()
   const { target, report, faultBudget, setFaultBudget, startCheck, stop, continueSearch } = useModelCheckStore()
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const property =
     opened && propertySuiteOf(opened.protocol, opened.scenario).properties.find(({ name }) => name === target?.property)
   if (opened === undefined || target === undefined || property === undefined) return null
@@ -78,10 +69,12 @@ export function ModelCheckPanel() {
   const isWorking = report === undefined || report.kind === 'working'
   const canContinue = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
   const { settles, isFullyAsynchronous } = defaultModelCheckSettings(opened.protocol, opened.scenario, property.name)
-  const isOffered = ({ key, isMessageLevel }: FaultControl) =>
-    !(settles && isMessageLevel && faultBudget[key] === 0) &&
-    !(key === 'crashes' && opened.protocol.script?.hasMachines) &&
-    (key !== 'rounds' || faultBudget.rounds > 0 || found?.waitsForTimers === true)
+  const isOffered = ({ key }: FaultControl) => {
+    if (key === 'crashes') return !opened.protocol.script?.hasMachines
+    // If `settles` is set, the search runs each operation to its end, so faults of single messages or timers do not
+    // apply.
+    return faultBudget[key] !== 0 || (!settles && (key !== 'rounds' || found?.waitsForTimers))
+  }
   const controls = FAULT_CONTROLS.filter(isOffered).map((control) =>
     isFullyAsynchronous && control.key === 'timeouts' ? { ...control, ...ALL_TIMEOUTS_TEXT } : control,
   )
@@ -151,10 +144,7 @@ function ResultSummary({ found, property }: { found: ModelCheckProgress; propert
 
 /** Returns the current step if the user is viewing this counterexample's branch, and undefined otherwise. */
 const useCounterexampleCursor = (counterexample: NarratedCounterexample): number | undefined =>
-  useSession(({ opened }) => {
-    const origin = opened?.tree.branch(opened.branch).origin
-    return origin?.action === counterexample.origin.action ? opened?.cursor : undefined
-  })
+  useSession(({ opened }) => (opened && isShowingCounterexample(opened, counterexample) ? opened.cursor : undefined))
 
 /**
  * The first click opens the counterexample at its first step. Each later click shows the next step. If the user has
@@ -169,10 +159,10 @@ function CounterexampleButton({ counterexample }: { counterexample: NarratedCoun
   return (
     <Button
       weight="solid"
-      onClick={() => (goal ? usePlayer.getState().seek(goal.step) : useModelCheckStore.getState().showCounterexample())}
+      onClick={() => (goal ? jumpToStep(goal.step) : useModelCheckStore.getState().showCounterexample())}
       title="Show the run that the model checker has found. It opens as a new branch, and you can step through it with the → key."
     >
-      <Play size={14} fill="currentColor" aria-hidden="true" />{' '}
+      <Play size={14} fill="currentColor" />{' '}
       {cursor === undefined
         ? 'Show counterexample'
         : isPastEnd
@@ -193,7 +183,7 @@ function CounterexampleSteps({ counterexample }: { counterexample: NarratedCount
     const row = list.current?.querySelector<HTMLElement>('[aria-current]')
     if (cursor === undefined || !row) return
     list.current?.scrollTo({ top: row.offsetTop - (list.current.clientHeight - row.offsetHeight) / 2 })
-    // In a short pane, the list itself is partly out of view.
+    // Also scroll the pane, because a short pane may show only a part of the list.
     row.scrollIntoView({ block: 'nearest' })
   }, [cursor])
   return (

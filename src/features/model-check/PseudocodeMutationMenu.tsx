@@ -1,8 +1,9 @@
 import { DropdownMenu } from 'radix-ui'
 import { useRef, useState } from 'react'
+import { isSameData } from '../../engine/record/difference.ts'
 import { useSession } from '../../store/session/session.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
-import { MenuInstruction } from '../../ui/menus/ContextMenu.tsx'
+import { MenuContent, MenuInstruction } from '../../ui/menus/ContextMenu.tsx'
 import { useMenuRequestHandler } from '../../ui/menus/useMenuRequestHandler.ts'
 import type { PseudocodeLineVariant } from '../../ui/panes/lineVariant.ts'
 import type { FeatureSlotProps } from '../../ui/slots.tsx'
@@ -12,10 +13,21 @@ import styles from './PseudocodeMutationMenu.module.css'
 /** A menu that disables or replaces a line of pseudocode. A changed line also gets a Restore button. */
 export function PseudocodeMutationMenu({ mutation, variant, text }: FeatureSlotProps['ListingLineMenu']) {
   const set = (next: PseudocodeLineVariant) => setPseudocodeLineVariant(mutation.line, text, next)
-  const alternatives = Object.entries(mutation.instead ?? {})
+
   const [opening, setOpening] = useState<{ readonly instruction?: string }>()
   const whyUnavailable = useSession(({ opened }) => mutation.whyUnavailable?.(opened?.scenario.config))
-  const isUnavailable = whyUnavailable !== undefined
+  const renderItem = (next: PseudocodeLineVariant, label: string, code?: string) =>
+    !isSameData(next, variant) && (
+      <DropdownMenu.Item
+        key={JSON.stringify(next)}
+        className={menu.item}
+        disabled={next !== 'own' && whyUnavailable !== undefined}
+        onSelect={() => set(next)}
+      >
+        {label}
+        {code !== undefined && <code className={menu.hint}>{code}</code>}
+      </DropdownMenu.Item>
+    )
   const trigger = useRef<HTMLButtonElement>(null)
   useMenuRequestHandler((request) => {
     // A lab can render its pseudocode twice, for wide and for narrow screens. Only the visible copy (with an
@@ -40,36 +52,13 @@ export function PseudocodeMutationMenu({ mutation, variant, text }: FeatureSlotP
         >
           ⋮
         </DropdownMenu.Trigger>
-        <DropdownMenu.Portal>
-          <DropdownMenu.Content className={menu.menu} align="start" sideOffset={2} collisionPadding={8}>
-            <MenuInstruction text={whyUnavailable ?? opening?.instruction} />
-            <DropdownMenu.Label className={menu.title}>What if this line were different?</DropdownMenu.Label>
-            {variant !== 'own' && (
-              <DropdownMenu.Item className={menu.item} onSelect={() => set('own')}>
-                Restore the original line
-                <code className={menu.hint}>{text}</code>
-              </DropdownMenu.Item>
-            )}
-            {mutation.canDisable && variant !== 'out' && (
-              <DropdownMenu.Item className={menu.item} disabled={isUnavailable} onSelect={() => set('out')}>
-                Disable this line
-              </DropdownMenu.Item>
-            )}
-            {alternatives.map(([name, replacement]) =>
-              typeof variant === 'object' && variant.as === name ? null : (
-                <DropdownMenu.Item
-                  key={name}
-                  className={menu.item}
-                  disabled={isUnavailable}
-                  onSelect={() => set({ as: name })}
-                >
-                  Replace with
-                  <code className={menu.hint}>{replacement}</code>
-                </DropdownMenu.Item>
-              ),
-            )}
-          </DropdownMenu.Content>
-        </DropdownMenu.Portal>
+        <MenuContent sideOffset={2}>
+          <MenuInstruction text={whyUnavailable ?? opening?.instruction} />
+          <DropdownMenu.Label className={menu.title}>What if this line were different?</DropdownMenu.Label>
+          {renderItem('own', 'Restore the original line', text)}
+          {mutation.canDisable && renderItem('out', 'Disable this line')}
+          {Object.entries(mutation.instead ?? {}).map(([name, code]) => renderItem({ as: name }, 'Replace with', code))}
+        </MenuContent>
       </DropdownMenu.Root>
       {variant !== 'own' && (
         <span className={styles.changed}>

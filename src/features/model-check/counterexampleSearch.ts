@@ -49,8 +49,8 @@ export interface NarratedCounterexample {
    */
   readonly steps: readonly { readonly step: number; readonly number: string; readonly says: Sentence }[]
   /**
-   * Set if the run leads to an error in the user's code instead of a violation. `event` describes the step that fails,
-   * which comes after `steps`.
+   * Present if the run ends with an error in the user's code instead of a violation. `event` describes the failing
+   * step, which is not listed in `steps`.
    */
   readonly error?: UserCodePosition & { readonly reason: string; readonly event: string }
 }
@@ -108,7 +108,8 @@ export class CounterexampleSearch {
     const { protocol, run, scenario: original } = this.#query
     const { scenario, steps } = convertTraceToScenario(this.#query, trace)
     const from = run.kernel.steps
-    // A branch needs an action, but the random choices of the startup steps alone can cause a violation.
+    // A counterexample may need no action, because random choices at startup can cause a violation. A branch must begin
+    // with an action, so it then gets one that has no effect.
     const noOpAction: ScenarioAction = { do: 'steady', at_step: steps }
     const [action = noOpAction, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step)
     const scripted = original.actions.filter(({ at_step }) => at_step === undefined).length
@@ -122,7 +123,7 @@ export class CounterexampleSearch {
     try {
       while (recorder.recording.length < steps && !recorder.advance(1));
     } catch (error) {
-      // A step after which an invariant throws cannot be recorded.
+      // If the user's code throws an error, keep the steps that were recorded before the error.
       if (!(error instanceof UserCodeError)) throw error
     }
     const { recording } = recorder

@@ -12,7 +12,8 @@ import type { VerdictChangedByMutation } from './useVerdictsChangedByMutation.ts
 import { useVerdictsChangedByMutation } from './useVerdictsChangedByMutation.ts'
 
 /**
- * Two tools: "Can this break?" searches for a violation of an invariant. The line menu disables or replaces a line of
+ * Adds two tools to the run page. "Can this break?" searches for a violation of an invariant. A menu disables or
+ * replaces a line of
  * pseudocode, to show why the line is needed.
  */
 export const modelCheckFeature: RunPageFeature = {
@@ -74,12 +75,8 @@ function FinalVerdictHeader({ isSame }: { isSame: boolean }) {
 function FinalVerdictIcons({ end }: { end: VerdictChangedByMutation }) {
   return (
     <span className={styles.marks}>
-      {(
-        [
-          ['written', 'Original code'],
-          ['changed', 'Modified code'],
-        ] as const
-      ).map(([code, label]) => {
+      {(['written', 'changed'] as const).map((code) => {
+        const label = code === 'written' ? 'Original code' : 'Modified code'
         const { holds, where = [] } = end[code]
         return (
           <span key={code} className={holds ? '' : styles.broken} data-end={`${code} ${holds}`}>

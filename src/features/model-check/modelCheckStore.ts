@@ -1,12 +1,14 @@
 import { create } from 'zustand'
 import type { ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep, usePlayer } from '../../store/player/player.ts'
 import type { BranchId } from '../../store/session/branchTree.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { mainView } from '../../store/view.ts'
 import { listenToWorker } from '../../store/worker/runWorkerTask.ts'
+import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import type { NarratedCounterexample } from './counterexampleSearch.ts'
 import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from './modelCheckWorker.ts'
 
@@ -37,7 +39,10 @@ interface ModelCheckState {
   readonly faultBudget: FaultBudget
   /** The worker's latest report. Undefined until the first report arrives. */
   readonly report: ModelCheckWorkerReport | undefined
-  /** Starts a search for a violation of the property, beginning at the current step unless `from` is given. */
+  /**
+   * Starts a search for a violation of the property, beginning at the current step, or at step 0 if `from` is
+   * `'start'`.
+   */
   startCheck: (property: string, from?: 'start') => void
   setFaultBudget: (change: Partial<FaultBudget>) => void
   stop: () => void
@@ -53,6 +58,10 @@ export const counterexampleOfReport = (
   report: ModelCheckWorkerReport | undefined,
 ): NarratedCounterexample | undefined =>
   report?.kind === 'failed' ? report.counterexample : report?.found.counterexample
+
+/** Whether the branch on screen is the one that replays this counterexample. */
+export const isShowingCounterexample = ({ tree, branch }: LoadedRun, { origin }: NarratedCounterexample): boolean =>
+  tree.branch(branch).origin?.action === origin.action
 
 /** The state of "Can this break?", which runs the model checker on the current run. */
 export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
@@ -93,7 +102,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
         // The result appears in the Invariants pane, wherever the user started the search.
         useSidebar.getState().reveal('Checks')
       }
-      // The user's numbers carry over to other labs, unless the labs have different defaults.
+      // Keep the fault limits that the user chose earlier, unless this lab has different default limits.
       const { defaultBounds } = opened.protocol.checking ?? {}
       const faultBudget = defaultBounds === labDefaults ? get().faultBudget : { ...NO_FAULTS, ...defaultBounds }
       labDefaults = defaultBounds
@@ -124,7 +133,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
       if (existingBranch === undefined) addBranch({ parent: target.branch, ...counterexample.origin })
       else switchTo(existingBranch.id)
       usePlayer.getState().setSteppingMode('events')
-      usePlayer.getState().seek(counterexample.steps[0]?.step ?? target.step)
+      jumpToStep(counterexample.steps[0]?.step ?? target.step)
     },
 
     close() {
@@ -153,21 +162,16 @@ function watchOpenCheck(): () => void {
     if (!properties.some(({ name }) => name === target.property)) close()
     else startCheck(target.property, target.step === 0 ? 'start' : undefined)
   })
-  // The run continues after the violation, so playback pauses there.
+  // Pause playback at the counterexample's violation. Otherwise it would play on to the end of the run.
   const stopCursor = mainSession.subscribe(({ opened }, before) => {
-    const { report } = useModelCheckStore.getState()
-    const counterexample = counterexampleOfReport(report)
+    const counterexample = counterexampleOfReport(useModelCheckStore.getState().report)
     if (counterexample === undefined || opened === undefined || opened.cursor === before.opened?.cursor) return
-    const isShown = opened.tree.branch(opened.branch).origin?.action === counterexample.origin.action
+    const isShown = isShowingCounterexample(opened, counterexample)
     if (isShown && opened.cursor === counterexample.steps.at(-1)?.step) usePlayer.setState({ playing: false })
   })
   // When presenter mode starts, keep the check visible beside the figure.
   const stopView = mainView.subscribe(({ presenting, showPane }, before) => {
     if (presenting && !before.presenting) showPane('Checks')
   })
-  return () => {
-    stopSession()
-    stopCursor()
-    stopView()
-  }
+  return combineCleanups(stopSession, stopCursor, stopView)
 }

@@ -58,7 +58,6 @@ async function handleCommand(command: ModelCheckWorkerCommand): Promise<void> {
   if (search !== undefined) await runSearch(search)
 }
 
-/** Each worker runs one search. */
 self.addEventListener('message', ({ data }: MessageEvent<ModelCheckWorkerCommand>) => {
   handleCommand(data).catch((error: unknown) => {
     const counterexample = error instanceof SearchCodeError ? search?.runToError(error) : undefined

@@ -2,7 +2,7 @@ import { ListX, Search } from 'lucide-react'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { searchFramesFromCursor, suggestLineToDisable, suggestStepForFault } from '../../scene/startingPoints.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep } from '../../store/player/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { mainView } from '../../store/view.ts'
 import type { TryItActionOrWhyNot, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
@@ -36,7 +36,7 @@ function planDisableLine({
   if (point === undefined) return { obstacle: 'This run uses no line that can be disabled.' }
   return {
     start() {
-      usePlayer.getState().seek(point.step)
+      jumpToStep(point.step)
       mainView.getState().showPane('Code')
       useSidebar.getState().reveal('Code')
       sendRequestToOpenMenu({
@@ -62,7 +62,7 @@ function planModelCheck({
   if (property === undefined) return undefined
   return {
     start() {
-      usePlayer.getState().seek(step)
+      jumpToStep(step)
       useModelCheckStore.getState().startCheck(property.name)
       useSidebar.getState().reveal('Checks')
     },

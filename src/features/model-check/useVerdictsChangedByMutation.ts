@@ -18,10 +18,10 @@ export type VerdictChangedByMutation = Readonly<Record<keyof VerdictsBeforeAndAf
  * finished.
  */
 export function useVerdictsChangedByMutation(
-  opened: LoadedRun | undefined,
+  opened: LoadedRun,
 ): readonly (VerdictChangedByMutation | undefined)[] | undefined {
-  const shown = opened && scenarioOfCurrentBranch(opened)
-  const scenario = shown?.without === undefined && shown?.instead === undefined ? undefined : shown
+  const shown = scenarioOfCurrentBranch(opened)
+  const scenario = shown.without === undefined && shown.instead === undefined ? undefined : shown
   const [known, setKnown] = useState<{ readonly of: Scenario; readonly ends: VerdictsBeforeAndAfterCodeChange }>()
   // If the worker fails, only the comparison is missing. The invariants are still shown.
   useWorkerTask<typeof compareVerdictsInWorker>(createWorker, scenario, {

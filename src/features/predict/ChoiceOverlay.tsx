@@ -11,7 +11,7 @@ type Props = { quiz: QuizState; question: QuizQuestion; figure: HTMLElement }
  * choice.
  */
 export function QuizChoiceOverlay({ quiz, question, figure }: Props) {
-  const { choices, guess, highlighted, highlight, choose } = quiz
+  const { choices, guess, choiceProps } = quiz
   const outlines = useQuizChoiceOutlines(figure, question.choices)
   const shown = guess ? [...new Set([guess, question.right])] : choices
   return (
@@ -26,16 +26,7 @@ export function QuizChoiceOverlay({ quiz, question, figure }: Props) {
         }[state]
         const at = choiceOutlines[0]?.badge
         return (
-          // biome-ignore lint/a11y/noStaticElementInteractions: each choice also has a button in the list of answers
-          <g
-            key={choice.label}
-            data-choice={choice.label}
-            data-state={state}
-            data-pointed={choice === highlighted}
-            onClick={() => choose(choice)}
-            onPointerEnter={() => highlight(choice)}
-            onPointerLeave={() => highlight(undefined)}
-          >
+          <g key={choice.label} data-choice={choice.label} data-state={state} {...choiceProps(choice)}>
             <title>{choice.label}</title>
             {choiceOutlines.map(({ shape }, i) =>
               'points' in shape ? <polyline key={i} {...shape} /> : <rect key={i} {...shape} />,

@@ -1,5 +1,5 @@
 import { createPortal } from 'react-dom'
-import { useView } from '../../store/view.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import type { FeatureSlotProps } from '../../ui/slots.tsx'
 import { QuizChoiceOverlay } from './ChoiceOverlay.tsx'
@@ -23,7 +23,7 @@ export function PredictionQuizView({
   sidebarClass,
 }: FeatureSlotProps['PageOverlay'] & { questionGenerators: readonly QuestionGenerator[] }) {
   const quiz = useQuiz(opened, questionGenerators)
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   return (
     <>
       {presenting ? (
@@ -47,9 +47,9 @@ export function PredictionQuizView({
  * Shows up to three lettered choices for an audience vote. It replaces the presenter bar, so the figure keeps its size.
  */
 function PresenterQuizBar({ quiz }: { quiz: QuizState }) {
-  const { question, guess, goToNextQuestion, isPosed } = quiz
+  const { question, isOpen, goToNextQuestion, isPosed } = quiz
   if (question === undefined && !(isPosed && goToNextQuestion)) return null
-  const isOpen = question !== undefined && guess === undefined
+
   return (
     <div className={styles.place} data-show-of-hands>
       <aside className={styles.hands} aria-label="Predict">

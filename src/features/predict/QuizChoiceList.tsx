@@ -5,7 +5,7 @@ import type { QuizState } from './useQuiz.ts'
 /**
  * Shows a button for every choice, including choices that have no shape in the figure. Up to three choices get letters.
  */
-export function QuizChoiceList({ quiz: { choices, highlighted, highlight, choose } }: { quiz: QuizState }) {
+export function QuizChoiceList({ quiz: { choices, highlight, choiceProps } }: { quiz: QuizState }) {
   const isLettered = choices.length <= CHOICE_LETTERS.length
   return (
     <div
@@ -19,10 +19,7 @@ export function QuizChoiceList({ quiz: { choices, highlighted, highlight, choose
         <button
           type="button"
           key={choice.label}
-          data-pointed={choice === highlighted}
-          onClick={() => choose(choice)}
-          onPointerEnter={() => highlight(choice)}
-          onPointerLeave={() => highlight(undefined)}
+          {...choiceProps(choice)}
           onFocus={() => highlight(choice)}
           onBlur={() => highlight(undefined)}
         >

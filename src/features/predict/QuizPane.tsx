@@ -56,10 +56,10 @@ function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizS
   )
 }
 
-/** Replaces the sidebar, whose panes would reveal later steps of the run. */
+/** Shows the quiz in place of the sidebar, because the usual panes would reveal later steps of the run. */
 export function QuizPane({ quiz, title }: { quiz: QuizState; title: string }) {
-  const { question, guess, choices, isNarrowed, isPosed, answers, goToNextQuestion, context } = quiz
-  const isOpen = question !== undefined && guess === undefined
+  const { question, guess, choices, isNarrowed, isOpen, isPosed, answers, goToNextQuestion, context } = quiz
+
   const body = useRef<HTMLDivElement>(null)
   // The clicked button was unmounted, so move the focus to the pane.
   useEffect(() => {
@@ -91,13 +91,13 @@ export function QuizPane({ quiz, title }: { quiz: QuizState; title: string }) {
               title="Next question (N)"
               onClick={goToNextQuestion}
             >
-              Next question <ArrowRight size={16} aria-hidden="true" />
+              Next question <ArrowRight size={16} />
             </Button>
           )}
           {question && guess && (
             <Button onClick={() => askQuizQuestion(context.recording, question.step)}>Replay this step</Button>
           )}
-          {isOpen && question.choices.length > CHOICE_LETTERS.length && (
+          {isOpen && question && question.choices.length > CHOICE_LETTERS.length && (
             <Button weight="quiet" onClick={() => quiz.setNarrowed(!isNarrowed)}>
               {isNarrowed ? 'Show all answers' : 'Show only three choices'}
             </Button>

@@ -10,7 +10,7 @@ export function StopPredictingButton() {
       title="Stop predicting (Q)"
       onClick={() => setPredicting(false)}
     >
-      <X size="1.25em" aria-hidden="true" />
+      <X size="1.25em" />
     </Button>
   )
 }

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { Recording } from '../../engine/record/recording.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep, usePlayer } from '../../store/player/player.ts'
 import { mainView } from '../../store/view.ts'
 import type { QuizAnswer } from './answers.ts'
 
@@ -19,7 +19,7 @@ export function setQuizAnswers(run: Run, all: readonly QuizAnswer[]): void {
 
 /** Moves to the point just before a step and asks the question about that step. */
 export function askQuizQuestion(run: Run, step: number): void {
-  usePlayer.getState().seek(run.stopBefore(step))
+  jumpToStep(run.stopBefore(step))
   mainView.setState({ posedQuestion: { step } })
 }
 
@@ -43,7 +43,6 @@ export function submitQuizAnswer(run: Run, answer: QuizAnswer): void {
 /** Asks the question about the next step. */
 export function askQuizQuestionAboutNextStep(): void {
   const step = getVisibleRun()?.frame.next?.index
-  // Do not replace an existing question. The copy of the page in the speaker window gets its question from the main
-  // window.
+  // Keep a question that is already set. In the speaker's second window, the main window has chosen the question.
   if (step !== undefined) mainView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))
 }

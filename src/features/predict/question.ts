@@ -9,9 +9,9 @@ import type { FieldLabels } from '../../scene/fieldNames.ts'
 export interface QuizChoice {
   /** The text of the choice, unique within its question. */
   readonly label: string
-  /** Whether the choice matches the step. Each choice is checked independently. */
+  /** Whether the choice describes what really happens in the step. */
   readonly isRight: boolean
-  /** Extra information that is known before the step, such as "now 58". */
+  /** Small text beside the choice, such as the current value "now 58". It must not reveal the answer. */
   readonly detail?: string
   /** A CSS selector for the shapes in the figure that represent this choice. */
   readonly figureSelector?: string
@@ -47,7 +47,7 @@ export interface QuizContext<Config = unknown> {
   readonly config: Config
 }
 
-/** A step that runs on a node. */
+/** A step in which a node runs a handler, unlike a step such as a network partition. */
 export type StepOnNode = Step<unknown> & { readonly node: Address }
 
 /** Generates one kind of question about a step. Returns undefined if that kind does not apply to the step. */
@@ -62,8 +62,8 @@ export function createQuizChoiceForNode(address: Address, isRight: boolean): Qui
 }
 
 /**
- * Returns the pseudocode procedure in which a step begins. A question shows this one, because the procedure in which
- * the step ends could reveal the answer.
+ * Returns the pseudocode procedure in which a step begins. A question shows this procedure, because showing the one in
+ * which the step ends could reveal the answer.
  */
 export function findProcedureWhereStepBegins(
   step: Step<unknown>,
@@ -99,7 +99,7 @@ export function limitQuizChoices(choices: readonly QuizChoice[], max: number, st
   return choices.filter((_, i) => (i - first + choices.length) % choices.length < max)
 }
 
-/** The lab-specific part of Predict. */
+/** Lets a lab add its own questions to Predict mode, in which the user guesses the next step. */
 export interface LabQuizQuestions<Config = unknown> {
   /** Loads the lab's own questions, which take precedence over the generic questions. */
   readonly loadQuestions?: () => Promise<{ default: readonly QuestionGenerator<Config>[] }>

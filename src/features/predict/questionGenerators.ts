@@ -60,8 +60,8 @@ export const generateCodeLineQuestion: QuestionGenerator = (step, context) => {
   const last = lines.findIndex(({ id }) => id === lastPseudocodeLineId(step))
   const outermost = lines[0]?.indent ?? 0
   const ran = new Set(step.notes.map(({ line }) => line))
-  // A step does not record every line that it runs, so an unrecorded line may still have run. To be safe, a wrong
-  // choice must be a line at which a nearby step ends. It must also be indented, or come after this step's last line.
+  // A step records only some of the lines that it runs, so a wrong choice must be picked with care. Offer only a line
+  // at which a nearby step ends, and which is inside a branch or after this step's last line.
   const ends = new Set(stepsNear(step, context).map(lastPseudocodeLineId))
   const offered = lines.filter(
     ({ id, indent }, i) => i === last || (ends.has(id) && !ran.has(id) && (i > last || indent > outermost)),

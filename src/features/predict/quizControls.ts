@@ -8,9 +8,9 @@ export const CHOICE_LETTERS = ['A', 'B', 'C'] as const
 /** The part of the quiz that keyboard shortcuts use. The rest of the quiz code is loaded only in Predict mode. */
 interface QuizControls {
   /** Picks a lettered choice by its index. Defined only while a question is open. */
-  readonly choose?: ((index: number) => void) | undefined
+  readonly choose?: (index: number) => void
   /** Undefined if there are no more questions. */
-  readonly goToNextQuestion?: (() => void) | undefined
+  readonly goToNextQuestion?: () => void
 }
 
 export const useQuizControls = create<QuizControls>()(() => ({}))

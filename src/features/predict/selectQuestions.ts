@@ -17,7 +17,7 @@ const MAX_CHOICES = 12
 const QUESTIONS_PER_QUIZ = 8
 /** The maximum number of questions in a quiz that come from the lab's own generators. */
 const MAX_LAB_QUESTIONS = 6
-/** A quiz covers only the beginning of a long run, because inspecting a step runs its handler again. */
+/** Questions are chosen from at most this many steps. Examining a step is slow, because its handler must run again. */
 const MAX_SCANNED_STEPS = 300
 
 /**

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useMemo, useState } from 'react'
 import { narrateStep } from '../../engine/record/narrate.ts'
 import { currentKeyStepHeadline } from '../../store/player/keySteps.ts'
-import { usePlayer } from '../../store/player/player.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainView, useView } from '../../store/view.ts'
+import { useSteppingMode } from '../../store/player/player.ts'
+import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
+import { mainView, useIsPresenting, useView } from '../../store/view.ts'
 import { askQuizQuestion, askQuizQuestionAboutNextStep, submitQuizAnswer, useQuizAnswers } from './answerStore.ts'
 import { limitQuizChoices, type QuestionGenerator, type QuizChoice, type QuizContext } from './question.ts'
 import { CHOICE_LETTERS, useQuizControls } from './quizControls.ts'
@@ -12,11 +12,9 @@ import { generateQuestion, selectQuizSteps } from './selectQuestions.ts'
 /** The current question and the state of the whole quiz. */
 export type QuizState = ReturnType<typeof useQuiz>
 
-function useQuestions(
-  { recording, protocol, listing, tree, branch, isRecording }: LoadedRun,
-  labGenerators: readonly QuestionGenerator[],
-) {
-  const { config } = tree.branch(branch).scenario
+export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGenerator[]) {
+  const { recording, protocol, listing, isRecording, cursor, frame } = opened
+  const { config } = scenarioOfCurrentBranch(opened)
   const context = useMemo((): QuizContext => {
     // The pseudocode shows the published algorithm. If the scenario runs different code, pass an empty listing, so that
     // no question is about a line of pseudocode.
@@ -27,15 +25,10 @@ function useQuestions(
     () => (isRecording ? [] : selectQuizSteps(context, labGenerators)),
     [context, labGenerators, isRecording],
   )
-  return { context, quizSteps }
-}
 
-export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGenerator[]) {
-  const { recording, cursor, frame } = opened
-  const { context, quizSteps } = useQuestions(opened, labGenerators)
   const posed = useView((view) => view.posedQuestion)
-  const presenting = useView((view) => view.presenting)
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
+  const presenting = useIsPresenting()
+  const isKeyStepMode = useSteppingMode() === 'keySteps'
   const answers = useQuizAnswers(recording)
   const [isNarrowed, setNarrowed] = useState(false)
   const [highlighted, highlight] = useState<QuizChoice>()
@@ -81,6 +74,8 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
   return {
     context,
     question,
+    /** Whether there is a question that the user has not answered yet. */
+    isOpen,
     /**
      * Whether the question is shown above the figure, in place of the narration. This is false if the user has only
      * stepped forward; the narration then describes the last step.
@@ -93,10 +88,18 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
     /** The steps of the quiz, plus any other steps that the user has answered. */
     steps,
     answers,
-    /** The hovered or focused choice, which both the list and the figure highlight. */
-    highlighted,
     goToNextQuestion,
     highlight,
+    /**
+     * Returns the props that make an element a clickable choice. A hovered choice is highlighted in the list and in the
+     * figure.
+     */
+    choiceProps: (choice: QuizChoice) => ({
+      'data-pointed': choice === highlighted,
+      onClick: () => choose(choice),
+      onPointerEnter: () => highlight(choice),
+      onPointerLeave: () => highlight(undefined),
+    }),
     choose,
     setNarrowed,
   }

@@ -1,13 +1,12 @@
 import { useLayoutEffect, useState } from 'react'
-import type { Point } from '../../scene/graphics/geometry.ts'
+import { isSameData } from '../../engine/record/difference.ts'
+import type { PixelRect, Point } from '../../scene/graphics/geometry.ts'
 import type { QuizChoice } from './question.ts'
 
 /** The outline of a shape that represents a choice, in pixels relative to the figure. */
 export interface QuizChoiceOutline {
   readonly label: string
-  readonly shape:
-    | { readonly points: string }
-    | (Point & { readonly width: number; readonly height: number; readonly rx: number })
+  readonly shape: { readonly points: string } | (PixelRect & { readonly rx: number })
   /** The position for the choice's letter or check mark. */
   readonly badge: Point
 }
@@ -59,7 +58,7 @@ export function useQuizChoiceOutlines(
           return outline ? [{ label, ...outline }] : []
         }),
       )
-      setOutlines((old) => (JSON.stringify(old) === JSON.stringify(found) ? old : found))
+      setOutlines((old) => (isSameData(old, found) ? old : found))
     }
     const scheduleMeasure = () => {
       frame ||= requestAnimationFrame(measure)

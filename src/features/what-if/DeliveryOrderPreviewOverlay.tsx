@@ -1,14 +1,13 @@
-import { use } from 'react'
-import { laneOfNode, pointOnMessageArrow } from '../../scene/timeline/spaceTimeLayout.ts'
-import { useSession } from '../../store/session/session.ts'
-import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { pointOnMessageArrow } from '../../scene/timeline/spaceTimeLayout.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import type { FeatureSlotProps } from '../../ui/slots.tsx'
+import { useLaneY } from '../../ui/timeline/diagram/useLaneY.ts'
 import { getFractionalStepOfPlayhead, getPlaybackPosition } from '../../ui/timeline/scrubber/playhead.ts'
 import { ARRIVAL_BADGE_RADIUS, ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
 import styles from './DeliveryOrderPreviewOverlay.module.css'
 import { usePreviewedDeliveryOrder } from './whatIfStore.ts'
 
-/** Badges closer together than this would overlap. */
+/** The minimum distance in pixels between the numbered badges of two arrivals, so that they do not overlap. */
 const MIN_BADGE_SPACING = 2 * ARRIVAL_BADGE_RADIUS + 2
 
 /** Draws the previewed delivery order on the timeline, with each message arriving on its receiver's lane. */
@@ -17,8 +16,8 @@ export function DeliveryOrderPreviewOverlay({
   layout: { lanes, messages },
   trackY,
 }: FeatureSlotProps['TimelineOverlay']) {
-  const opened = useSession((session) => session.opened)
-  const source = use(TimelineLaneProviderContext)
+  const opened = useLoadedRun()
+  const laneYOf = useLaneY(lanes, trackY)
   const order = usePreviewedDeliveryOrder((preview) => preview.order)
   if (opened === undefined || order.length === 0) return null
   const spacing = Math.max(MIN_BADGE_SPACING, axis.spacing)
@@ -27,17 +26,15 @@ export function DeliveryOrderPreviewOverlay({
   const first = Math.min(next, axis.width - (order.length - 1) * spacing)
   const arrivals = order.map((id, i) => {
     const record = opened.recording.message(id)
-    const to = laneOfNode(source, record?.to, record?.message)
-    const y = lanes.find(({ address }) => address === to)?.y ?? trackY
+    const y = laneYOf(record?.to, record?.message)
     const flight = messages.find((message) => message.id === id)
     return { id, x: first + i * spacing, y, from: flight && pointOnMessageArrow(flight, now) }
   })
   return (
     <g className={styles.arrivals}>
-      {arrivals.map(({ id, x, y, from }) =>
-        from === undefined ? null : (
-          <path key={id} className={styles.path} d={`M${from.x.toFixed(1)} ${from.y}L${x.toFixed(1)} ${y}`} />
-        ),
+      {arrivals.map(
+        ({ id, x, y, from }) =>
+          from && <path key={id} className={styles.path} d={`M${from.x.toFixed(1)} ${from.y}L${x.toFixed(1)} ${y}`} />,
       )}
       {arrivals.map(({ id, x, y }, i) => (
         <ArrivalOrderBadge key={id} x={x} y={y} number={i + 1} />

@@ -59,7 +59,7 @@ export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
         />
       )}
       <Button onClick={() => onWatch(result)}>
-        <Play size={14} fill="currentColor" aria-hidden="true" />
+        <Play size={14} fill="currentColor" />
         Watch this outcome
       </Button>
       <details>

@@ -2,9 +2,9 @@ import { use, useEffect, useMemo, useRef } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession, useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
+import { mainSession, useLoadedRun } from '../../store/session/session.ts'
+import { useIsPresenting, useView } from '../../store/view.ts'
 import { useKeyboardFocusWhileOpen } from '../../ui/hooks/useKeyboardFocusWhileOpen.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
@@ -20,13 +20,13 @@ import { previewDeliveryOrder } from './whatIfStore.ts'
 
 /** Shows the outcomes of all orders in which the messages in flight after the current step can arrive. */
 export function WhatIfPanel() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   return opened && <WhatIfContent opened={opened} />
 }
 
 function WhatIfContent({ opened }: { opened: LoadedRun }) {
-  const { tree, branch, cursor, protocol } = opened
-  const { scenario } = tree.branch(branch)
+  const { cursor, protocol } = opened
+  const scenario = scenarioOfCurrentBranch(opened)
   const simulation = useWhatIfSimulation(scenario, cursor)
   const { reordering, results, state } = simulation
   const lab = use(TimelineLaneProviderContext)
@@ -36,7 +36,7 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
     [results, protocol, lab, scenario],
   )
   useOutcomeNarration(state === 'done' ? reordering : undefined, outcomes)
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const box = useRef<HTMLElement>(null)
   useKeyboardFocusWhileOpen(box, '[data-asks-futures]')
   useEffect(() => () => previewDeliveryOrder([]), [])
@@ -58,7 +58,7 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
     >
       <header>
         <h2 className={presenting ? 'visually-hidden' : undefined}>What if the order changes?</h2>
-        <PanelCloseButton className={styles.close} />
+        <PanelCloseButton />
       </header>
       <WhatIfProgress {...simulation} />
       <ul className={styles.outcomes}>

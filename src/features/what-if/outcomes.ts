@@ -1,6 +1,7 @@
 import type { Property } from '../../engine/checker/property.ts'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
-import { errorInSentence, type Sentence, type SentenceSegment } from '../../engine/kernel/role.ts'
+import { errorInSentence, type Sentence } from '../../engine/kernel/role.ts'
+import { groupItemsBy } from '../../scene/groupItemsBy.ts'
 
 /** A group of delivery orders that reach the same milestones and violate the same properties. */
 export interface WhatIfOutcome {
@@ -28,25 +29,23 @@ export function groupByOutcome(
     .filter(({ name, kind }) => kind === 'eventually' && results.every(({ broken }) => broken.includes(name)))
     .map(({ name }) => name)
   const milestoneLabels = new Map(results.flatMap(({ milestones }) => milestones.map(({ id, label }) => [id, label])))
-  const groups = new Map<string, { results: DeliveryOrderOutcome[]; milestones: string[]; violated: string[] }>()
-  for (const result of results) {
+  const summaries = results.map((result) => ({
+    result,
     // Only the set of milestones matters, not their order or how often they occur.
-    const milestones = [...new Set(result.milestones.map(({ id }) => id))].sort()
-    const broken = result.broken.filter((name) => !hidden.includes(name) && !neverSatisfied.includes(name))
-    const key = JSON.stringify([milestones, broken])
-    const group = groups.get(key) ?? { results: [], milestones, violated: broken }
-    group.results.push(result)
-    groups.set(key, group)
-  }
-  const all = [...groups.values()]
-  const isShared = (milestone: string) => all.every(({ milestones }) => milestones.includes(milestone))
+    milestones: [...new Set(result.milestones.map(({ id }) => id))].sort(),
+    violated: result.broken.filter((name) => !hidden.includes(name) && !neverSatisfied.includes(name)),
+  }))
+  const all = [
+    ...groupItemsBy(summaries, ({ milestones, violated }) => JSON.stringify([milestones, violated])).values(),
+  ]
+  const isShared = (milestone: string) => summaries.every(({ milestones }) => milestones.includes(milestone))
   return all
     .map((group) => ({
-      results: group.results,
-      milestones: group.milestones
+      results: group.map(({ result }) => result),
+      milestones: group[0].milestones
         .filter((milestone) => !isShared(milestone))
         .map((id) => milestoneLabels.get(id) ?? id),
-      violated: group.violated.map((name) => labels.get(name) ?? name),
+      violated: group[0].violated.map((name) => labels.get(name) ?? name),
     }))
     .sort((a, b) => a.violated.length - b.violated.length || b.results.length - a.results.length)
 }
@@ -79,7 +78,7 @@ export function formatDeliveryOrderCount(count: number, total: number): string {
   return `${count} of the ${total} delivery orders ${count === 1 ? 'leads' : 'lead'} to this outcome.`
 }
 
-/** Two outcome names of this many characters still fit in a two-line sentence. */
+/** The summary names the outcomes only if no name is longer than this, so that the sentence fits in two lines. */
 const MAX_NAME_LENGTH = 40
 
 /**
@@ -88,30 +87,27 @@ const MAX_NAME_LENGTH = 40
  * @param moved the number of in-flight messages that are reordered. The other messages keep their delays.
  */
 export function summarizeOutcomes(
-  { moved, others, total }: { readonly moved: number; readonly others: number; readonly total: number },
+  { moved, others, total }: Readonly<Record<'moved' | 'others' | 'total', number>>,
   outcomes: readonly WhatIfOutcome[],
 ): Sentence {
+  const count = capitalize(spellNumber(moved))
   const opening =
     others === 0
-      ? `${capitalize(spellNumber(moved))} messages are in flight. `
-      : `${capitalize(spellNumber(moved))} of the ${moved + others} messages in flight are reordered. `
-  const [first, second, ...more] = outcomes.map((outcome): SentenceSegment => {
-    const name = formatOutcomeName(outcome, outcomes)
-    return outcome.violated.length > 0 ? errorInSentence(name) : name
-  })
+      ? `${count} messages are in flight. `
+      : `${count} of the ${moved + others} messages in flight are reordered. `
+  const names = outcomes.map((outcome) => formatOutcomeName(outcome, outcomes))
+  const [first, second] = names.map((name, i) => (outcomes[i]?.violated.length ? errorInSentence(name) : name))
   if (first === undefined) return [opening]
   if (second === undefined) {
     const all = total === 2 ? 'Both delivery orders give' : `All ${total} delivery orders give`
     return [opening, `${all} the same result`, ...(typeof first === 'string' ? [] : [': ', first]), '.']
   }
-  const isLong = outcomes.some((outcome) => formatOutcomeName(outcome, outcomes).length > MAX_NAME_LENGTH)
-  if (more.length > 0 || isLong) {
+  if (names.length > 2 || names.some((name) => name.length > MAX_NAME_LENGTH)) {
     return [opening, `The ${total} delivery orders give ${spellNumber(outcomes.length)} different results.`]
   }
-  if (outcomes.every(({ milestones }) => milestones.length === 0)) {
-    return [opening, `In ${outcomes[1]?.results.length} of the ${total} delivery orders, `, second, '.']
-  }
   const [some, rest] = outcomes.map(({ results }) => results.length)
+  if (outcomes.every(({ milestones }) => milestones.length === 0))
+    return [opening, `In ${rest} of the ${total} delivery orders, `, second, '.']
   return [
     opening,
     `The result is “`,

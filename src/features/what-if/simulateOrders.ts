@@ -4,6 +4,7 @@ import {
   type ReorderedMessage,
 } from '../../engine/checker/whatIfOrders.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { prepareScenario } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 
@@ -25,10 +26,12 @@ export interface ReorderingSummary {
   readonly total: number
 }
 
-export type WhatIfReport =
-  | { readonly kind: 'begun'; readonly reordering: ReorderingSummary }
-  | { readonly kind: 'found'; readonly results: readonly DeliveryOrderOutcome[] }
-  | { readonly kind: 'failed'; readonly error: string }
+/** A progress report of the simulation. The first report has `reordering`, and later reports have the new `results`. */
+export interface WhatIfReport {
+  readonly reordering?: ReorderingSummary
+  readonly results?: readonly DeliveryOrderOutcome[]
+  readonly error?: string
+}
 
 /** Results are batched, because each report re-renders the page. */
 const REPORT_INTERVAL_ms = 100
@@ -42,18 +45,18 @@ export async function simulateDeliveryOrders(
     await prepareScenario(scenario)
     const simulation = new DeliveryOrderEnumerator(getLoadedProtocol(scenario.lab), scenario, step)
     const { messages, others, total } = simulation
-    report({ kind: 'begun', reordering: { messages, others, total } })
+    report({ reordering: { messages, others, total } })
     let found: DeliveryOrderOutcome[] = []
     let lastReport_ms = performance.now()
     for (let result = simulation.next(); result !== undefined; result = simulation.next()) {
       found.push(result)
       if (performance.now() - lastReport_ms < REPORT_INTERVAL_ms) continue
-      report({ kind: 'found', results: found })
+      report({ results: found })
       found = []
       lastReport_ms = performance.now()
     }
-    report({ kind: 'found', results: found })
+    report({ results: found })
   } catch (error) {
-    report({ kind: 'failed', error: error instanceof Error ? error.message : String(error) })
+    report({ error: thrownErrorMessage(error) })
   }
 }

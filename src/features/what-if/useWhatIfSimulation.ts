@@ -2,21 +2,17 @@ import { useMemo, useState } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { useWorkerTask } from '../../ui/hooks/useWorkerTask.ts'
-import type { ReorderingSummary, simulateDeliveryOrders, WhatIfReport } from './simulateOrders.ts'
+import type { simulateDeliveryOrders, WhatIfReport } from './simulateOrders.ts'
 
 /** The progress and results of simulating all delivery orders after a step. */
-interface SimulationState {
-  /** Undefined until the worker has reported which messages are in flight. */
-  readonly reordering: ReorderingSummary | undefined
+interface SimulationState extends WhatIfReport {
   readonly results: readonly DeliveryOrderOutcome[]
   readonly state: 'working' | 'done' | 'cancelled' | 'failed'
-  /** The error message, if the simulation failed. */
-  readonly error?: string
 }
 
 export type WhatIfSimulation = SimulationState & { readonly cancel: () => void }
 
-const INITIAL_SIMULATION: SimulationState = { reordering: undefined, results: [], state: 'working' }
+const INITIAL_SIMULATION: SimulationState = { results: [], state: 'working' }
 
 const createWorker = () => new Worker(new URL('./whatIfWorker.ts', import.meta.url), { type: 'module' })
 
@@ -27,15 +23,13 @@ export function useWhatIfSimulation(scenario: Scenario, step: number): WhatIfSim
   const addReport = (report: WhatIfReport) => setSimulation((before) => withReport(before, report))
   useWorkerTask<typeof simulateDeliveryOrders>(createWorker, simulation.state === 'working' ? request : undefined, {
     onProgress: addReport,
-    onError: (message) =>
-      addReport({ kind: 'failed', error: message || 'the simulator did not load. Check your connection' }),
+    onError: (message) => addReport({ error: message || 'the simulator did not load. Check your connection' }),
   })
   return { ...simulation, cancel: () => setSimulation({ ...simulation, state: 'cancelled' }) }
 }
 
 function withReport(before: SimulationState, report: WhatIfReport): SimulationState {
-  if (report.kind === 'begun') return { ...before, reordering: report.reordering }
-  if (report.kind === 'failed') return { ...before, state: 'failed', error: report.error }
+  if (report.results === undefined) return { ...before, ...report, ...('error' in report && { state: 'failed' }) }
   const results = [...before.results, ...report.results]
   return { ...before, results, state: results.length === before.reordering?.total ? 'done' : 'working' }
 }

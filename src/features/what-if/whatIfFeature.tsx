@@ -1,6 +1,6 @@
 import { Split } from 'lucide-react'
 import { searchFramesFromCursor } from '../../scene/startingPoints.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep } from '../../store/player/player.ts'
 import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
 import type { TryItActionOrWhyNot, TryItTabContext } from '../../ui/tryIt.ts'
 import { ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
@@ -33,7 +33,7 @@ export const whatIfFeature: RunPageFeature = {
         title="What if these messages arrive in a different order? (W)"
         onClick={openWhatIfPanel}
       >
-        <Split size={16} aria-hidden="true" />
+        <Split size={16} />
         <span>What if?</span>
       </button>
     ),
@@ -50,7 +50,7 @@ function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItTabCo
   if (point === undefined) return { obstacle: 'This run sends only one message at a time.' }
   return {
     start() {
-      usePlayer.getState().seek(point.step)
+      jumpToStep(point.step)
       openWhatIfPanel()
     },
   }

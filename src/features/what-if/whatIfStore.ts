@@ -4,7 +4,10 @@ import { closePanel, isPanelOpen, openPanel } from '../../store/panel.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import type { FeatureCommand } from '../featureCommand.ts'
 
-/** The delivery order that the user is previewing. The figure and the timeline number its messages. */
+/**
+ * The delivery order that the user is previewing. The figure and the timeline label each message with its position in
+ * this order.
+ */
 export const usePreviewedDeliveryOrder = create<{ readonly order: readonly MessageId[] }>()(() => ({ order: [] }))
 
 export const previewDeliveryOrder = (order: readonly MessageId[]): void => usePreviewedDeliveryOrder.setState({ order })

@@ -146,7 +146,7 @@ function CausalLinkRow({ link, isShown, isAsked }: { link: CausalChainEntry; isS
         )}
       </div>
       <div className={styles.told}>
-        <StaticNarration sentence={sentence} toneOf={() => 'plain'} />
+        <StaticNarration sentence={sentence} />
         {lineResults?.map(({ line, result }, i) => (
           <p key={i} className={styles.found}>
             <span>{line}</span> <b>{result}</b>

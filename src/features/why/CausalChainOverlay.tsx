@@ -1,10 +1,8 @@
-import { use } from 'react'
-import { formatSvgPoint } from '../../scene/graphics/geometry.ts'
-import { laneOfNode } from '../../scene/timeline/spaceTimeLayout.ts'
+import { clamp, formatSvgPoint } from '../../scene/graphics/geometry.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
-import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import type { FeatureSlotProps } from '../../ui/slots.tsx'
+import { useLaneY } from '../../ui/timeline/diagram/useLaneY.ts'
 import styles from './CausalChainOverlay.module.css'
 import { useWhyPanelStore } from './whyStore.ts'
 
@@ -12,22 +10,19 @@ const LABEL_HEIGHT = 18
 
 /**
  * Draws the steps of the causal chain on their timeline lanes and connects them. Steps of a node without a lane are
- * drawn on the track.
+ * drawn on the timeline's slider.
  */
 export function CausalChainOverlay({ axis, layout: { lanes }, trackY }: FeatureSlotProps['TimelineOverlay']) {
   const recording = useSession((session) => session.opened?.recording)
-  const source = use(TimelineLaneProviderContext)
+  const laneYOf = useLaneY(lanes, trackY)
   const links = useWhyPanelStore((why) => why.links)
   const numberOf = useStepNumberFormatter()
   if (links.length === 0) return null
   const widthOf = (step: number) => 9 + 8 * numberOf(step).length
   const isVisible = (step: number) => axis.first <= step && step <= axis.last
   const positionOf = (step: number) => ({
-    x: axis.x(Math.max(axis.first, Math.min(axis.last, step))),
-    y:
-      lanes.find(
-        ({ address }) => address === laneOfNode(source, recording?.step(step)?.node, recording?.step(step)?.input),
-      )?.y ?? trackY,
+    x: axis.x(clamp(step, axis.first, axis.last)),
+    y: laneYOf(recording?.step(step)?.node, recording?.step(step)?.input),
   })
   const markers = links.filter(({ step }) => isVisible(step)).map((link) => ({ ...link, ...positionOf(link.step) }))
   const numbered: typeof markers = []

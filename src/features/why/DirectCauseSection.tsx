@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { useCurrentPanel } from '../../store/panel.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
+import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
+import { mainSession, SessionStoreContext, useLoadedRun } from '../../store/session/session.ts'
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import styles from './DirectCauseSection.module.css'
 import { describeDirectCause } from './directCause.ts'
@@ -25,20 +25,20 @@ export function DirectCauseSection() {
 }
 
 function CauseInWholeRun() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   return opened && <Cause opened={opened} />
 }
 
 function Cause({ opened }: { opened: LoadedRun }) {
-  const { recording, protocol, tree, branch, frame } = opened
-  const { scenario } = tree.branch(branch)
+  const { recording, protocol, frame } = opened
+  const scenario = scenarioOfCurrentBranch(opened)
   const causes = useCauseAnalyzer(opened)
   const step = frame.last
   const sentence = useMemo(
     () => describeDirectCause(step, { causes, recording, names: protocol, actions: scenario.actions }),
     [step, causes, recording, protocol, scenario],
   )
-  return <StaticNarration sentence={sentence} toneOf={() => 'plain'} />
+  return <StaticNarration sentence={sentence} />
 }
 
 export function WhyButton({ label }: { label: string }) {

@@ -4,8 +4,8 @@ import { sentenceToText } from '../../engine/kernel/role.ts'
 import { captionForFrame } from '../../scene/caption.ts'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useKeyboardFocusWhileOpen } from '../../ui/hooks/useKeyboardFocusWhileOpen.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
@@ -24,9 +24,9 @@ const TABS = [
 
 /** The "Why?" panel, with tabs for a step's causes, its effects, state values and the glossary. */
 export function WhyPanel() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const questions = useWhyPanelStore((why) => why.questions)
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const box = useRef<HTMLElement>(null)
   const question = questions.at(-1)
   useKeyboardFocusWhileOpen(box, '[data-asks-why]')
@@ -57,7 +57,7 @@ export function WhyPanel() {
       </header>
       {questions.length > 1 && (
         <Button weight="quiet" onClick={goBackInWhyPanel}>
-          <ArrowLeft size={16} aria-hidden="true" /> Back to the previous question
+          <ArrowLeft size={16} /> Back to the previous question
         </Button>
       )}
       {tab === 'values' && <WhyPanelValuesTab opened={opened} />}

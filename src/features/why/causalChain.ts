@@ -22,10 +22,10 @@ type AnyStep = Step<unknown>
 export interface CausalChainEntry {
   readonly step: number
   /**
-   * The step to which this entry is linked. In a list of causes, it is the step that this one caused. In a list of
-   * effects, it is the cause.
+   * The step to which this entry is linked. In a list of causes, `parentStep` is the effect of `step`. In a list of
+   * effects, it is the cause of `step`.
    */
-  readonly parentStep?: number | undefined
+  readonly parentStep?: number
   /**
    * The kind of connection: a message or timer (`chain`), a node's state (`state`), or a message that did not arrive
    * (`missed`).
@@ -37,7 +37,7 @@ export interface CausalChainEntry {
   /** The pseudocode lines that the step evaluated, with their results. */
   readonly lineResults?: readonly { readonly line: string; readonly result: string }[]
   /** A sentence that says what would have happened without this cause. */
-  readonly counterfactual?: Sentence | undefined
+  readonly counterfactual?: Sentence
 }
 
 /** The run data needed to trace causes and effects. */
@@ -45,10 +45,10 @@ export interface CausalAnalysisContext {
   readonly causes: CauseAnalyzer
   readonly recording: Recording<unknown>
   readonly names: NarrationLabels
-  readonly fieldLabels?: FieldLabels | undefined
+  readonly fieldLabels?: FieldLabels
   readonly listing: readonly PseudocodeProcedure[]
   /** In Predict mode, the last step that the user may see. Undefined if all steps may be shown. */
-  readonly horizon?: number | undefined
+  readonly horizon?: number
 }
 
 /**
@@ -59,7 +59,8 @@ export type CausalChain = Iterable<CausalChainEntry | undefined>
 
 const MAX_LINE_RESULTS = 2
 /**
- * For each step, at most this many of the earlier steps that wrote its state are listed, latest first. A longer list,
+ * A step may read values that many earlier steps wrote. The list of causes shows at most this many of those earlier
+ * steps. A longer list,
  * such as a hundred agent registrations, would explain nothing.
  */
 const MAX_WRITERS = 3
@@ -132,25 +133,21 @@ export function* traceEffects(run: CausalAnalysisContext, target: AnyStep): Caus
       target.lost && !cause && !writer
         ? causes.missed(step).find(({ record }) => record.id === target.messageId)
         : undefined
-    const of = (cause ?? writer?.step ?? (missed && target))?.index
-    if (of === undefined) {
+    const parentStep = (cause ?? writer?.step ?? (missed && target))?.index
+    if (parentStep === undefined) {
       yield undefined
       continue
     }
     reached.add(step)
+    const number = formatStepNumber(recording, parentStep)
     yield {
       ...createLink(run, step),
-      parentStep: of,
+      parentStep,
       kind: cause ? 'chain' : 'state',
       relation: writer
-        ? `Reads ${describeWrittenFields(run, writer, step)}, written in step ${formatStepNumber(run.recording, of)}`
-        : `Caused by step ${formatStepNumber(run.recording, of)}`,
-      counterfactual: describeAlternative(
-        run,
-        step,
-        (writer ?? missed)?.otherwise,
-        `Without step ${formatStepNumber(run.recording, of)}: `,
-      ),
+        ? `Reads ${describeWrittenFields(run, writer, step)}, written in step ${number}`
+        : `Caused by step ${number}`,
+      counterfactual: describeAlternative(run, step, (writer ?? missed)?.otherwise, `Without step ${number}: `),
     }
   }
 }

@@ -31,15 +31,18 @@ export function describeDirectCause(step: Step<unknown> | undefined, run: Direct
 const timerKindOf = ({ input }: Step<unknown>): unknown =>
   (input as { readonly kind?: unknown } | null | undefined)?.kind
 
-/** The timers that only simulate the duration of some work, by their `kind`. The real system has no such timer. */
+/**
+ * Some timers only simulate how long some work takes, and do not exist in the real system. For each `kind` of such a
+ * timer, this is the sentence to show instead of "A timer fired".
+ */
 const WORK_DESCRIPTIONS: ReadonlyMap<unknown, string> = new Map([
   ['runProgram', 'The driver continues with the program.'],
   ['taskComputed', 'The task had all its input, and has now finished computing.'],
 ])
 
 /**
- * The display names of recurring timers, by their `kind`. The answer names such a timer, because the step that set it
- * is usually just its previous firing.
+ * The display names of recurring timers, by their `kind`. "Why this step?" only names such a timer, because its cause
+ * is usually just its own previous firing.
  */
 const TIMER_NAMES: ReadonlyMap<unknown, string> = new Map([
   ['allocate', 'allocation'],

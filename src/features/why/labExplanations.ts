@@ -8,7 +8,8 @@ import type { CausalChainEntry } from './causalChain.ts'
 export interface LabExplanations<State = unknown, Config = unknown> {
   readonly glossary: Glossary
   /**
-   * Only for labs that can trace input data. `listWords` returns the words that the user can ask about. `traceWord`
+   * Present if the lab can follow a word of its input through the run, as MapReduce can. `listWords` returns the words
+   * that the user can ask about. `traceWord`
    * returns the steps up to `until` that processed a word, latest first.
    */
   readonly wordTracing?: {
@@ -17,7 +18,6 @@ export interface LabExplanations<State = unknown, Config = unknown> {
   }
 }
 
-/** Returns the current lab's explanations. */
 export function useLabExplanations(): LabExplanations {
   return { glossary: {}, ...use(TimelineLaneProviderContext) }
 }

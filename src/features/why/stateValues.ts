@@ -30,7 +30,8 @@ export function findChangedStatePaths(frame: Frame<unknown>, node: Address): Sta
 }
 
 /**
- * Returns where a displayed field is stored in a node's state. It first tries `name` as a top-level key. For a name
+ * Returns the path, in a node's state, of the field that the inspector shows as `name`. It first tries `name` as a
+ * top-level key. For a name
  * such as `copy K14`, it then looks for the key `K14` inside each top-level field.
  */
 export function findStatePathOfField(state: unknown, name: string): StatePath | undefined {

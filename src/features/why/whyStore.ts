@@ -3,7 +3,7 @@ import type { StatePath } from '../../engine/causes/readTracking.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { closePanel, isPanelOpen, openPanel } from '../../store/panel.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep } from '../../store/player/player.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import type { FeatureCommand } from '../featureCommand.ts'
@@ -16,13 +16,13 @@ export interface WhyPanelQuestion {
   /** If set, the question is about the last step up to `step` that wrote this state value. */
   readonly value?: { readonly node: Address; readonly path: StatePath }
   /** If set, the question is about the steps that processed this input word. */
-  readonly word?: string | undefined
+  readonly word?: string
 }
 
 interface WhyState {
   /** The history of questions. The last question is shown, and the Back button returns to the earlier ones. */
   readonly questions: readonly WhyPanelQuestion[]
-  /** The links of the current answer, which the timeline highlights. */
+  /** The chain of causes or effects that the panel shows. The timeline highlights the same steps. */
   readonly links: readonly CausalChainEntry[]
 }
 
@@ -49,10 +49,10 @@ export const toggleWhyPanel = (): void =>
 
 let visitedStep: number | undefined
 
-/** Moves to a step of the answer without changing the question. */
+/** Moves to a step in the chain of causes or effects. The panel keeps showing the same chain. */
 export function goToStepInCausalChain(step: number): void {
   visitedStep = step
-  usePlayer.getState().seek(step)
+  jumpToStep(step)
 }
 
 /** Asks the current question about the step that the user has moved to. */

@@ -5,10 +5,8 @@ import { curveSection, pointOnCurve } from './geometry.ts'
  * The zoom and pan of a figure: positions are scaled by `k` and shifted by `x` and `y` pixels. Shapes and text keep
  * their size.
  */
-export interface Camera {
+export interface Camera extends Point {
   readonly k: number
-  readonly x: number
-  readonly y: number
 }
 
 /** Shows the whole figure, without zoom or pan. */
@@ -37,13 +35,13 @@ export function isPointInBounds({ left, top, right, bottom }: PixelBounds, { x, 
  * screen.
  */
 export function clipCurve(curve: BezierCurve, box: PixelBounds): BezierCurve | undefined {
-  const cuts = [
+  const edgeCrossings = [
     ...crossings(curve, 'x', box.left),
     ...crossings(curve, 'x', box.right),
     ...crossings(curve, 'y', box.top),
     ...crossings(curve, 'y', box.bottom),
   ].sort((a, b) => a - b)
-  const ts = [0, ...cuts, 1]
+  const ts = [0, ...edgeCrossings, 1]
   const inside = ts.flatMap((t, i) => {
     const next = ts[i + 1]
     return next !== undefined && isPointInBounds(box, pointOnCurve(curve, (t + next) / 2)) ? [[t, next] as const] : []

@@ -1,4 +1,6 @@
-/** `ui` is Inter, and `code` is JetBrains Mono. */
+/**
+ * The two fonts used in figures: `ui` is the proportional font Inter, and `code` is the monospace font JetBrains Mono.
+ */
 export type FigureFont = 'ui' | 'code'
 
 /**
@@ -71,7 +73,10 @@ export function truncateTextToWidth(text: string, width: number, fontSize: numbe
   return `${fittingPrefix(text, width - estimateTextWidth('…', fontSize, font), fontSize, font).trimEnd()}…`
 }
 
-/** Truncates a text to `maxLength` characters, including the ellipsis. Use `truncateTextToWidth` if the limit is in pixels. */
+/**
+ * Truncates a text to `maxLength` characters, including the ellipsis. Use `truncateTextToWidth` if the limit is in
+ * pixels.
+ */
 export function truncateLabel(text: string, maxLength: number): string {
   const characters = Array.from(text)
   return characters.length <= maxLength ? text : `${characters.slice(0, Math.max(1, maxLength - 1)).join('')}…`

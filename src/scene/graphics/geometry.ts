@@ -7,9 +7,7 @@ export interface Point {
 export const ORIGIN_POINT: Point = { x: 0, y: 0 }
 
 /** A rectangle given by its top left corner and its size, in pixels. */
-export interface PixelRect {
-  readonly x: number
-  readonly y: number
+export interface PixelRect extends Point {
   readonly width: number
   readonly height: number
 }
@@ -30,52 +28,30 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y)
 }
 
-/** Returns the point of `curve` at `t` in 0..1. */
-export function pointOnCurve({ from, control, control2, to }: BezierCurve, t: number): Point {
-  if (control2 === undefined)
-    return interpolatePoints(interpolatePoints(from, control, t), interpolatePoints(control, to, t), t)
-  const [a, b, c] = [
-    interpolatePoints(from, control, t),
-    interpolatePoints(control, control2, t),
-    interpolatePoints(control2, to, t),
-  ]
-  return interpolatePoints(interpolatePoints(a, b, t), interpolatePoints(b, c, t), t)
-}
-
-/** Returns the part of `curve` between `start` and `end`, both in 0..1 (de Casteljau's algorithm). */
-export function curveSection(curve: BezierCurve, start: number, end: number): BezierCurve {
-  if (curve.control2 !== undefined) return cubicSection(curve, curve.control2, start, end)
-  const from = pointOnCurve(curve, start)
-  const to = pointOnCurve(curve, end)
-  const control = interpolatePoints(
-    interpolatePoints(curve.from, curve.control, start),
-    interpolatePoints(curve.control, curve.to, start),
-    end,
-  )
-  return { from, control, to }
-}
-
 /**
- * Returns the part of a cubic curve from `start` to `end`. Each new control point lies on the tangent at its endpoint,
- * so the part has the same shape as the original curve.
+ * De Casteljau's algorithm, which interpolates between neighboring points of a curve until one point is left. Each
+ * round has its own parameter (this is called a blossom). A quadratic curve needs only two rounds.
  */
-function cubicSection(curve: BezierCurve, control2: Point, start: number, end: number): BezierCurve {
-  const { control } = curve
-  const from = pointOnCurve(curve, start)
-  const to = pointOnCurve(curve, end)
-  const third = (end - start) / 3
-  const slopeAt = (t: number): Point => {
-    const [a, b] = [interpolatePoints(curve.from, control, t), interpolatePoints(control, control2, t)]
-    const c = interpolatePoints(control2, curve.to, t)
-    const [p, q] = [interpolatePoints(a, b, t), interpolatePoints(b, c, t)]
-    return { x: 3 * (q.x - p.x), y: 3 * (q.y - p.y) }
-  }
-  const [leaving, meeting] = [slopeAt(start), slopeAt(end)]
+function deCasteljau({ from, control, control2, to }: BezierCurve, first: number, second: number, last: number): Point {
+  const a = interpolatePoints(from, control, first)
+  const b = interpolatePoints(control, control2 ?? to, first)
+  if (control2 === undefined) return interpolatePoints(a, b, last)
+  const c = interpolatePoints(control2, to, first)
+  return interpolatePoints(interpolatePoints(a, b, second), interpolatePoints(b, c, second), last)
+}
+
+/** Returns the point of `curve` at `t` in 0..1. */
+export function pointOnCurve(curve: BezierCurve, t: number): Point {
+  return deCasteljau(curve, t, t, t)
+}
+
+/** Returns the part of `curve` between `start` and `end`, both in 0..1. */
+export function curveSection(curve: BezierCurve, start: number, end: number): BezierCurve {
   return {
-    from,
-    control: { x: from.x + leaving.x * third, y: from.y + leaving.y * third },
-    control2: { x: to.x - meeting.x * third, y: to.y - meeting.y * third },
-    to,
+    from: pointOnCurve(curve, start),
+    control: deCasteljau(curve, start, start, end),
+    ...(curve.control2 && { control2: deCasteljau(curve, start, end, end) }),
+    to: pointOnCurve(curve, end),
   }
 }
 

@@ -36,7 +36,7 @@ export const MESSAGE_LABEL_DIMENSIONS = {
 /** The place where a message in flight is drawn while no animation is running. */
 export interface MessagePositionOnPath<Path extends TravelPath = BezierCurve> {
   readonly curve: Path
-  /** The position along the curve, from 0 to 1. */
+  /** How far along the curve the message rests: 0 at the sender, and 1 at the receiver. */
   readonly rest: number
 }
 
@@ -68,6 +68,8 @@ export interface DrawnMessage<Path extends TravelPath = BezierCurve>
   readonly width: number
 }
 
+type UnplacedMessage = Omit<DrawnMessage, keyof MessagePositionOnPath>
+
 /**
  * An area that message labels should not cover. Without a `weight`, covering it is normally forbidden. With a `weight`,
  * it is allowed, and the weight is the penalty per square pixel.
@@ -96,8 +98,8 @@ export interface MessagePlacementConstraints {
   readonly zoom?: number
   readonly obstacles?: readonly MessageObstacle[]
   /** The area within which message labels must stay. */
-  readonly area?: Partial<PixelBounds> | undefined
-  /** Chooses among positions that are otherwise equally good. */
+  readonly area?: Partial<PixelBounds>
+  /** Breaks ties: among positions with the same overlap, a label takes one for which this returns true. */
   isPreferred?(box: PixelRect): boolean
   /** At most this many messages get a label, the most important first. The others are drawn as dots. */
   readonly maxLabels?: number
@@ -107,10 +109,12 @@ export interface MessagePlacementConstraints {
 
 const MIDDLE_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66]
 const OUTER_FRACTIONS = [0.26, 0.74, 0.18, 0.82, 0.9, 0.1]
-/** The default positions along a path, best first. */
+/**
+ * The default places for a message's label, as fractions of its path's length. The middle is best, so it comes first.
+ */
 export const DEFAULT_POSITIONS_ON_PATH = [...MIDDLE_FRACTIONS, ...OUTER_FRACTIONS]
 
-/** Covering another message is worse than covering the same area of an obstacle. */
+/** The penalty per square pixel for covering another message. For other obstacles, the default penalty is 1. */
 const MESSAGE_WEIGHT = 10
 /** The penalty for a position that `isPreferred` rejects. It is tiny, so avoiding an overlap always matters more. */
 const UNPREFERRED_COST = 0.01
@@ -157,7 +161,7 @@ export function placeMessages<Path extends TravelPath>(
   const { zoom = 1, obstacles = [], area = {}, maxLabels = routes.length, maxLabelLength = Infinity } = constraints
   const placed: MessageObstacle[] = []
 
-  function place(route: MessageToPlace<Path>, message: Omit<DrawnMessage<Path>, keyof MessagePositionOnPath>) {
+  function place(route: MessageToPlace<Path>, message: UnplacedMessage) {
     const mayOverlap = message.small || route.mayOverlap
     const avoided = [...placed, ...obstacles, ...(route.obstacles ?? [])]
     const blocking = mayOverlap ? [] : [...placed, ...avoided.filter(({ weight }) => weight === undefined)]
@@ -181,8 +185,11 @@ export function placeMessages<Path extends TravelPath>(
     return best?.drawn
   }
 
-  /** A featured message keeps its label even if no position is free. It may then take the positions of a dot. */
-  function placeIfFeatured(route: MessageToPlace<Path>, message: Parameters<typeof place>[1]) {
+  /**
+   * A message that a key step is about keeps its label even if no position is free. It may then also use the positions
+   * that are meant for dots.
+   */
+  function placeIfFeatured(route: MessageToPlace<Path>, message: UnplacedMessage) {
     if (!route.look.isFeatured) return undefined
     const candidates = () => [...route.candidates(false), ...route.candidates(true)]
     return place({ ...route, mayOverlap: true, candidates }, message)
@@ -237,12 +244,7 @@ export const showsLostIconBeforeLabel = ({ tone, lostAtReceiver }: MessageAppear
  * Returns the rectangle that a message's label or dot covers when it is centered on `center`. The rectangle is extended
  * by `margin` on each side.
  */
-export function messageRect(
-  message: Omit<DrawnMessage, keyof MessagePositionOnPath>,
-  zoom: number,
-  margin: number,
-  center: Point,
-): PixelRect {
+export function messageRect(message: UnplacedMessage, zoom: number, margin: number, center: Point): PixelRect {
   const { height, cross, dot } = MESSAGE_LABEL_DIMENSIONS
   if (message.small) return rectAround(center, (dot + 2 * margin) * zoom)
   const width = message.width + ((showsLostIconBeforeLabel(message) ? cross : 0) + 2 * margin) * zoom

@@ -66,19 +66,15 @@ function polylineSection(corners: readonly Point[], start: number, end: number):
 }
 
 function polylineToSvg(corners: readonly Point[]): string {
-  const [first, ...rest] = corners
-  if (first === undefined) return ''
-  let path = `M${formatSvgPoint(first)}`
-  rest.forEach((corner, i) => {
-    const [before, after] = [corners[i] as Point, rest[i + 1]]
-    if (after === undefined) {
-      path += `L${formatSvgPoint(corner)}`
-      return
-    }
-    const rounding = Math.min(CORNER_RADIUS, distance(before, corner) / 2, distance(corner, after) / 2)
-    path += `L${formatSvgPoint(pointAtDistanceBeforeEnd(before, corner, rounding))}Q${formatSvgPoint(corner)} ${formatSvgPoint(pointAtDistanceBeforeEnd(after, corner, rounding))}`
+  const segments = corners.map((corner, i) => {
+    const [before, after] = [corners[i - 1], corners[i + 1]]
+    if (before === undefined) return `M${formatSvgPoint(corner)}`
+    if (after === undefined) return `L${formatSvgPoint(corner)}`
+    const radius = Math.min(CORNER_RADIUS, distance(before, corner) / 2, distance(corner, after) / 2)
+    const toward = (neighbor: Point) => formatSvgPoint(pointAtDistanceBeforeEnd(neighbor, corner, radius))
+    return `L${toward(before)}Q${formatSvgPoint(corner)} ${toward(after)}`
   })
-  return path
+  return segments.join('')
 }
 
 export function polylineLength(corners: readonly Point[]): number {

@@ -1,7 +1,8 @@
 import { type BranchWithOrigin, branchTreeRows } from './forks.ts'
 
 /**
- * A branch, drawn as a horizontal line in its own row. Horizontal positions are in 0..1, with forks ordered by step.
+ * A branch, drawn as a horizontal line in its own row. Horizontal positions are in 0..1, and a fork at a later step is
+ * further right.
  */
 export interface BranchTreeLine {
   readonly id: number

@@ -1,3 +1,5 @@
+import { groupItemsBy } from '../groupItemsBy.ts'
+
 /** The data needed to lay out a branch: its id, and the step at which it forks from its parent. */
 export interface BranchWithOrigin {
   readonly id: number
@@ -17,21 +19,19 @@ export interface ForkPoint {
  */
 export function findForkPoints(branches: readonly BranchWithOrigin[], current: number): ForkPoint[] {
   const sharedUntil = new Map<number, number>()
-  let until = Number.POSITIVE_INFINITY
+  let until = Infinity
   for (let branch = branches[current]; branch !== undefined; ) {
     sharedUntil.set(branch.id, until)
     if (branch.origin === undefined) break
     until = Math.min(until, forkStep(branch))
     branch = branches[branch.origin.parent]
   }
-  const found = new Map<number, number[]>()
-  for (const branch of branches) {
-    if (branch.origin === undefined) continue
-    const step = forkStep(branch)
-    if (step > (sharedUntil.get(branch.origin.parent) ?? -1)) continue
-    found.set(step, [...(found.get(step) ?? []), branch.id])
-  }
-  return [...found].map(([step, ids]) => ({ step, branches: ids })).sort((a, b) => a.step - b.step)
+  const forking = branches.filter(
+    (branch) => branch.origin && forkStep(branch) <= (sharedUntil.get(branch.origin.parent) ?? -1),
+  )
+  return [...groupItemsBy(forking, forkStep)]
+    .map(([step, group]) => ({ step, branches: group.map(({ id }) => id) }))
+    .sort((a, b) => a.step - b.step)
 }
 
 /** A branch as one row of a tree view. */
@@ -43,19 +43,10 @@ export interface BranchRow {
 
 /** Returns the branches in depth-first order, with siblings in order of creation. */
 export function branchTreeRows(branches: readonly BranchWithOrigin[]): BranchRow[] {
-  const children = new Map<number | undefined, number[]>()
-  for (const { id, origin } of branches) {
-    const siblings = children.get(origin?.parent)
-    if (siblings) siblings.push(id)
-    else children.set(origin?.parent, [id])
-  }
-  const rows: BranchRow[] = []
-  const visit = (id: number, depth: number) => {
-    rows.push({ id, depth })
-    for (const child of children.get(id) ?? []) visit(child, depth + 1)
-  }
-  for (const id of children.get(undefined) ?? []) visit(id, 0)
-  return rows
+  const children = groupItemsBy(branches, ({ origin }) => origin?.parent)
+  const rowsBelow = (parent: number | undefined, depth: number): BranchRow[] =>
+    children.get(parent)?.flatMap(({ id }) => [{ id, depth }, ...rowsBelow(id, depth + 1)]) ?? []
+  return rowsBelow(undefined, 0)
 }
 
 function forkStep({ origin }: BranchWithOrigin): number {

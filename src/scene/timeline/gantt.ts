@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { type GanttTaskBar, laneYPositions, type VerticalRangeOfLanes } from './spaceTimeLayout.ts'
+import { clamp } from '../graphics/geometry.ts'
+import { type GanttTaskBar, laneSpacing, laneYPositions, type VerticalRangeOfLanes } from './spaceTimeLayout.ts'
 import type { StepAxis } from './stepAxis.ts'
 
 /** A task bar with its position in the timeline's Gantt chart. */
@@ -13,7 +14,7 @@ export interface GanttBarShape extends GanttTaskBar {
 /** The space between the bars of adjacent lanes, in pixels. */
 const LANE_GAP = 3.5
 const MAX_BAR_HEIGHT = 16
-/** Keeps even the shortest task visible, in pixels. */
+/** Every bar is at least this many pixels wide, so that even the shortest task is visible. */
 const MIN_BAR_WIDTH = 3
 
 /**
@@ -28,8 +29,7 @@ export function layOutGanttBars(
   recorded: number,
 ): GanttBarShape[] {
   const heights = laneYPositions(addresses.length, band)
-  const spacing = heights.length > 1 ? (heights[1] as number) - (heights[0] as number) : MAX_BAR_HEIGHT + LANE_GAP
-  const laneHeight = Math.max(4, Math.min(MAX_BAR_HEIGHT, spacing - LANE_GAP))
+  const laneHeight = clamp(laneSpacing(heights, Infinity) - LANE_GAP, 4, MAX_BAR_HEIGHT)
   return addresses.flatMap((address, i) => {
     const laneBars = bars.filter((bar) => bar.address === address)
     const rows = assignBarRows(laneBars)
@@ -59,12 +59,11 @@ export interface BarRowAssignment {
  */
 export function assignBarRows(bars: readonly Pick<GanttTaskBar, 'from' | 'to'>[]): BarRowAssignment[] {
   const rows: BarRowAssignment[] = []
-  const order = bars.map((_, i) => i).sort((a, b) => (bars[a]?.from ?? 0) - (bars[b]?.from ?? 0))
+  const byStart = [...bars.entries()].sort(([, a], [, b]) => a.from - b.from)
   // The current group of overlapping bars, and the point at which each row becomes free again.
   let group: BarRowAssignment[] = []
   let freeFrom: number[] = []
-  for (const i of order) {
-    const bar = bars[i] as Pick<GanttTaskBar, 'from' | 'to'>
+  for (const [i, bar] of byStart) {
     if (freeFrom.every((free) => free <= bar.from)) {
       group = []
       freeFrom = []

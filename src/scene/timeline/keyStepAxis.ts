@@ -1,3 +1,4 @@
+import { clamp } from '../graphics/geometry.ts'
 import type { StepAxis, StepToPositionMapping } from './stepAxis.ts'
 
 /**
@@ -28,7 +29,7 @@ export function createAxisOfKeySteps(
       const i = Math.max(0, reached)
       return (i + (position - positionAt(i)) / (positionAt(i + 1) - positionAt(i))) * interval
     },
-    stepAt: (x) => stops[Math.max(0, Math.min(intervals, Math.round(x / interval)))] as number,
+    stepAt: (x) => stops[clamp(Math.round(x / interval), 0, intervals)] as number,
     ticks: () => [],
   }
 }

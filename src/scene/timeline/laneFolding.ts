@@ -1,4 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
+import { isSameData } from '../../engine/record/difference.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { VisibleStepRange } from './stepAxis.ts'
@@ -8,7 +9,7 @@ export interface VisibleLanes {
   readonly addresses: readonly Address[]
   /** The number of hidden lanes. */
   readonly folded: number
-  /** True if no hidden lane has any activity in the visible range of steps. */
+  /** Whether the nodes of all hidden lanes do nothing in the visible range of steps. */
   readonly foldedAreIdle: boolean
 }
 
@@ -18,7 +19,7 @@ export interface LaneVisibilityOptions {
   /** Whether to hide idle lanes even if they would fit. */
   readonly hideIdle: boolean
   /** The nodes that have something to show on their lanes. Defaults to all nodes involved in the visible steps. */
-  readonly nodesWithContent?: ReadonlySet<Address> | undefined
+  readonly nodesWithContent?: ReadonlySet<Address>
 }
 
 /**
@@ -33,12 +34,10 @@ export function nodeOfStep(recording: Recording<unknown>, { kind, node, messageI
 function nodesOf(recording: Recording<unknown>, index: number): Address[] {
   const step = recording.step(index)
   if (step === undefined) return []
-  const found = step.from === null ? [] : [step.from]
-  const node = nodeOfStep(recording, step)
-  return node === null ? found : [node, ...found]
+  return [nodeOfStep(recording, step), step.from].filter((node) => node !== null)
 }
 
-/** Returns the nodes involved in a window's steps, starting with the steps nearest to `cursor`. */
+/** Returns the nodes involved in the visible steps, starting with the steps nearest to `cursor`. */
 function participants(recording: Recording<unknown>, window: VisibleStepRange, cursor: number): Set<Address> {
   const found = new Set<Address>()
   const add = (index: number) => {
@@ -52,11 +51,6 @@ function participants(recording: Recording<unknown>, window: VisibleStepRange, c
     add(cursor - offset)
   }
   return found
-}
-
-/** Returns the nodes of the current step and the next step. Their lanes must be visible. */
-function nodesAtCursor(recording: Recording<unknown>, cursor: number): Set<Address> {
-  return new Set([...nodesOf(recording, cursor), ...nodesOf(recording, recording.stopAfter(cursor))])
 }
 
 /**
@@ -80,26 +74,29 @@ export function chooseVisibleLanes(
   const hasContent = (address: Address) => limit.nodesWithContent?.has(address) ?? true
   const involved = new Set([...participants(recording, window, cursor)].filter(hasContent))
   const active = lanes.filter((address) => involved.has(address))
-  if (lanes.length <= limit.lanes && !limit.hideIdle) return reuseIfEqual(previous, lanes, lanes, active)
-  // If no node is active in the visible steps, show the first few lanes, so that the timeline is not empty.
-  if (active.length === 0) return reuseIfEqual(previous, lanes.slice(0, limit.lanes), lanes, active)
-  if (active.length <= limit.lanes) {
-    const filled = limit.hideIdle ? active : addIdleLanes(active, lanes, limit.lanes)
-    return reuseIfEqual(previous, filled, lanes, active)
+  const show = (addresses: readonly Address[]): VisibleLanes => {
+    const foldedAreIdle = active.every((address) => addresses.includes(address))
+    const next = { addresses, folded: lanes.length - addresses.length, foldedAreIdle }
+    return previous && isSameData(previous, next) ? previous : next
   }
-  if (
-    previous !== undefined &&
-    canKeepLanes(previous, lanes, [...nodesAtCursor(recording, cursor)].filter(hasContent), limit)
-  )
-    return previous
+  if (lanes.length <= limit.lanes && !limit.hideIdle) return show(lanes)
+  // If no node is active in the visible steps, show the first few lanes, so that the timeline is not empty.
+  if (active.length === 0) return show(lanes.slice(0, limit.lanes))
+  if (active.length <= limit.lanes) return show(limit.hideIdle ? active : addIdleLanes(active, lanes, limit.lanes))
+
   const known = new Set(lanes)
+  const needed = [cursor, recording.stopAfter(cursor)]
+    .flatMap((index) => nodesOf(recording, index))
+    .filter((address) => hasContent(address) && known.has(address))
+  const canKeepPrevious =
+    previous?.addresses.length === limit.lanes &&
+    previous.folded + limit.lanes === lanes.length &&
+    previous.addresses.every((address) => known.has(address)) &&
+    needed.every((address) => previous.addresses.includes(address))
+  if (canKeepPrevious) return previous
+
   const nearest = new Set([...involved].filter((address) => known.has(address)).slice(0, limit.lanes))
-  return reuseIfEqual(
-    previous,
-    lanes.filter((address) => nearest.has(address)),
-    lanes,
-    active,
-  )
+  return show(lanes.filter((address) => nearest.has(address)))
 }
 
 /** Returns the active lanes plus as many idle lanes as fit, in their original order. */
@@ -107,34 +104,4 @@ function addIdleLanes(active: readonly Address[], lanes: readonly Address[], lim
   const kept = new Set(active)
   for (const address of lanes) if (kept.size < limit) kept.add(address)
   return lanes.filter((address) => kept.has(address))
-}
-
-function canKeepLanes(
-  previous: VisibleLanes,
-  lanes: readonly Address[],
-  needed: readonly Address[],
-  limit: LaneVisibilityOptions,
-): boolean {
-  if (previous.addresses.length !== limit.lanes || previous.folded + limit.lanes !== lanes.length) return false
-  const known = new Set(lanes)
-  return (
-    previous.addresses.every((address) => known.has(address)) &&
-    needed.every((address) => !known.has(address) || previous.addresses.includes(address))
-  )
-}
-
-function reuseIfEqual(
-  previous: VisibleLanes | undefined,
-  addresses: readonly Address[],
-  lanes: readonly Address[],
-  active: readonly Address[],
-): VisibleLanes {
-  const folded = lanes.length - addresses.length
-  const foldedAreIdle = active.every((address) => addresses.includes(address))
-  const same =
-    previous?.folded === folded &&
-    previous.foldedAreIdle === foldedAreIdle &&
-    previous.addresses.length === addresses.length &&
-    previous.addresses.every((address, i) => address === addresses[i])
-  return same ? previous : { addresses, folded, foldedAreIdle }
 }

@@ -1,6 +1,6 @@
 import { addNumbersToRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
 import type { RecordedMilestone } from '../../engine/record/recording.ts'
-import { type StepAxis, sliceByKeyRange } from './stepAxis.ts'
+import { type StepAxis, sliceByKeyRange, type VisibleStepRange } from './stepAxis.ts'
 
 /** A milestone with its position on the timeline track. */
 export interface PlacedMilestone {
@@ -33,7 +33,7 @@ const OVERHANG = 2
  */
 export function milestonesInStepRange(
   milestones: readonly RecordedMilestone[],
-  { first, last }: { readonly first: number; readonly last: number },
+  { first, last }: VisibleStepRange,
 ): readonly RecordedMilestone[] {
   return sliceByKeyRange(addNumbersToRepeatedMilestones(milestones), first, last, (milestone) => milestone.step)
 }
@@ -88,7 +88,7 @@ function toCandidate(step: number, text: string, x: number, space: MilestoneLabe
  */
 function keepFitting(candidates: readonly Candidate[], gap: number): Candidate[] {
   const kept: Candidate[] = []
-  let free = Number.POSITIVE_INFINITY
+  let free = Infinity
   for (const label of candidates.toReversed()) {
     const start = Math.min(label.high, free - label.width)
     if (!(start >= label.low)) continue
@@ -101,7 +101,7 @@ function keepFitting(candidates: readonly Candidate[], gap: number): Candidate[]
 
 /** Going from left to right, centers each label under its dot as far as the previous label allows. */
 function centerLabels(kept: readonly Candidate[], gap: number): void {
-  let free = Number.NEGATIVE_INFINITY
+  let free = -Infinity
   for (const label of kept) {
     const wanted = Math.min(Math.max(label.x - label.width / 2, label.low), label.high)
     label.start = Math.min(label.start, Math.max(wanted, free))
@@ -113,10 +113,11 @@ function thinDots(candidates: readonly Candidate[], labelled: ReadonlySet<number
   const kept: Candidate[] = []
   for (const dot of candidates) {
     const before = kept.at(-1)
-    if (before === undefined || dot.x - before.x >= dotGap) kept.push(dot)
-    // A labeled dot takes priority over an unlabeled dot.
-    else if (labelled.has(dot.step) && !labelled.has(before.step)) kept[kept.length - 1] = dot
-    else if (labelled.has(dot.step)) kept.push(dot)
+    const isCrowded = before !== undefined && dot.x - before.x < dotGap
+    if (isCrowded && !labelled.has(dot.step)) continue
+    // A labeled dot replaces an unlabeled dot that is too close to it.
+    if (isCrowded && !labelled.has(before.step)) kept.pop()
+    kept.push(dot)
   }
   return kept
 }

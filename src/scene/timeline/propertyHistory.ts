@@ -39,7 +39,7 @@ export function findPropertyStatusChanges(
   return changes
 }
 
-/** Returns the change that a property's badge jumps to: the next change after `cursor`, or else the first. */
+/** Returns the next change after `cursor`. If there is none, wraps around to the first change of the run. */
 export function nextPropertyStatusChange(
   changes: readonly PropertyStatusChange[],
   cursor: number,

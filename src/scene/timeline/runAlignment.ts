@@ -1,6 +1,7 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { findFirstIndex } from './stepAxis.ts'
 
 /**
  * The step numbers of a run, with one list (a "part") per action of the scenario. Part 0 has the steps before the first
@@ -38,12 +39,9 @@ export function splitRunByActions(
  * until the other runs finish that action.
  */
 export interface SharedTimelineOfRuns {
-  /** The last position. */
+  /** The last position on the shared timeline. */
   readonly length: number
-  /**
-   * The start of each part (the section of the timeline for one action). The part's first step is at the following
-   * position.
-   */
+  /** For each action, the last position on the timeline before that action's first step. */
   readonly starts: readonly number[]
   /** Returns the step that run number `run` shows at a position. */
   cursorAt(run: number, position: number): number
@@ -68,9 +66,8 @@ export interface SharedTimelineOfRuns {
  */
 export function alignRuns(runs: readonly StepsGroupedByAction[]): SharedTimelineOfRuns {
   const parts = Math.max(0, ...runs.map((run) => run.length))
-  const widths = Array.from({ length: parts }, (_, part) =>
-    runs.reduce((max, run) => Math.max(max, run[part]?.length ?? 0), 0),
-  )
+  const stopsIn = (run: number, part: number) => runs[run]?.[part]?.length ?? 0
+  const widths = Array.from({ length: parts }, (_, part) => Math.max(...runs.map((_, run) => stopsIn(run, part))))
   const starts: number[] = []
   let length = 0
   for (const width of widths) {
@@ -91,12 +88,12 @@ export function alignRuns(runs: readonly StepsGroupedByAction[]): SharedTimeline
     cursorAt,
     isWaitingAt(run, position) {
       const part = partAt(position)
-      return position - (starts[part] ?? 0) > (runs[run]?.[part]?.length ?? 0)
+      return position - (starts[part] ?? 0) > stopsIn(run, part)
     },
     positionOf: (run, cursor) => findFirstIndex(length, (position) => cursorAt(run, position) >= cursor),
     partAt,
     widthOf: (part) => widths[part] ?? 0,
-    stopsIn: (run, part) => runs[run]?.[part]?.length ?? 0,
+    stopsIn,
   }
 }
 
@@ -108,19 +105,4 @@ function lastStopsBeforeParts(run: StepsGroupedByAction): number[] {
     last = stops.at(-1) ?? last
     return found
   })
-}
-
-/**
- * Binary search: returns the first index below `count` that satisfies the predicate, or `count` if none does. The
- * predicate must also be true for all later indices.
- */
-function findFirstIndex(count: number, predicate: (index: number) => boolean): number {
-  let low = 0
-  let high = count
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (predicate(middle)) high = middle
-    else low = middle + 1
-  }
-  return low
 }

@@ -1,10 +1,20 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
+import type { StepKind } from '../../engine/kernel/observer.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type MessageRecord, type Step } from '../../engine/record/step.ts'
 import { visibleStateChanges } from '../frameFocus.ts'
-import { crossPath, distance, formatSvgPoint, type Point, pointAtDistanceBeforeEnd } from '../graphics/geometry.ts'
+import {
+  clamp,
+  crossPath,
+  curveToSvgPath,
+  distance,
+  formatSvgPoint,
+  interpolatePoints,
+  type Point,
+  pointAtDistanceBeforeEnd,
+} from '../graphics/geometry.ts'
 import { type StepAxis, sliceByKeyRange, type VisibleStepRange } from './stepAxis.ts'
 
 /** The status of a node, which determines how its lane is drawn. */
@@ -48,8 +58,8 @@ export interface TimelineLaneProvider<State = unknown, Config = unknown> {
   /** The label of a lane, if the node's name needs a noun other than "node". */
   formatLane?(address: Address, recording: Recording<State>): string
   /**
-   * Set if several nodes share one lane. `laneOf` returns the lane of a node. A lab has only a few shared lanes, so
-   * they are never hidden.
+   * Present if the lab draws several nodes on one lane. `laneOf` returns the lane of a node. Such a lab has few lanes,
+   * so the timeline shows all of them.
    */
   readonly shared?: {
     laneOf(node: Address, input: unknown): Address
@@ -70,6 +80,8 @@ export interface TimelineLaneProvider<State = unknown, Config = unknown> {
    */
   hiddenProperties?(config: Config): readonly string[]
 }
+
+type LaneStateSource = Pick<TimelineLaneProvider, 'laneState' | 'shared'>
 
 /** Returns the lane on which a node handles a message, timer or command. */
 export function laneOfNode(
@@ -102,7 +114,10 @@ interface LaneSegment {
   readonly x2: number
 }
 
-/** The symbol of an event: a dot, a clock face, an open circle, a cross, or a dashed circle (`back`, a recovery). */
+/**
+ * The symbol of an event: a dot, a clock face, an open circle, a cross, or a dashed circle (`back`) for a node that
+ * recovers.
+ */
 type EventGlyph = 'dot' | 'clock' | 'ring' | 'cross' | 'back'
 
 /** An event on the lane of its node. */
@@ -167,7 +182,7 @@ export interface RecordedLengthAndStatus {
   readonly isRecording: boolean
 }
 
-/** More arrows than this in one window would be unreadable and slow to draw. */
+/** Showing more message arrows than this at once would be unreadable and slow to draw. */
 const MAX_MESSAGES = 400
 const MAX_LANE_SPACING = 19
 /** Markers shrink if steps are closer together than this, in pixels. */
@@ -188,6 +203,11 @@ export function laneYPositions(count: number, { top, bottom }: VerticalRangeOfLa
   return Array.from({ length: count }, (_, i) => Math.floor(first + i * spacing) + 0.5)
 }
 
+/** Returns the distance between two neighboring lanes, or `fallback` if there are fewer than two lanes. */
+export function laneSpacing([first = 0, second]: readonly number[], fallback: number): number {
+  return second === undefined ? fallback : second - first
+}
+
 /**
  * Lays out the events and messages of the steps that `axis` shows, with one lane per node in `addresses`. Events and
  * messages that involve other nodes are omitted.
@@ -198,12 +218,12 @@ export function layOutSpaceTimeDiagram(
   addresses: readonly Address[],
   axis: StepAxis,
   band: VerticalRangeOfLanes,
-  source: Pick<TimelineLaneProvider, 'laneState' | 'shared'>,
+  source: LaneStateSource,
 ): SpaceTimeLayout {
   const heights = laneYPositions(addresses.length, band)
   const levels = new Map<Address | null, number>(addresses.map((address, i) => [address, heights[i] as number]))
   const heightOf = (node: Address, input: unknown) => levels.get(laneOfNode(source, node, input))
-  const spacing = heights.length > 1 ? (heights[1] as number) - (heights[0] as number) : MAX_LANE_SPACING
+  const spacing = laneSpacing(heights, MAX_LANE_SPACING)
   const last = Math.min(axis.last, extent.recorded)
   const scale = axis.spacing < MIN_FULL_SIZE_SPACING ? DENSE_SCALE : 1
   const messages = messagesInStepRange(recording, axis)
@@ -213,7 +233,7 @@ export function layOutSpaceTimeDiagram(
     // Lost messages are still drawn.
     .filter(({ bump, lost }) => source.shared === undefined || bump === 0 || lost)
     .slice(0, MAX_MESSAGES)
-  const lineOf = new Map(messages.map((message) => [message.id, message]))
+  const lineOf = new Map<MessageId | null, MessageArrow>(messages.map((message) => [message.id, message]))
   const events: EventMarker[] = []
   const world: NetworkEventMarker[] = []
   for (let index = Math.max(1, axis.first); index <= last; index++) {
@@ -224,9 +244,12 @@ export function layOutSpaceTimeDiagram(
       continue
     }
     const glyph = glyphOf(step)
-    const y = step.node === null ? heightOnLine(step, lineOf, axis) : heightOf(step.node, step.input)
+    const x = axis.x(index)
+    // A user's action on a message happens at no node, so it is drawn on the message's arrow.
+    const arrow = lineOf.get(step.messageId)
+    const y = step.node === null ? arrow && pointOnMessageArrow(arrow, x).y : heightOf(step.node, step.input)
     if (glyph === undefined || y === undefined) continue
-    events.push({ step: index, glyph, changed: isChange(step, recording), x: axis.x(index), y })
+    events.push({ step: index, glyph, changed: isChange(step, recording), x, y })
   }
   const states = (address: Address) => laneSegments(recording, address, { first: axis.first, last }, axis, source)
   const lanes = addresses.map((address, i) => ({ address, y: heights[i] as number, stretches: states(address) }))
@@ -250,7 +273,7 @@ function isRoutineAt(recording: Recording<unknown>, index: number): boolean {
   return step !== undefined && isRoutineStep(step)
 }
 
-/** Returns the messages that overlap a window: those in flight at its start, followed by those sent within it. */
+/** Returns the messages that are in flight at step `first`, followed by those sent up to step `last`. */
 export function messagesInStepRange(recording: Recording<unknown>, { first, last }: VisibleStepRange): MessageRecord[] {
   const before = recording.inFlightAt(Math.min(first, recording.length)).filter(({ sentStep }) => sentStep < first)
   return [...before, ...sliceByKeyRange(recording.messages, first, last, ({ sentStep }) => sentStep)]
@@ -264,8 +287,9 @@ export function messageTimeRelativeToCursor({ sentStep, endStep }: MessageArrow,
 
 /** Returns the point of a message's arrow at `x`, clamped to the ends of the arrow. */
 export function pointOnMessageArrow({ from, to, bump }: MessageArrow, x: number): Point {
-  const t = to.x === from.x ? 1 : Math.max(0, Math.min(1, (x - from.x) / (to.x - from.x)))
-  return { x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t - bump * 4 * t * (1 - t) }
+  const t = to.x === from.x ? 1 : clamp((x - from.x) / (to.x - from.x), 0, 1)
+  const point = interpolatePoints(from, to, t)
+  return { x: point.x, y: point.y - bump * 4 * t * (1 - t) }
 }
 
 /** The event or message under the mouse pointer in the space-time diagram. */
@@ -277,24 +301,18 @@ export function findDiagramHoverTarget(
   at: Point,
   reach: number,
 ): DiagramHoverTarget | undefined {
-  let nearest: DiagramHoverTarget | undefined
-  let minDistance = reach
-  for (const event of events) {
-    const gap = distance(event, at)
-    if (gap < minDistance) {
-      minDistance = gap
-      nearest = { event: event.step }
+  function findNearest<Shape>(shapes: readonly Shape[], distanceTo: (shape: Shape, at: Point) => number) {
+    let [nearest, minDistance]: [Shape | undefined, number] = [undefined, reach]
+    for (const shape of shapes) {
+      const gap = distanceTo(shape, at)
+      if (gap < minDistance) [nearest, minDistance] = [shape, gap]
     }
+    return nearest
   }
-  if (nearest !== undefined) return nearest
-  for (const message of messages) {
-    const gap = distanceToLine(message, at)
-    if (gap < minDistance) {
-      minDistance = gap
-      nearest = { message: message.id }
-    }
-  }
-  return nearest
+  const event = findNearest(events, distance)
+  if (event) return { event: event.step }
+  const message = findNearest(messages, distanceToLine)
+  return message && { message: message.id }
 }
 
 function distanceToLine(message: MessageArrow, at: Point): number {
@@ -302,39 +320,24 @@ function distanceToLine(message: MessageArrow, at: Point): number {
   if (message.bump > 0) return distance(pointOnMessageArrow(message, at.x), at)
   const squared = (to.x - from.x) ** 2 + (to.y - from.y) ** 2
   const projection = (at.x - from.x) * (to.x - from.x) + (at.y - from.y) * (to.y - from.y)
-  const t = squared === 0 ? 0 : Math.max(0, Math.min(1, projection / squared))
-  return distance({ x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t }, at)
+  const t = squared === 0 ? 0 : clamp(projection / squared, 0, 1)
+  return distance(interpolatePoints(from, to, t), at)
 }
 
-/** Returns the glyph of a step. A lost message has no glyph, because its line already ends in a cross. */
-function glyphOf(step: Step<unknown>): EventGlyph | undefined {
-  switch (step.kind) {
-    case 'timer':
-      return 'clock'
-    case 'command':
-    case 'delay':
-    case 'duplicate':
-      return 'ring'
-    case 'crash':
-      return 'cross'
-    case 'recover':
-      return 'back'
-    case 'message':
-    case 'deliver':
-      return step.statusAfter === 'stopped' ? 'cross' : 'dot'
-    default:
-      return undefined
-  }
+/** The symbol for each kind of step. A lost message has none, because its arrow already ends in a cross. */
+const GLYPHS: Partial<Record<StepKind, EventGlyph>> = {
+  timer: 'clock',
+  command: 'ring',
+  delay: 'ring',
+  duplicate: 'ring',
+  crash: 'cross',
+  recover: 'back',
+  message: 'dot',
+  deliver: 'dot',
 }
 
-/** Returns the y coordinate of a user action on a message, which is drawn on the message's line. */
-function heightOnLine(
-  step: Step<unknown>,
-  lineOf: ReadonlyMap<MessageId, MessageArrow>,
-  axis: StepAxis,
-): number | undefined {
-  const line = step.messageId === null ? undefined : lineOf.get(step.messageId)
-  return line && pointOnMessageArrow(line, axis.x(step.index)).y
+function glyphOf({ kind, statusAfter }: Step<unknown>): EventGlyph | undefined {
+  return GLYPHS[kind] === 'dot' && statusAfter === 'stopped' ? 'cross' : GLYPHS[kind]
 }
 
 function layOutMessageArrow(
@@ -349,14 +352,19 @@ function layOutMessageArrow(
   const y2 = heightOf(record.to, record.message)
   if (y1 === undefined || y2 === undefined) return undefined
   const { id, sentStep } = record
-  // An arrival that is not recorded yet may still change, so the line points to the first unrecorded step.
-  const endStep = isRecording && record.endStep > recorded ? Number.POSITIVE_INFINITY : record.endStep
+  // While the run is being recorded, a later arrival is not certain yet. The arrow then ends just after the last
+  // recorded step.
+  const endStep = isRecording && record.endStep > recorded ? Infinity : record.endStep
   const arrival = Number.isFinite(endStep) ? endStep : Math.max(recorded, sentStep) + 1
   const from = { x: axis.x(sentStep), y: y1 }
   const arrives = { x: axis.x(Math.max(arrival, sentStep + 1)), y: y2 }
   const lost = record.lost !== undefined && Number.isFinite(endStep)
   const isLostInTransit = lost && record.lost !== 'receiverDown' && record.lost !== 'partition'
-  const to = isLostInTransit || endStep === sentStep ? lossPoint(from, arrives, endStep > sentStep) : arrives
+  // The arrow of a message that is lost on the way ends between the two lanes, at the step of the loss if that is
+  // later.
+  const partway = interpolatePoints(from, arrives, LOSS_POSITION)
+  const lossPoint = endStep > sentStep ? { x: arrives.x, y: partway.y } : partway
+  const to = isLostInTransit || endStep === sentStep ? lossPoint : arrives
   const bump = y1 === y2 ? Math.min(8, spacing * 0.45) : 0
   const marks = { id, sentStep, endStep, lost, from, to, bump }
   return { ...marks, ...messageArrowPaths(marks, scale) }
@@ -366,33 +374,19 @@ export type MessageArrowPaths = Pick<MessageArrow, 'line' | 'head'>
 
 /** Returns the SVG paths of a message's line and its end: an arrowhead, or a cross if the message is lost. */
 export function messageArrowPaths(
-  marks: Pick<MessageArrow, 'from' | 'to' | 'bump' | 'lost'>,
-  scale: number,
-): MessageArrowPaths {
-  return { line: linePath(marks, scale), head: marks.lost ? crossPath(marks.to, 4 * scale) : headPath(marks, scale) }
-}
-
-/**
- * Returns the point between two lanes at which a lost message's line ends. With `atItsEnd`, the point is at the step of
- * the loss (`to.x`). Otherwise it lies partway along the line from `from` to `to`.
- */
-function lossPoint(from: Point, to: Point, atItsEnd: boolean): Point {
-  return { x: atItsEnd ? to.x : from.x + (to.x - from.x) * LOSS_POSITION, y: from.y + (to.y - from.y) * LOSS_POSITION }
-}
-
-function linePath(
   { from, to, bump, lost }: Pick<MessageArrow, 'from' | 'to' | 'bump' | 'lost'>,
   scale: number,
-): string {
-  if (bump > 0) {
-    return `M${formatSvgPoint(from)}Q${formatSvgPoint({ x: (from.x + to.x) / 2, y: from.y - 2 * bump })} ${formatSvgPoint(to)}`
+): MessageArrowPaths {
+  const control = bump > 0 ? { x: (from.x + to.x) / 2, y: from.y - 2 * bump } : undefined
+  const end = lost ? to : pointAtDistanceBeforeEnd(from, to, (ARROW_GAP + 3) * scale)
+  return {
+    line: control ? curveToSvgPath({ from, control, to }) : `M${formatSvgPoint(from)}L${formatSvgPoint(end)}`,
+    head: lost ? crossPath(to, 4 * scale) : headPath(control ?? from, to, scale),
   }
-  return `M${formatSvgPoint(from)}L${formatSvgPoint(lost ? to : pointAtDistanceBeforeEnd(from, to, (ARROW_GAP + 3) * scale))}`
 }
 
-/** Returns the SVG path of an arrowhead whose tip touches the arrival dot. */
-function headPath({ from, to, bump }: Pick<MessageArrow, 'from' | 'to' | 'bump'>, scale: number): string {
-  const origin = bump > 0 ? { x: (from.x + to.x) / 2, y: from.y - 2 * bump } : from
+/** Returns the SVG path of an arrowhead that points away from `origin`, and whose tip touches the dot at `to`. */
+function headPath(origin: Point, to: Point, scale: number): string {
   const length = distance(origin, to)
   if (length <= 2 * ARROW_GAP * scale) return ''
   const tip = pointAtDistanceBeforeEnd(origin, to, (ARROW_GAP - 1) * scale)
@@ -408,7 +402,7 @@ function laneSegments(
   address: Address,
   window: VisibleStepRange,
   axis: StepAxis,
-  source: Pick<TimelineLaneProvider, 'laneState' | 'shared'>,
+  source: LaneStateSource,
 ): LaneSegment[] {
   const found: LaneSegment[] = []
   let from = window.first

@@ -1,3 +1,5 @@
+import { clamp } from '../graphics/geometry.ts'
+
 /** The range of steps that an axis shows, including both ends. Step 0 is the start. */
 export interface VisibleStepRange {
   readonly first: number
@@ -25,15 +27,10 @@ export function visibleStepRangeForCursor(
   cursor: number,
   length: number,
 ): VisibleStepRange {
-  if (length <= MAX_VISIBLE_STEPS) return reuseIfEqual(previous, { first: 0, last: length })
-  if (previous !== undefined && canKeepWindow(previous, cursor, length)) return previous
-  return reuseIfEqual(previous, windowFrom(firstOfPage(previous, cursor), length))
-}
-
-/** Returns the full-size window that begins at `first`, shifted to stay within the trace. */
-function windowFrom(first: number, length: number): VisibleStepRange {
-  const start = Math.max(0, Math.min(first, length - MAX_VISIBLE_STEPS))
-  return { first: start, last: Math.min(length, start + MAX_VISIBLE_STEPS) }
+  if (previous !== undefined && canKeepWindow(previous, cursor, length) && length > MAX_VISIBLE_STEPS) return previous
+  const first = clamp(firstOfPage(previous, cursor), 0, length - MAX_VISIBLE_STEPS)
+  const last = Math.min(length, first + MAX_VISIBLE_STEPS)
+  return previous?.first === first && previous.last === last ? previous : { first, last }
 }
 
 function canKeepWindow({ first, last }: VisibleStepRange, cursor: number, length: number): boolean {
@@ -52,10 +49,6 @@ function firstOfPage(previous: VisibleStepRange | undefined, cursor: number): nu
     return cursor - MAX_VISIBLE_STEPS / 2
   }
   return cursor > (previous.first + previous.last) / 2 ? cursor - LEAD : cursor - MAX_VISIBLE_STEPS + LEAD
-}
-
-function reuseIfEqual(previous: VisibleStepRange | undefined, wanted: VisibleStepRange): VisibleStepRange {
-  return previous?.first === wanted.first && previous.last === wanted.last ? previous : wanted
 }
 
 /**
@@ -97,8 +90,8 @@ export function createStepAxis(
   openEnd = false,
   positions: StepToPositionMapping = EVERY_STEP,
   /**
-   * The timeline position of step `last`. It can change while the run is being recorded, if unimportant steps such as
-   * heartbeats are added after `last`.
+   * The timeline position of step `last`. A caller that memoizes the axis passes it, because it can still change while
+   * the run is being recorded.
    */
   lastPosition = positions.timelinePositionOf(last),
 ): StepAxis {
@@ -112,7 +105,7 @@ export function createStepAxis(
     width,
     spacing,
     x,
-    stepAt: (at) => Math.max(first, Math.min(last, positions.stopAt(Math.max(0, Math.round(start + at / spacing))))),
+    stepAt: (at) => clamp(positions.stopAt(Math.max(0, Math.round(start + at / spacing))), first, last),
     ticks: (every) => {
       const found: number[] = []
       for (let position = Math.ceil(start / every) * every; position <= lastPosition; position += every) {
@@ -123,14 +116,17 @@ export function createStepAxis(
   }
 }
 
-/** Returns the index of the first item whose key is at least `key`. The list must be sorted by key. */
-function firstAtLeast<I>(items: readonly I[], key: number, keyOf: (item: I) => number): number {
+/**
+ * Binary search: returns the first index below `count` that satisfies the predicate, or `count` if none does. The
+ * predicate must also be true for all later indices.
+ */
+export function findFirstIndex(count: number, predicate: (index: number) => boolean): number {
   let low = 0
-  let high = items.length
+  let high = count
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (keyOf(items[middle] as I) < key) low = middle + 1
-    else high = middle
+    if (predicate(middle)) high = middle
+    else low = middle + 1
   }
   return low
 }
@@ -145,5 +141,6 @@ export function sliceByKeyRange<I>(
   last: number,
   keyOf: (item: I) => number,
 ): readonly I[] {
-  return items.slice(firstAtLeast(items, first, keyOf), firstAtLeast(items, last + 1, keyOf))
+  const firstAtLeast = (key: number) => findFirstIndex(items.length, (i) => keyOf(items[i] as I) >= key)
+  return items.slice(firstAtLeast(first), firstAtLeast(last + 1))
 }

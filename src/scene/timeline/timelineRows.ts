@@ -3,11 +3,11 @@ import type { VerticalRangeOfLanes } from './spaceTimeLayout.ts'
 /** The height of the timeline, and the optional parts that it shows besides the lanes and the track. */
 export interface TimelineRowOptions {
   readonly height: number
-  /** Whether to show a strip that locates the visible window in the whole trace. */
+  /** Whether to show the overview: a thin strip that marks which part of a long run is visible. */
   readonly overview: boolean
   /** Whether to show the number of hidden lanes above the lanes. */
   readonly hint: boolean
-  /** Whether to show only the scrubber, as on a phone. */
+  /** Whether to show only the slider and no lanes, as on a phone. */
   readonly scrubberOnly: boolean
   /** Whether the labels must be large enough for touch input. */
   readonly touch: boolean

@@ -9,7 +9,8 @@ export interface ViolationRange {
 }
 
 /**
- * Returns the violations in a window. Only safety properties count, because a property that holds eventually may be
+ * Returns the ranges of steps between `first` and `last` in which a property is violated. Only safety properties count,
+ * because a property that holds eventually may be
  * false for a while.
  *
  * @param hidden the names of the properties that do not apply to this run.

@@ -5,7 +5,7 @@ export const draftFilesSchema = v.array(v.object({ name: v.string(), text: v.str
 
 /** Code with its input files. `files` is undefined until the user changes the input. */
 export interface CodeDraft {
-  readonly files?: readonly { readonly name: string; readonly text: string }[] | undefined
+  readonly files?: readonly { readonly name: string; readonly text: string }[]
 }
 
 /** A draft that the editor no longer shows, for example after "Discard changes". */
@@ -30,11 +30,12 @@ type Stored<Draft> = Draft & { readonly hasSeparateInput?: true }
 export class CodeDraftStore<Draft extends CodeDraft> {
   readonly #drafts: DraftStore<Stored<Draft>>
   readonly #inputs: DraftStore<CodeDraft['files']>
-  /** The id is a time in milliseconds. */
+  /** The id of an earlier draft is the time at which it was saved, in milliseconds. */
   readonly #earlier: DraftStore<Draft>
 
   constructor(name: string, schema: v.GenericSchema<Draft>) {
-    // The schema's output is not used, because drafts are compared as JSON, in field order.
+    // Only validate the stored value. Parsing it would reorder its fields, and equal drafts would then have different
+    // JSON.
     const parse = (stored: unknown) => (v.is(schema, stored) ? stored : undefined)
     this.#drafts = new DraftStore<Stored<Draft>>(`${name}Draft.`, parse)
     this.#inputs = new DraftStore<CodeDraft['files']>(`${name}Input.`, v.parser(draftFilesSchema))
@@ -54,7 +55,8 @@ export class CodeDraftStore<Draft extends CodeDraft> {
       return
     }
     const isInputStored = draft.files === before?.files && this.#inputs.listIds().includes(id)
-    // An older input must not return after a reload if the new input does not fit.
+    // Delete the old input first. If the new input does not fit in the storage, a reload must not bring back the old
+    // one.
     if (!isInputStored) this.#inputs.delete(id)
     this.#drafts.write(id, { ...draft, files: undefined, hasSeparateInput: true })
     if (!isInputStored) this.#inputs.write(id, draft.files)
@@ -92,7 +94,10 @@ export class CodeDraftStore<Draft extends CodeDraft> {
       })
   }
 
-  /** Adds an earlier draft, without its input if that is large. Returns whether it will survive a reload. */
+  /**
+   * Adds a draft to the list of earlier drafts. Large input files are left out. Returns whether the browser stored the
+   * draft.
+   */
   keepAsEarlier(draft: Draft, savedAt_ms = Date.now()): boolean {
     const kept = hasLargeInput(draft) ? { ...draft, files: undefined } : draft
     const isSame = (other: Draft) => JSON.stringify(other) === JSON.stringify(kept)

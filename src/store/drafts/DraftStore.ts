@@ -15,7 +15,8 @@ function attempt<Result>(action: () => Result): Result | undefined {
 }
 
 /**
- * Keeps one kind of the user's work in the browser, as JSON under the key `clusterscope.PREFIX` + id. Each value has its
+ * Saves one kind of unfinished work, such as edited code, in the browser's storage. A value is stored as JSON under the
+ * key `clusterscope.PREFIX` + id. Each value has its
  * own key, so that two tabs do not overwrite each other's values.
  */
 export class DraftStore<Draft> {

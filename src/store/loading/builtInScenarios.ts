@@ -44,6 +44,4 @@ async function load(url: URL): Promise<ScenarioLoadResult> {
   }
 }
 
-function failure(...lines: readonly string[]): ScenarioLoadResult {
-  return { ok: false, lines }
-}
+const failure = (...lines: readonly string[]): ScenarioLoadResult => ({ ok: false, lines })

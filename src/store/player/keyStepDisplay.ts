@@ -11,8 +11,8 @@ interface PlayerPosition {
 }
 
 /**
- * Returns the key step whose `show` and `in_flight` apply. During an animation this is the target, so that the layout
- * changes together with the headline.
+ * Returns the key step that the figure is showing, if any. During an animation toward a key step, that key step is
+ * already returned, so that the figure and the headline change together.
  */
 export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition): LocatedKeyStep | undefined {
   if (player.steppingMode !== 'keySteps') return undefined
@@ -20,7 +20,10 @@ export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition):
   return keyStepsOfRun(opened).find(({ step }) => step === shownStep)
 }
 
-/** Applies a key step's `show` to a view. A switch that the user has changed at this step keeps the user's value. */
+/**
+ * Turns toggles of the View menu on or off as a key step's `show` field asks. A toggle that the user has changed at
+ * this step keeps the user's value.
+ */
 export function applyKeyStepSwitches(view: ViewState, show: Readonly<Record<string, boolean>> | undefined): ViewState {
   if (show === undefined) return view
   const switches = Object.entries(show).filter(([name]) => !view.switchesChangedAtStep.includes(name))
@@ -42,8 +45,9 @@ export function findMessageEndingAtStep({ recording }: LoadedRun, step: number) 
 }
 
 /**
- * Returns the run as the figure of an `in_flight` key step draws it. If the current step delivers a message, this is
- * the moment before the delivery. Otherwise it is the current step, with the messages that the step sends.
+ * A key step with `in_flight` shows a message on its way. This function returns the run at the moment to draw. If the
+ * current step delivers a message, that is the moment before the delivery. Otherwise it is the current step, with the
+ * messages that the step sends.
  */
 export function pauseWithMessageInFlight(opened: LoadedRun): LoadedRun {
   const { frame } = opened

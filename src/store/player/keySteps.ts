@@ -1,14 +1,15 @@
-import { type Sentence, sentenceToText } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/kernel/role.ts'
 import { narrateStepAsText } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/runFacts.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { deriveKeySteps, stepsShowingEffectOfAction } from '../../scene/derivedKeySteps.ts'
 import { type LocatedKeyStep, locateKeySteps, parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { describeUserCodeFailure } from '../../scene/runSummary.ts'
 import { isEmbedded } from '../embedded.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { firstChangedStep, NO_CHANGE } from '../session/firstChangedStep.ts'
-import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
+import { builtInScenarioNameOf, type LoadedRun, lastActionStep } from '../session/openRun.ts'
 import { type LectureKeySteps, lectureKeyStepsOf } from './lectureKeySteps.ts'
 
 /** A run with more steps than this opens in Key steps mode. */
@@ -39,7 +40,10 @@ export function hasKeySteps(opened: LoadedRun): boolean {
   return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_SHORT_RUN_STEPS)
 }
 
-/** Returns the step of the user's first change. From there onward, no written headline, question or note is shown. */
+/**
+ * Returns the first step that the user's changes affect. The author's headlines, questions and notes may be false from
+ * that step onward, so they are not shown.
+ */
 export const firstStepWithoutWrittenText = (opened: LoadedRun): number =>
   firstChangedStep(opened, lectureKeyStepsOf(opened)?.stop.beats)
 
@@ -78,7 +82,7 @@ function keepEndBeforeAppendedActions({ tree, branch }: LoadedRun, located: Loca
   return located.map((keyStep) => (keyStep.definition.at === 'end' ? { ...keyStep, step: original.length } : keyStep))
 }
 
-/** Where several key steps show the same step, keeps `preferred` or else the first of them. */
+/** Removes key steps so that each step of the run has at most one. Keeps `preferred` if possible, or else the first. */
 function keepOnePerStep(located: readonly LocatedKeyStep[], preferred: ScenarioKeyStep | undefined): LocatedKeyStep[] {
   const byStep = new Map<number, LocatedKeyStep>()
   for (const keyStep of located) {
@@ -87,7 +91,10 @@ function keepOnePerStep(located: readonly LocatedKeyStep[], preferred: ScenarioK
   return [...byStep.values()]
 }
 
-/** Creates a key step whose headline is the step's narration. It keeps the name and the view of a written key step. */
+/**
+ * Creates a key step whose headline is the step's narration. If it replaces a key step from a file (`written`), it
+ * keeps that key step's `at` and `show` fields.
+ */
 function createNarratedKeyStep(opened: LoadedRun, step: number, written?: ScenarioKeyStep): LocatedKeyStep {
   const event = opened.recording.step(step)
   const claim = event === undefined ? opened.scenario.title : narrateStepAsText(event, opened.protocol)
@@ -112,10 +119,10 @@ function adaptKeySteps(
   // While the run is still being recorded, return only the key steps before the user's first action. Choosing the later
   // ones requires the complete run.
   if (isRecording) return written.filter(({ step }) => actions.every((action) => step < action))
+  const effects = actions.flatMap((at) => stepsShowingEffectOfAction(recording, at))
   const outline = isEdited || listed.length === 0 ? protocol.narration?.outline?.(recording.milestones) : undefined
   if (outline !== undefined) {
     const labels = new Map(outline.map(({ step, label }) => [step, label]))
-    const effects = actions.flatMap((at) => stepsShowingEffectOfAction(recording, at))
     return [...new Set([...labels.keys(), ...effects])]
       .sort((a, b) => a - b)
       .map((step) => {
@@ -137,11 +144,7 @@ function adaptKeySteps(
     0
   const minimum = length > MAX_SHORT_RUN_STEPS ? MIN_KEY_STEPS : 0
   const steps = deriveKeySteps(recording, {
-    required: [
-      start,
-      ...kept.map(({ step }) => step),
-      ...actions.flatMap((at) => stepsShowingEffectOfAction(recording, at)),
-    ],
+    required: [start, ...kept.map(({ step }) => step), ...effects],
     preferred: written.map(({ step }) => step),
     target: Math.max(minimum, listed.length || DEFAULT_KEY_STEPS),
     minimum,
@@ -161,14 +164,13 @@ function userActionSteps(opened: LoadedRun): number[] {
   }
   const scripted = getCachedBuiltInScenario(builtInScenarioNameOf(opened))?.actions.length ?? 1
   if (scenario.actions.length <= scripted) return []
-  return [recording.steps.findLastIndex(({ kind }) => !['message', 'lost', 'timer'].includes(kind)) + 1]
+  return [lastActionStep(recording)]
 }
 
 /** Returns the error of a function that the user wrote, such as a map function, once the run has been recorded. */
 function findUserCodeFailure({ protocol, recording }: LoadedRun): Sentence | undefined {
-  if (!recording.complete || protocol.progress?.userCodeFailure === undefined) return undefined
-  const failure = protocol.progress.userCodeFailure(recording.frame(recording.length))
-  return failure && [sentenceToText(failure.says).replace(/[.]?$/, '.')]
+  const text = recording.complete ? describeUserCodeFailure(protocol, recording) : undefined
+  return text === undefined ? undefined : [text]
 }
 
 /**

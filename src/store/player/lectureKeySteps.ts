@@ -3,7 +3,10 @@ import type { Scenario, ScenarioKeyStep } from '../../engine/scenario/scenario.t
 import { serializeRunParameters } from '../session/editDescription.ts'
 import type { SessionSnapshot } from '../session/openRun.ts'
 
-/** The key steps of the lecture stop on screen. They replace the key steps of the stop's scenario. */
+/**
+ * The key steps that a lecture defines for its current stop (one example in the lecture). They replace the scenario's
+ * own.
+ */
 export interface LectureKeySteps {
   readonly stop: LectureStop
   /** The key step that the lecture has reached. Several key steps of a stop can show the same step of the run. */
@@ -35,7 +38,10 @@ export function isRunOfStop({ source, scenario }: SessionSnapshot, stop: Lecture
 // A cache, because a scenario can be large and the key steps are looked up at every step.
 const serializedRuns = new WeakMap<Scenario, string>()
 
-/** Serializes everything that decides a run. Numbers are left out where a name replaces them when the run opens. */
+/**
+ * Serializes the inputs that determine a run. An action's step or message number is left out if the action also has a
+ * name for it, because opening the run may change that number.
+ */
 function serializeRun(scenario: Scenario): string {
   const known = serializedRuns.get(scenario)
   if (known !== undefined) return known

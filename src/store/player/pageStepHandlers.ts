@@ -4,8 +4,7 @@ import { mainView } from '../view.ts'
 export type TimelineNavigationAction = 'forward' | 'back' | 'toStart' | 'toEnd' | 'previousMilestone' | 'nextMilestone'
 
 /**
- * The handlers for timeline moves on a page that has its own timeline or leads to one. An unavailable move is
- * undefined.
+ * What the stepping keys do on a page that does not show a run. A handler is undefined while its move is not possible.
  */
 export type PageNavigationHandlers = Readonly<Record<TimelineNavigationAction, (() => void) | undefined>> & {
   /** Toggles playback. Omitted if the page has no playback. */

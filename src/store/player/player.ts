@@ -19,7 +19,7 @@ const CHANGING_ms = 400
 const DEPARTURE_ms = 350
 /** The pause after each step during playback, to give time to read the narration. */
 const READING_ms = 700
-/** The same pause on a key step, whose headline is longer. */
+/** The pause after a key step during playback. It is longer, because a key step's headline takes longer to read. */
 const KEY_STEP_READING_ms = 4000
 export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4] as const
 /**
@@ -64,8 +64,8 @@ interface Player {
 
 const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches
 /**
- * Also skip animations in a hidden window. It gets no animation frames, so an animation would never end, yet another
- * window may still tell it to change steps.
+ * A hidden window gets no animation frames, so its animations would never end. It can still be told to step by the
+ * speaker's window, so it skips animations.
  */
 const shouldSkipAnimation = () => reducedMotion() || document.hidden
 
@@ -104,17 +104,12 @@ export const usePlayer = create<Player>()((set, get) => {
     return opened === undefined ? 0 : firstPlaybackStop(opened, get().steppingMode)
   }
 
-  function commit(next: number): void {
-    mainSession.getState().goTo(next)
-  }
+  const commit = (next: number): void => mainSession.getState().goTo(next)
 
   /** Animates the move from the cursor to the next step. Background events, such as regular heartbeats, are skipped. */
   function animateStep(): void {
     const opened = getVisibleRun()
-    if (opened === undefined || atEnd()) {
-      set({ playing: false })
-      return
-    }
+    if (opened === undefined || atEnd()) return set({ playing: false })
     const next = nextPlaybackStop(opened)
     if (get().playing ? reducedMotion() : shouldSkipAnimation()) {
       commit(next)
@@ -196,12 +191,14 @@ export const usePlayer = create<Player>()((set, get) => {
 
   const nextKeyStepToPlay = () => (isEmbedded ? undefined : adjacentKeyStep(1, get().steppingMode))
 
-  function playNext(): void {
+  /** Animates to a key step, or to the next step if `keyStep` is undefined. */
+  function animateForward(keyStep: number | undefined): void {
     const opened = getVisibleRun()
-    const keyStep = nextKeyStepToPlay()
     if (opened === undefined || keyStep === undefined) animateStep()
     else animateToKeyStep(opened, keyStep)
   }
+
+  const playNext = () => animateForward(nextKeyStepToPlay())
 
   const otherMode = (): SteppingMode => (get().steppingMode === 'keySteps' ? 'events' : 'keySteps')
 
@@ -218,10 +215,7 @@ export const usePlayer = create<Player>()((set, get) => {
     finishAnimation()
     set({ playing: false })
     if (get().isWaitingForRecording()) return forwardWhenRecorded(mode)
-    const opened = getVisibleRun()
-    const keyStep = adjacentKeyStep(1, mode)
-    if (opened === undefined || keyStep === undefined) animateStep()
-    else animateToKeyStep(opened, keyStep)
+    animateForward(adjacentKeyStep(1, mode))
   }
 
   /** Moves forward as soon as the next step or key step has been recorded. */
@@ -249,8 +243,7 @@ export const usePlayer = create<Player>()((set, get) => {
     targetKeyStep: undefined,
     play() {
       finishAnimation()
-      const opened = getVisibleRun()
-      if (opened !== undefined && atEnd()) commit(firstPlaybackStop(opened, get().steppingMode))
+      if (atEnd()) commit(start())
       set({ playing: true })
       playNext()
     },
@@ -263,12 +256,8 @@ export const usePlayer = create<Player>()((set, get) => {
       if (get().playing) get().pause()
       else get().play()
     },
-    setSpeed(speed) {
-      set({ speed })
-    },
-    setSteppingMode(mode) {
-      set({ steppingMode: mode })
-    },
+    setSpeed: (speed) => set({ speed }),
+    setSteppingMode: (steppingMode) => set({ steppingMode }),
     forward: () => forwardBy(get().steppingMode),
     back: () => backBy(get().steppingMode),
     forwardInOtherMode: () => forwardBy(otherMode()),
@@ -304,5 +293,10 @@ export function abortPlayback(): void {
 
 /** Stops playback and all animations at the current step, so that the run can be changed or replaced. */
 export function stopPlayback(): void {
-  usePlayer.getState().seek(mainSession.getState().opened?.cursor ?? 0)
+  jumpToStep(mainSession.getState().opened?.cursor ?? 0)
 }
+
+/** Pauses playback and shows a step of the main run, without animation. */
+export const jumpToStep = (step: number): void => usePlayer.getState().seek(step)
+
+export const useSteppingMode = (): SteppingMode => usePlayer((player) => player.steppingMode)

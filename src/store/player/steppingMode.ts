@@ -11,8 +11,8 @@ export const scenariosOpeningInKeyStepMode = new Set<string | undefined>()
 /** The mode in which a run opens. */
 function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   const { scenario, source, length } = opened
-  // Do not use automatically chosen key steps for a built-in scenario. If it has none of its own, it is a challenge, a
-  // blank scenario or a quiz that waits for the user's answers.
+  // A built-in scenario without key steps of its own opens in All messages mode. Such a scenario is a challenge, a
+  // blank scenario or a quiz, in which the user must act.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
   return length > MAX_SHORT_RUN_STEPS || scenariosOpeningInKeyStepMode.has(builtInScenarioNameOf(opened))
     ? 'keySteps'

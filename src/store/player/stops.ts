@@ -5,7 +5,10 @@ import { keyStepsOfRun } from './keySteps.ts'
 /** The stepping mode: "All messages" or "Key steps". */
 export type SteppingMode = 'events' | 'keySteps'
 
-/** The steps that → visits in Key steps mode: the key steps, then the end of the run. Empty without key steps. */
+/**
+ * Returns the steps that the → key visits in Key steps mode: the key steps, then the end of the run. Returns an empty
+ * list if the run has no key steps.
+ */
 export function playbackStopsInKeyStepMode(opened: LoadedRun): number[] {
   const steps = keyStepsOfRun(opened).map(({ step }) => step)
   const endsOnSummary = steps.length > 0 && !isEmbedded && !opened.isRecording

@@ -1,5 +1,6 @@
 import type { AllowedChallengeAction, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import { splitCamelCase } from '../../scene/fieldNames.ts'
 import type { BranchId, BranchTree } from './branchTree.ts'
 import type { SessionSnapshot } from './openRun.ts'
 
@@ -20,8 +21,7 @@ export function validateChallengeActions(
   if (allowed === undefined) return []
   // Moves at later steps do not count, because the new branch will not contain them.
   const done = userActionsInBranch(tree, branch).filter(({ at_step = 0 }) => at_step < cursor)
-  const left = countChallengeActionsLeft(allowed, [...done, ...actions])
-  if (left !== undefined) return []
+  if (countChallengeActionsLeft(allowed, [...done, ...actions]) !== undefined) return []
   const isUsedUp = countChallengeActionsLeft(allowed, actions) !== undefined
   const text = `In this challenge, you may only ${describeAllowedChallengeActions(allowed)}.`
   return [
@@ -78,8 +78,8 @@ export function describeAllowedChallengeActions(allowed: readonly AllowedChallen
 
 function describeAllowance({ do: verb, times, nodes }: AllowedChallengeAction): string {
   const count = NUMBER_WORDS[times] ?? String(times)
-  const spaced = verb.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
-  const [text, thing, things] = MOVE_PHRASES[normalizeVerb(verb)] ?? [`${spaced} …`, 'time', 'times']
+
+  const [text, thing, things] = MOVE_PHRASES[normalizeVerb(verb)] ?? [`${splitCamelCase(verb)} …`, 'time', 'times']
   if (nodes === undefined) return text.replace('…', `${count} ${times === 1 ? thing : things}`)
   return text.replace(
     '…',

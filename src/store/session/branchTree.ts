@@ -46,8 +46,8 @@ export interface Branch {
   /** The first step that differs from the original run. Infinite for the original run. */
   readonly changedAtStep: number
   /**
-   * Where this branch can copy its first `steps` steps from: its parent, or its own earlier version from before actions
-   * were appended. Undefined if the branch must be recorded from the start.
+   * Another branch that has the same first `steps` steps, so that their recording can be reused. It is the parent, or
+   * this branch before actions were appended. Undefined if the branch must be recorded from the start.
    */
   readonly past: { readonly branch: Branch; readonly steps: number } | undefined
 }
@@ -72,8 +72,8 @@ export class BranchTree {
   readonly branches: readonly Branch[]
   readonly #protocol: AnyProtocol
   /**
-   * Keyed by branch object instead of by id. An earlier version of a branch thus keeps its recorder, and undo does not
-   * need to record the run again.
+   * The recorder of each branch. The key is the branch object and not its id, so that an older version of a branch
+   * keeps its own recorder. Undo can then show that version without recording it again.
    */
   readonly #recorders: WeakMap<Branch, AnyRecorder>
 
@@ -85,7 +85,7 @@ export class BranchTree {
 
   /** Creates a tree that contains only the original run. */
   static of(protocol: AnyProtocol, scenario: Scenario): BranchTree {
-    const trunk = { id: 0, origin: undefined, scenario, changedAtStep: Number.POSITIVE_INFINITY, past: undefined }
+    const trunk = { id: 0, origin: undefined, scenario, changedAtStep: Infinity, past: undefined }
     return new BranchTree(protocol, [trunk], new WeakMap())
   }
 
@@ -133,7 +133,7 @@ export class BranchTree {
 
   /** The origins of all branches except the original run. */
   get origins(): readonly BranchOrigin[] {
-    return this.branches.flatMap(({ origin }) => (origin === undefined ? [] : [origin]))
+    return this.branches.flatMap(({ origin }) => origin ?? [])
   }
 
   /** Returns the recorder of a branch. Reuses the parent's steps if the parent is recorded up to the fork. */

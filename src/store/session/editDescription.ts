@@ -4,7 +4,7 @@ import type { AnyProtocol } from '../../narration/registry.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 
-/** Must match the limit in the scenario schema. */
+/** The scenario schema rejects longer titles. */
 const MAX_TITLE_LENGTH = 120
 
 /** The new and old value of a parameter, as text. `before` is undefined if the original did not have the parameter. */
@@ -40,7 +40,7 @@ export function withEditDescription(protocol: AnyProtocol, edited: Scenario, ori
   }
 }
 
-/** Whether the user has changed the code of a scenario. No text about the original may then be true. */
+/** Whether the user has changed the code of a scenario. If so, any text that describes the original may be false. */
 export function hasEditedCode({ display }: AnyProtocol, edited: Scenario, original: Scenario): boolean {
   return display?.editableCode?.(edited) !== display?.editableCode?.(original)
 }
@@ -59,7 +59,7 @@ function restoredLines(protocol: AnyProtocol, edited: Scenario, original: Scenar
     .filter((line) => !(line in mutated))
     .map((line) => ({
       name: line,
-      now: `“${findPseudocodeLine(protocol.listing(edited), line)?.line.text ?? line}” restored`,
+      now: `“${pseudocodeLineText(protocol, edited, line)}” restored`,
       before: undefined,
     }))
 }
@@ -84,15 +84,16 @@ function parametersOf(protocol: AnyProtocol, scenario: Scenario): Readonly<Recor
   }
 }
 
+const pseudocodeLineText = (protocol: AnyProtocol, scenario: Scenario, line: string): string =>
+  findPseudocodeLine(protocol.listing(scenario), line)?.line.text ?? line
+
 /** Returns the text for each disabled or mutated line of code, such as "without “succ.notify(n)”". */
 function mutatedLines(
   protocol: AnyProtocol,
   { without = [], instead = {}, ...whole }: Scenario,
 ): Record<string, string> {
   const mutations = protocol.format.mutations ?? []
-  if (without.length + Object.keys(instead).length === 0) return {}
-  const lines = new Map(protocol.listing(whole).flatMap((item) => item.lines.map(({ id, text }) => [id, text])))
-  const disabled = without.map((line) => [line, `without “${lines.get(line) ?? line}”`])
+  const disabled = without.map((line) => [line, `without “${pseudocodeLineText(protocol, whole, line)}”`])
   const mutated = Object.entries(instead).map(([line, form]) => [
     line,
     `“${mutations.find((mutation) => mutation.line === line)?.instead?.[form] ?? form}”`,
@@ -118,10 +119,7 @@ function formatChange({ now, before }: ParameterChange): string {
 export function producesSameRun(scenario: Scenario, original: Scenario): boolean {
   return (
     serializeRunParameters(scenario) === serializeRunParameters(original) &&
-    scenario.actions.length === original.actions.length &&
-    scenario.actions.every(
-      (action, i) => serializeAction(action) === serializeAction(original.actions[i] as ScenarioAction),
-    )
+    scenario.actions.map(serializeAction).join() === original.actions.map(serializeAction).join()
   )
 }
 
@@ -143,7 +141,7 @@ function serializeAction(action: ScenarioAction): string {
     at_event: _event,
     message: _message,
     message_name: _name,
-    ...deed
+    ...rest
   } = action
-  return JSON.stringify([at_step !== undefined, deed])
+  return JSON.stringify([at_step !== undefined, rest])
 }

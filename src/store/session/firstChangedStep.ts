@@ -3,15 +3,15 @@ import { getCachedBuiltInScenario, hasKeyStepsOfOriginal } from '../loading/buil
 import { producesSameRun } from './editDescription.ts'
 import type { SessionSnapshot } from './openRun.ts'
 
-export const NO_CHANGE = Number.POSITIVE_INFINITY
+export const NO_CHANGE = Infinity
 
 type KeySteps = readonly ScenarioKeyStep[] | undefined
 
 export const areSameKeySteps = (a: KeySteps, b: KeySteps): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
 /**
- * Returns the first step that differs from the run for which key steps were written, or `NO_CHANGE`. From that step
- * onward, their text may be false even if their checks pass.
+ * Key steps are written for one particular run. Returns the first step at which the current run differs from that run,
+ * or `NO_CHANGE`. From that step onward, the headlines of the key steps may be false.
  *
  * @param keySteps those of the scenario, or those of a lecture's stop.
  */
@@ -21,7 +21,10 @@ export function firstChangedStep({ scenario, tree, branch }: SessionSnapshot, ke
   return isEditedBuiltIn(scenario) ? 0 : Math.min(changedAtStep, scenario.changed_at_step ?? NO_CHANGE)
 }
 
-/** A link to an edited built-in scenario has neither key steps nor `changed_at_step`. It inherits the key steps. */
+/**
+ * Whether the scenario is an edited built-in scenario that still has the original's key steps. `changed_at_step` cannot
+ * tell, because links omit that field.
+ */
 function isEditedBuiltIn(scenario: Scenario): boolean {
   const original = getCachedBuiltInScenario(scenario.basedOn)
   return original !== undefined && hasKeyStepsOfOriginal(scenario) && !producesSameRun(scenario, original)

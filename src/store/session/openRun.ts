@@ -6,7 +6,7 @@ import type { AnyProtocol } from '../../narration/registry.ts'
 import type { BranchId, BranchTree } from './branchTree.ts'
 
 /** The origin of a scenario: the name of a built-in scenario, or undefined for the user's own scenario. */
-export type ScenarioSource = { readonly builtIn: string } | { readonly builtIn: undefined }
+export type ScenarioSource = { readonly builtIn: string | undefined }
 
 /** A scenario, its branches, and the current branch and step. */
 export interface SessionSnapshot {
@@ -18,7 +18,10 @@ export interface SessionSnapshot {
   readonly cursor: number
 }
 
-/** The run that a session shows, with its recording and current frame. A lab names its own `State` and `Config`. */
+/**
+ * The run that a session shows, with its recording and current frame. `State` and `Config` are the lab's types for a
+ * node's state and for the scenario's settings.
+ */
 export interface LoadedRun<State = unknown, Config = unknown> extends SessionSnapshot {
   readonly scenario: Scenario<Config>
   readonly listing: readonly PseudocodeProcedure[]
@@ -29,6 +32,10 @@ export interface LoadedRun<State = unknown, Config = unknown> extends SessionSna
   readonly isRecording: boolean
   readonly frame: Frame<State>
 }
+
+/** Returns the number of the last step that an action caused directly, or 0. Messages and timers do not count. */
+export const lastActionStep = ({ steps }: Recording<unknown>): number =>
+  steps.findLastIndex(({ kind }) => !['message', 'lost', 'timer'].includes(kind)) + 1
 
 /** The name of the built-in scenario that is open, or that the open scenario was edited from. */
 export const builtInScenarioNameOf = ({ source, scenario }: SessionSnapshot): string | undefined =>

@@ -1,7 +1,8 @@
 import type { Recorder } from '../../engine/record/recorder.ts'
 
 /**
- * The time for which one slice may block the page. It is shorter than an animation frame, so the page stays responsive.
+ * Recording pauses after this time to let the page draw. It is shorter than an animation frame, so the page stays
+ * responsive.
  */
 const SLICE_ms = 8
 /** At least this many steps are recorded before the page may render, even on a slow machine. */

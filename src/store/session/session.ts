@@ -91,7 +91,10 @@ export interface SessionState {
 const frameOf = (recording: Recording<unknown>, cursor: number) =>
   recording.frame(cursor, mainView.getState().revealsFuture)
 
-/** Applying a change may already run a protocol that the user wrote. If that code fails, the change is refused. */
+/**
+ * Calls `applyChange`, which may run a protocol that the user wrote. If that code throws, returns its error as the
+ * result.
+ */
 function catchUserCodeError(applyChange: () => SessionChangeResult): SessionChangeResult {
   try {
     return applyChange()
@@ -153,19 +156,21 @@ export const createSessionStore = (initial?: LoadedRun) =>
       undoHistory: UndoHistory,
       maxSteps = recordingStepLimit(shown.protocol),
     ): Promise<boolean> {
-      assertScenarioFitsInBrowser(shown.protocol, shown.tree.branch(shown.branch).scenario)
+      const { protocol, tree, branch } = shown
+      const { scenario } = tree.branch(branch)
+      assertScenarioFitsInBrowser(protocol, scenario)
       const controller = restartWaiting()
-      const pending = precomputeUserFunctions(shown.tree.branch(shown.branch).scenario, controller)
+      const pending = precomputeUserFunctions(scenario, controller)
       if (pending !== undefined) await pending
       if (controller.signal.aborted) return false
       // Create the recorder before canceling the old one, so that the current run continues if the new scenario cannot
       // run.
-      const recorder = shown.tree.recorder(shown.branch)
+      const recorder = tree.recorder(branch)
       cancel?.()
       const { recording } = recorder
-      const { source, protocol, scenario, tree, branch } = shown
+
       // Use the branch's scenario, because user actions may run code that the original scenario does not.
-      const listing = protocol.listing(tree.branch(branch).scenario)
+      const listing = protocol.listing(scenario)
       requestedStep = shown.cursor
       const publish = (isStillRecording: boolean) => {
         const now = get().opened
@@ -175,7 +180,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
         const cursor = keepsCursor ? now.cursor : Math.min(requestedStep, recording.length)
         const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
         const { length } = recording
-        const position = { source, protocol, scenario, tree, branch, cursor }
+        const position = { ...toSessionSnapshot(shown), cursor }
         set({ opened: { ...position, listing, recording, length, isRecording: isStillRecording, frame }, undoHistory })
       }
       const isStepRecorded = () => recording.length >= shown.cursor
@@ -208,12 +213,20 @@ export const createSessionStore = (initial?: LoadedRun) =>
       })
     }
 
-    /** Shows the result of a user's action or edit, and adds it to the undo history. */
-    function finish(applyChange: () => SessionChangeResult, what: UndoEntry['change']): readonly ValidationError[] {
-      const outcome = catchUserCodeError(applyChange)
+    /** Shows a snapshot from the undo history, and moves the history to `position`. */
+    function showFromHistory(snapshot: SessionSnapshot, position: number): void {
+      show(snapshot, { ...get().undoHistory, position }).catch(showSimulationError)
+    }
+
+    /** Applies a user's action or edit to the open run, shows the result, and adds it to the undo history. */
+    function commitChange(
+      applyChange: (opened: LoadedRun) => SessionChangeResult,
+      what: UndoEntry['change'],
+    ): readonly ValidationError[] {
       const { opened, undoHistory } = get()
-      if (!outcome.ok) return outcome.errors
       if (opened === undefined) return []
+      const outcome = catchUserCodeError(() => applyChange(opened))
+      if (!outcome.ok) return outcome.errors
       const { next, removedActions } = outcome
       const before = toSessionSnapshot(opened)
       // After an edit, the previous run is needed only for undo. If its recording is large, discard the recording to
@@ -251,12 +264,9 @@ export const createSessionStore = (initial?: LoadedRun) =>
       },
 
       edit(change, cursor, what = 'the scenario') {
-        const { opened } = get()
-        // Default to the step that the user last asked for. The previous run may have been too short to show that step,
-        // but the edited run may be long enough.
-        return opened === undefined
-          ? []
-          : finish(() => applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
+        // By default, show the step that the user last asked for. It may be later than the current step, if an earlier
+        // edit shortened the run.
+        return commitChange((opened) => applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
       },
 
       goTo(step) {
@@ -272,43 +282,39 @@ export const createSessionStore = (initial?: LoadedRun) =>
       },
 
       act(action, steps = 1) {
-        const { opened } = get()
         const actions = 'do' in action ? [action] : action
-        return opened === undefined ? [] : finish(() => applyUserActions(opened, actions, steps), actions)
+        return commitChange((opened) => applyUserActions(opened, actions, steps), actions)
       },
 
       addBranch(origin) {
-        const { opened } = get()
-        if (opened === undefined) return
         const { action, later = [] } = origin
-        const tree = opened.tree.addBranch(origin)
-        const position = { tree, branch: tree.branches.length - 1, cursor: action.at_step ?? 0 }
-        finish(() => ({ ok: true, next: { ...toSessionSnapshot(opened), ...position } }), [action, ...later])
+        const fork = (opened: LoadedRun): SessionChangeResult => {
+          const tree = opened.tree.addBranch(origin)
+          const position = { tree, branch: tree.branches.length - 1, cursor: action.at_step ?? 0 }
+          return { ok: true, next: { ...toSessionSnapshot(opened), ...position } }
+        }
+        commitChange(fork, [action, ...later])
       },
 
       undo() {
         const { undoHistory } = get()
         const entry = entryToUndo(undoHistory)
-        if (entry !== undefined)
-          show(entry.before, { ...undoHistory, position: undoHistory.position - 1 }).catch(showSimulationError)
+        if (entry) showFromHistory(entry.before, undoHistory.position - 1)
         return entry
       },
 
       redo() {
         const { undoHistory } = get()
         const entry = entryToRedo(undoHistory)
-        if (entry !== undefined)
-          show(entry.after, { ...undoHistory, position: undoHistory.position + 1 }).catch(showSimulationError)
+        if (entry) showFromHistory(entry.after, undoHistory.position + 1)
         return entry
       },
 
       restoreSnapshot(matches) {
-        const { undoHistory } = get()
-        const states = snapshotsInUndoHistory(undoHistory)
-        const at = states.findLastIndex(matches)
-        const state = states[at]
-        if (state !== undefined) show(state, { ...undoHistory, position: at }).catch(showSimulationError)
-        return state !== undefined
+        const snapshots = snapshotsInUndoHistory(get().undoHistory)
+        const position = snapshots.findLastIndex(matches)
+        if (snapshots[position]) showFromHistory(snapshots[position], position)
+        return position >= 0
       },
 
       switchTo(branch) {
@@ -348,6 +354,15 @@ export const SessionStoreContext = createContext<ReadableRunStore<SessionState>>
 /** Returns the session store of the component's run, to read it in an effect or event handler without subscribing. */
 export const useSessionStore = () => use(SessionStoreContext)
 
+/**
+ * Whether any key step of the open scenario shows the logical time diagram. The scenario then opens with the diagram.
+ */
+export const keyStepsUseLogicalTime = ({ opened }: SessionState): boolean | undefined =>
+  opened?.scenario.beats?.some((keyStep) => keyStep.logical_time)
+
 /** Selects from the session of the run that the component belongs to. */
 export const useSession = <Selected>(select: (session: SessionState) => Selected) =>
   useRunStore(useSessionStore(), select)
+
+/** Returns the run that the component belongs to, or undefined while no run is open. */
+export const useLoadedRun = () => useSession((session) => session.opened)

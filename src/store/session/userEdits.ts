@@ -1,4 +1,4 @@
-import type { StepKind } from '../../engine/kernel/observer.ts'
+import type { MessageRecord } from '../../engine/record/step.ts'
 import { remapUserActionsByEventName, withEventNames } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { attachEventTraceToRun, runAndTraceEvents } from '../../engine/run/runTrace.ts'
@@ -18,7 +18,7 @@ import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'
 import { producesSameRun, serializeRunParameters, withEditDescription } from './editDescription.ts'
 import { areSameKeySteps, firstChangedStep } from './firstChangedStep.ts'
-import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
+import { type LoadedRun, lastActionStep, type SessionSnapshot } from './openRun.ts'
 
 /**
  * Returns the actions of a built-in scenario. Each action with `at_step` also gets the name of the event at that step.
@@ -39,14 +39,18 @@ function scriptedActionsOf(protocol: AnyProtocol, original: Scenario | undefined
 const isEquivalentAction = (a: ScenarioAction, b: ScenarioAction): boolean =>
   a.do === b.do && a.message_name === b.message_name && (a.at_step === undefined) === (b.at_step === undefined)
 
+const includesAction = (list: readonly ScenarioAction[], action: ScenarioAction): boolean =>
+  list.some((item) => isEquivalentAction(item, action))
+
 /**
  * Restores actions of the built-in scenario that an earlier edit removed. An edit removes an action, such as a drop, if
  * its message is no longer sent. The next edit may bring the message back, and the result should not depend on the
  * order of the edits.
  */
 function restoreScriptedActions(scenario: Scenario, script: readonly ScenarioAction[]): Scenario {
-  const isScripted = (action: ScenarioAction) => script.some((item) => isEquivalentAction(item, action))
-  const userActions = scenario.actions.filter((action) => action.at_step !== undefined && !isScripted(action))
+  const userActions = scenario.actions.filter(
+    (action) => action.at_step !== undefined && !includesAction(script, action),
+  )
   // Restore an action only if it comes before all of the user's actions. A user's action starts a branch, and a branch
   // omits the later `at_step` actions of its parent.
   const precedesUserActions = ({ at_step = 0 }: ScenarioAction) =>
@@ -67,7 +71,7 @@ export type SessionChangeResult =
       readonly ok: true
       readonly next: SessionSnapshot
       /** Set if actions were removed because the messages that they apply to no longer exist. */
-      readonly removedActions?: RemovedActionsKind | undefined
+      readonly removedActions?: RemovedActionsKind
     }
   | { readonly ok: false; readonly errors: readonly ValidationError[] }
 
@@ -129,12 +133,16 @@ export function applyUserActions(
   return others.length === 0 ? { ok: true, next } : actWhenSettled(next, others)
 }
 
+/** Comparator that sorts messages in flight into the order in which they will arrive. */
+export const compareMessageArrival = (a: MessageRecord, b: MessageRecord): number =>
+  (a.dueAt_us ?? 0) - (b.dueAt_us ?? 0) || a.id - b.id
+
 function hasEarlierMessageInChannel({ frame }: LoadedRun, messageId: unknown): boolean {
   const message = frame.inFlight.find(({ id }) => id === messageId)
   if (message === undefined) return false
-  const arrivesEarlier = ({ id, dueAt_us }: typeof message) =>
-    ((dueAt_us ?? 0) - (message.dueAt_us ?? 0) || id - message.id) < 0
-  return frame.inFlight.some((other) => other.from === message.from && other.to === message.to && arrivesEarlier(other))
+  return frame.inFlight.some(
+    (other) => other.from === message.from && other.to === message.to && compareMessageArrival(other, message) < 0,
+  )
 }
 
 /**
@@ -184,7 +192,7 @@ function validateAction(
 export function applyScenarioEdit(
   opened: LoadedRun,
   change: (scenario: Scenario) => Scenario,
-  cursor?: number,
+  cursor = opened.cursor,
   changedAtStep = 0,
 ): SessionChangeResult {
   const { protocol, recording, tree, branch, source } = opened
@@ -205,34 +213,34 @@ export function applyScenarioEdit(
   const removed = strays.filter(({ message }) => message !== undefined)
   const scenario =
     removed.length === 0 ? placed : { ...placed, actions: placed.actions.filter((action) => !removed.includes(action)) }
-  const next = (edited: Scenario, from: ScenarioSource): SessionSnapshot => ({
-    source: from,
-    protocol,
-    scenario: edited,
-    tree: BranchTree.of(protocol, edited),
-    branch: 0,
-    cursor: cursor ?? opened.cursor,
+  const succeed = (
+    edited: Scenario,
+    builtIn: string | undefined,
+    removedActions?: RemovedActionsKind,
+  ): SessionChangeResult => ({
+    ok: true,
+    next: { source: { builtIn }, protocol, scenario: edited, tree: BranchTree.of(protocol, edited), branch: 0, cursor },
+    removedActions,
   })
   // Report the removed actions if the parameters changed, or if the run on screen still had one of these actions.
   // Otherwise an earlier edit has already reported them.
   const shouldNotify =
     serializeRunParameters(scenario) !== serializeRunParameters(shown) ||
-    removed.some((item) => actions.some((old) => isEquivalentAction(old, item)))
+    removed.some((item) => includesAction(actions, item))
   const leftOut =
     removed.length > 0 && shouldNotify ? classifyRemovedActions(removed, scenario, script, tree) : undefined
   const { basedOn } = scenario
   const original = getCachedBuiltInScenario(basedOn)
-  if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), removedActions: leftOut }
+  if (original === undefined) return succeed(scenario, undefined, leftOut)
   // If all values match the original again, restore the original with its title and summary.
-  if (producesSameRun(scenario, original)) return { ok: true, next: next(original, { builtIn: basedOn }) }
-  return {
-    ok: true,
-    next: next(withEditDescription(protocol, scenario, original), { builtIn: undefined }),
-    removedActions: leftOut,
-  }
+  if (producesSameRun(scenario, original)) return succeed(original, basedOn)
+  return succeed(withEditDescription(protocol, scenario, original), undefined, leftOut)
 }
 
-/** Updates `changed_at_step` after an edit. An edit that brings new key steps has written them for the new run. */
+/**
+ * Records in `changed_at_step` from which step the key steps may be outdated. If the edit also replaced the key steps,
+ * they describe the new run, so the field is removed.
+ */
 function noteChangeOfRun(before: Scenario, after: Scenario, step: number): Scenario {
   const { changed_at_step: _, ...unchanged } = after
   if (!areSameKeySteps(before.beats, after.beats)) return unchanged
@@ -253,10 +261,8 @@ function classifyRemovedActions(
   { origins }: BranchTree,
 ): RemovedActionsKind {
   const userActions = origins.flatMap(({ action, later = [] }) => [action, ...later])
-  const isIn = (list: readonly ScenarioAction[], action: ScenarioAction) =>
-    list.some((item) => isEquivalentAction(item, action))
   const isUserAction = (action: ScenarioAction) =>
-    script.length > 0 ? !isIn(script, action) : isIn(userActions, action)
+    script.length > 0 ? !includesAction(script, action) : includesAction(userActions, action)
   if (removed.some(isUserAction)) return 'byHand'
   return actions.some((action) => action.message !== undefined && !isUserAction(action))
     ? 'someOfScript'
@@ -281,12 +287,8 @@ export function toSessionSnapshot({
 function isAtEndOfScenario({ source, tree, recording, isRecording, cursor, scenario }: LoadedRun): boolean {
   const isOwn = source.builtIn === undefined && scenario.until_ms === undefined && scenario.goal === undefined
   if (!isOwn || tree.branches.length > 1 || isRecording || !recording.complete) return false
-  const lastAction = recording.steps.findLastIndex(({ kind }) => !AUTOMATIC_STEP_KINDS.includes(kind)) + 1
-  return cursor >= lastAction
+  return cursor >= lastActionStep(recording)
 }
-
-/** The kinds of steps that happen without an action. */
-const AUTOMATIC_STEP_KINDS: readonly StepKind[] = ['message', 'lost', 'timer']
 
 /**
  * Whether the cursor is at the end of a branch, so that an action can be appended without discarding steps. Remaining

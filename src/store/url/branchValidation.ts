@@ -28,7 +28,7 @@ export function parseBranchOrigins(found: unknown): readonly BranchOrigin[] | st
   const origins: BranchOrigin[] = []
   for (const [i, entry] of found.entries()) {
     const { parent, action, later = [], way, ...rest } = Object(entry) as Record<string, unknown>
-    if (!isInteger(parent, i)) return `The link is damaged: branch ${i + 1} does not start from an earlier branch.`
+    if (!isIntegerUpTo(parent, i)) return `The link is damaged: branch ${i + 1} does not start from an earlier branch.`
     if (!hasStep(action)) return `The link is damaged: it does not say at which step branch ${i + 1} starts.`
     if (!Array.isArray(later) || later.length > MAX_BRANCHES || !later.every(hasStep)) {
       return `The link is damaged: the actions of branch ${i + 1} cannot be read.`
@@ -43,20 +43,20 @@ export function parseBranchOrigins(found: unknown): readonly BranchOrigin[] | st
 }
 
 function hasStep(action: unknown): action is ScenarioAction {
-  return isInteger(Object(action).at_step, MAX_FORK_STEP)
+  return isIntegerUpTo(Object(action).at_step, MAX_FORK_STEP)
 }
 
 function isCounterexample(way: unknown): way is CounterexampleSetup {
   const { begun, choices = [], until_ms = 0, ...rest } = Object(way) as Record<string, unknown>
-  const areChoices = Array.isArray(choices) && choices.every((choice) => isInteger(choice, MAX_FORK_STEP))
+  const areChoices = Array.isArray(choices) && choices.every((choice) => isIntegerUpTo(choice, MAX_FORK_STEP))
   return (
-    isInteger(begun, MAX_FORK_STEP) &&
-    isInteger(until_ms, Number.MAX_SAFE_INTEGER) &&
+    isIntegerUpTo(begun, MAX_FORK_STEP) &&
+    isIntegerUpTo(until_ms, Number.MAX_SAFE_INTEGER) &&
     areChoices &&
     Object.keys(rest).length === 0
   )
 }
 
-function isInteger(value: unknown, max: number): value is number {
-  return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= max
+export function isIntegerUpTo(value: unknown, max: number): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max
 }

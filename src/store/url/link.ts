@@ -8,7 +8,7 @@ import { hasKeyStepsOfOriginal } from '../loading/builtInScenarios.ts'
 import type { SteppingMode } from '../player/stops.ts'
 import type { BranchId, BranchOrigin } from '../session/branchTree.ts'
 import type { ScenarioSource } from '../session/openRun.ts'
-import { areBranchesWithinSizeLimits, parseBranchOrigins } from './branchValidation.ts'
+import { areBranchesWithinSizeLimits, isIntegerUpTo, parseBranchOrigins } from './branchValidation.ts'
 import { eventHashOfStep, isEventHash } from './eventHash.ts'
 import { compressForUrl, decompressFromUrl } from './urlCompression.ts'
 
@@ -24,10 +24,7 @@ const MAX_PACKED_LENGTH = 2_000_000
 const VERSION = 2
 
 /** The final URL segment for each stepping mode. */
-const STEPPING_MODE_SEGMENTS = { keySteps: 'key-steps', events: 'all-messages' } as const satisfies Record<
-  SteppingMode,
-  string
->
+const STEPPING_MODE_SEGMENTS: Readonly<Record<SteppingMode, string>> = { keySteps: 'key-steps', events: 'all-messages' }
 
 /**
  * The scenario that a link opens: the lab's first scenario, a named built-in scenario, or a scenario embedded in the
@@ -49,7 +46,8 @@ export interface ParsedLink {
   readonly scenario: LinkedScenario
   readonly cursor: number
   /**
-   * The hash of the event at `cursor`. It finds the event even if its step number has changed since the link was
+   * The hash of the name of the event at `cursor`. With it, the event can be found even if its step number has changed
+   * since the link was
    * created.
    */
   readonly event: string | undefined
@@ -89,7 +87,7 @@ export interface SessionStateInLink {
   readonly branch: BranchId
   readonly cursor: number
   /** The run that contains the step. If omitted, the link has a step number but no event hash. */
-  readonly recording?: EventTraceOfRun | undefined
+  readonly recording?: EventTraceOfRun
 }
 
 /** Returns the URL path for a session state, or undefined if the scenario or the branches are too large for a link. */
@@ -102,7 +100,7 @@ export function formatLink(
   const { source, scenario, tree, branch, cursor, recording } = session
   const name = source.builtIn ?? packedScenario(scenario)
   if (name === undefined) return undefined
-  const origins = tree.branches.flatMap(({ origin }) => (origin === undefined ? [] : [origin]))
+  const origins = tree.branches.flatMap(({ origin }) => origin ?? [])
   if (!areBranchesWithinSizeLimits(scenario, origins)) return undefined
   const event = recording && eventHashOfStep(recording, cursor)
   const rest = origins.length === 0 ? event : compressForUrl({ v: VERSION, branches: origins, current: branch, event })
@@ -135,27 +133,27 @@ export const formatLinkToNewScenario = (
  * loaded.
  */
 export function parseLink(path: string): LinkParseResult {
-  if (path.length > MAX_LINK_LENGTH) {
-    const found = path.length.toLocaleString('en')
-    return failure(
-      'tooLarge',
-      `The link has ${found} characters, but the limit is ${MAX_LINK_LENGTH.toLocaleString('en')}.`,
-    )
-  }
   try {
+    if (path.length > MAX_LINK_LENGTH) {
+      const found = path.length.toLocaleString('en')
+      reject('tooLarge', `The link has ${found} characters, but the limit is ${MAX_LINK_LENGTH.toLocaleString('en')}.`)
+    }
     const [, view = path, logicalTime] = /^((?:\/[^/]*){3,6})\/(clocks-[a-z\d-]{1,999})$/.exec(path) ?? []
     const [, place = view, mode] = /^((?:\/[^/]*){3,5})\/(key-steps|all-messages)$/.exec(view) ?? []
     const [, run = place, layer] = /^((?:\/[^/]*){3,4})\/in-([a-z]{1,20})$/.exec(place) ?? []
-    const found = parseRunPath(run)
-    if (!found.ok) return found
+
     const pace = mode === STEPPING_MODE_SEGMENTS.keySteps ? 'keySteps' : 'events'
     return {
       ok: true,
-      link: { ...found.link, ...(layer && { layer }), ...(mode && { pace }), ...(logicalTime && { logicalTime }) },
+      link: {
+        ...parseRunPath(run),
+        ...(layer && { layer }),
+        ...(mode && { pace }),
+        ...(logicalTime && { logicalTime }),
+      },
     }
   } catch (error) {
-    if (error instanceof LinkParseException) return { ok: false, problem: error.problem }
-    return failure('invalid')
+    return { ok: false, problem: error instanceof LinkParseException ? error.problem : createLinkError('invalid') }
   }
 }
 
@@ -168,28 +166,33 @@ class LinkParseException extends Error {
   }
 }
 
-/** Parses a path without its layer and stepping mode. Throws a `LinkParseException` if the path is invalid. */
-function parseRunPath(path: string): LinkParseResult {
-  const [before, lab, name, step, last, ...rest] = path.split('/')
-  if (before !== '' || rest.length > 0)
-    throw new LinkParseException(createLinkError('invalid', 'The link does not point to a page of Clusterscope.'))
-  if (lab === undefined || lab === '') return linkTo(undefined, { kind: 'first' })
-  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab))
-    throw new LinkParseException(createLinkError('invalid', 'The lab name in the link is invalid.'))
-  if (name === undefined || name === '') return linkTo(lab, { kind: 'first' })
-  const { scenario, isOld } = readScenario(lab, name)
-  const cursor = readCursor(step)
-  if (last === undefined || last === '') return linkTo(lab, scenario, { cursor, usesV1Numbering: isOld })
-  if (isEventHash(last)) return linkTo(lab, scenario, { cursor, event: last, usesV1Numbering: false })
-  return linkTo(lab, scenario, { cursor, ...readBranches(last) })
+/** Stops parsing the link. `parseLink` catches the exception and returns its error. */
+function reject(kind: LinkError['kind'], ...lines: readonly string[]): never {
+  throw new LinkParseException(createLinkError(kind, ...lines))
 }
 
-function linkTo(
-  lab: string | undefined,
-  scenario: LinkedScenario,
-  { cursor = 0, event, branches = [], branch = 0, usesV1Numbering = true }: Partial<ParsedLink> = {},
-): LinkParseResult {
-  return { ok: true, link: { lab, scenario, cursor, event, branches, branch, usesV1Numbering } }
+const EMPTY_LINK: ParsedLink = {
+  lab: undefined,
+  scenario: { kind: 'first' },
+  cursor: 0,
+  event: undefined,
+  branches: [],
+  branch: 0,
+  usesV1Numbering: true,
+}
+
+/** Parses a path without its layer and stepping mode. Throws a `LinkParseException` if the path is invalid. */
+function parseRunPath(path: string): ParsedLink {
+  const [before, lab, name, step, last, ...rest] = path.split('/')
+  if (before !== '' || rest.length > 0) reject('invalid', 'The link does not point to a page of Clusterscope.')
+  if (!lab) return EMPTY_LINK
+  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab)) reject('invalid', 'The lab name in the link is invalid.')
+  if (!name) return { ...EMPTY_LINK, lab }
+  const { scenario, isOld } = readScenario(lab, name)
+  if (step && !/^\d{1,9}$/.test(step)) reject('invalid', 'The step in the link is not a number.')
+  const link = { ...EMPTY_LINK, lab, scenario, cursor: Number(step ?? 0) }
+  if (!last) return { ...link, usesV1Numbering: isOld }
+  return isEventHash(last) ? { ...link, event: last, usesV1Numbering: false } : { ...link, ...readBranches(last) }
 }
 
 /**
@@ -200,51 +203,32 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
   // Some programs encode the tilde in a link as %7E.
   const packed = /^(?:~|%7E)(.*)$/i.exec(name)?.[1]
   if (packed === undefined) {
-    if (!/^[a-z0-9][a-z0-9-]{0,99}$/i.test(name)) {
-      throw new LinkParseException(createLinkError('invalid', 'The scenario name in the link is invalid.'))
-    }
+    if (!/^[a-z0-9][a-z0-9-]{0,99}$/i.test(name)) reject('invalid', 'The scenario name in the link is invalid.')
     return { scenario: { kind: 'builtIn', name }, isOld: true }
   }
   const { scenario, v } = readPacked(packed, 'scenario', ['scenario'])
-  if (isObject(scenario) && typeof scenario.lab === 'string' && scenario.lab !== lab) {
-    throw new LinkParseException(
-      createLinkError('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`),
-    )
-  }
+  if (isObject(scenario) && typeof scenario.lab === 'string' && scenario.lab !== lab)
+    reject('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`)
   const checked = validateScenario(scenario, scenarioFormats)
   if (!checked.ok) {
-    const newer = checked.errors.some(({ code }) => code === 'newerVersion')
-    throw new LinkParseException(
-      newer
-        ? createLinkError('newer')
-        : { ...createLinkError('invalid', ...formatErrorLines(checked.errors)), document: scenario },
-    )
+    if (checked.errors.some(({ code }) => code === 'newerVersion')) reject('newer')
+    throw new LinkParseException({
+      ...createLinkError('invalid', ...formatErrorLines(checked.errors)),
+      document: scenario,
+    })
   }
   return { scenario: { kind: 'own', scenario: checked.scenario }, isOld: v === 1 }
-}
-
-function readCursor(step: string | undefined): number {
-  if (step === undefined || step === '') return 0
-  if (!/^\d{1,9}$/.test(step))
-    throw new LinkParseException(createLinkError('invalid', 'The step in the link is not a number.'))
-  return Number(step)
 }
 
 function readBranches(packed: string): Pick<ParsedLink, 'branches' | 'branch' | 'event' | 'usesV1Numbering'> {
   const { v, branches, current, event } = readPacked(packed, 'branches', ['branches', 'current'], ['event'])
   const origins = parseBranchOrigins(branches)
-  if (typeof origins === 'string') throw new LinkParseException(createLinkError('invalid', origins))
-  if (!Number.isInteger(current) || (current as number) < 0 || (current as number) > origins.length) {
-    throw new LinkParseException(
-      createLinkError(
-        'invalid',
-        'The link points to a branch (an alternative run), but that branch is missing from the link.',
-      ),
-    )
-  }
+  if (typeof origins === 'string') reject('invalid', origins)
+  if (!isIntegerUpTo(current, origins.length))
+    reject('invalid', 'The link points to a branch (an alternative run), but that branch is missing from the link.')
   return {
     branches: origins,
-    branch: current as number,
+    branch: current,
     event: typeof event === 'string' && isEventHash(event) ? event : undefined,
     usesV1Numbering: v === 1,
   }
@@ -267,52 +251,45 @@ function readPacked(
       invalid: `Part of the link (the ${part}) is damaged.`,
       tooLarge: `Part of the link (the ${part}) holds more than ${MAX_SCENARIO_CHARACTERS / 1e6} million characters of data, which is too much.`,
     } as const
-    throw new LinkParseException(createLinkError(unpacked.reason, messages[unpacked.reason]))
+    reject(unpacked.reason, messages[unpacked.reason])
   }
   const { value } = unpacked
-  if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw new LinkParseException(createLinkError('invalid'))
-  const found = value as Record<string, unknown>
-  if (typeof found.v === 'number' && found.v > VERSION) throw new LinkParseException(createLinkError('newer'))
-  const requiredFields = Object.keys(found).filter((field) => !optional.includes(field))
-  if ((found.v !== 1 && found.v !== VERSION) || requiredFields.sort().join() !== ['v', ...fields].sort().join()) {
-    throw new LinkParseException(createLinkError('invalid'))
-  }
-  return found
+  if (!isObject(value)) reject('invalid')
+  if (typeof value.v === 'number' && value.v > VERSION) reject('newer')
+  const requiredFields = Object.keys(value).filter((field) => !optional.includes(field))
+  if ((value.v !== 1 && value.v !== VERSION) || requiredFields.sort().join() !== ['v', ...fields].sort().join())
+    reject('invalid')
+  return value
 }
 
-/** A few errors are enough, because nobody repairs a link manually. */
+/** The notice about an invalid link lists only this many errors, because nobody repairs a link manually. */
 const MAX_LISTED_ERRORS = 5
 
-const TITLES = {
-  truncated: 'This link is incomplete',
-  newer: 'This link was created by a newer version of Clusterscope',
-  invalid: 'This link is invalid',
-  tooLarge: 'This link is too long',
-} as const satisfies Record<LinkError['kind'], string>
-
-const REMEDIES = {
-  truncated: 'Copy the whole link again, or ask the sender for the scenario file.',
-  newer: 'Reload the page to get the newest version, then open the link again.',
-  invalid: 'Copy the link again, or ask the sender for the scenario file.',
-  tooLarge: 'Ask the sender for the scenario file, and open the file instead.',
-} as const satisfies Record<LinkError['kind'], string>
+const ERROR_TEXTS: Readonly<Record<LinkError['kind'], readonly [title: string, remedy: string]>> = {
+  truncated: ['This link is incomplete', 'Copy the whole link again, or ask the sender for the scenario file.'],
+  newer: [
+    'This link was created by a newer version of Clusterscope',
+    'Reload the page to get the newest version, then open the link again.',
+  ],
+  invalid: ['This link is invalid', 'Copy the link again, or ask the sender for the scenario file.'],
+  tooLarge: ['This link is too long', 'Ask the sender for the scenario file, and open the file instead.'],
+}
 
 export function createLinkError(kind: LinkError['kind'], ...found: readonly string[]): LinkError {
   const lines = found.slice(0, MAX_LISTED_ERRORS)
   const more = found.length - lines.length
   if (more > 0) lines.push(`… and ${more} more`)
-  return { kind, title: TITLES[kind], lines: [...lines, REMEDIES[kind]] }
-}
-
-function failure(kind: LinkError['kind'], ...found: readonly string[]): LinkParseResult {
-  return { ok: false, problem: createLinkError(kind, ...found) }
+  const [title, remedy] = ERROR_TEXTS[kind]
+  return { kind, title, lines: [...lines, remedy] }
 }
 
 // A cache, because compressing a large scenario is slow and the link is rewritten at every step.
 const packedScenarios = new WeakMap<Scenario, { readonly name: string | undefined }>()
 
-/** Compressing megabytes would block the page, so a long text is estimated by samples, with a wide margin. */
+/**
+ * Whether the JSON is clearly too long for a link, even when compressed. Compressing megabytes would block the page, so
+ * the compressed length is estimated from a few samples.
+ */
 function isTooLargeToPack(json: string): boolean {
   if (json.length < 2 * MAX_LINK_LENGTH) return false
   const sample = [0.1, 0.3, 0.5, 0.7, 0.9].map((at) => json.slice(at * json.length).slice(0, 16_000)).join('')

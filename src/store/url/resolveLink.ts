@@ -96,20 +96,18 @@ function buildBranchTree(
   let hasStrays = false
   let budget = MAX_STEPS
   for (const { parent, action, later = [], way } of branches) {
-    const at_step =
-      (action.at_step as number) + (action.at_event ? 0 : stepOffset(branches, tree, parent, action.at_step as number))
-    const written = tree.addBranch({ parent, action: { ...action, at_step }, later, ...(way && { way }) })
-    const checked = validateScenario(
-      toScenarioDocument(written.branch(written.branches.length - 1).scenario),
-      scenarioFormats,
-    )
+    const linkedStep = action.at_step as number
+    const at_step = linkedStep + (action.at_event ? 0 : stepOffset(branches, tree, parent, linkedStep))
+    const written = tree.addBranch({ parent, action: { ...action, at_step }, later, way })
+    const checked = validateScenario(toScenarioDocument(written.branch(tree.branches.length).scenario), scenarioFormats)
     if (!checked.ok) return createLinkError('invalid', ...formatErrorLines(checked.errors))
     const whole = withScenarioFiles(checked.scenario, scenario.files)
     budget -= at_step
     const placed = budget < 0 ? { scenario: whole, strays: [] } : remapUserActionsByEventName(protocol, whole)
     const [first, ...others] = placed.scenario.actions.slice(-1 - later.length) as [ScenarioAction, ...ScenarioAction[]]
-    const end = budget < 0 ? at_step : countSteps(tree.branch(parent).scenario, first.at_step as number)
-    const isBeyond = end < (first.at_step as number)
+    const forkStep = first.at_step as number
+    const end = budget < 0 ? at_step : countSteps(tree.branch(parent).scenario, forkStep)
+    const isBeyond = end < forkStep
     hasStrays ||= isBeyond || placed.strays.length > 0
     tree = tree.addBranch({
       parent,

@@ -5,7 +5,9 @@ interface RunOrigin {
   readonly hash: string
 }
 
-/** A run keeps its lab and title when the user changes its settings, so they identify the run. */
+/**
+ * The fields that identify a run. They are chosen because they stay the same when the user changes the run's settings.
+ */
 type RunIdentity = { readonly lab?: unknown; readonly title?: unknown }
 
 let latest: (RunOrigin & RunIdentity) | undefined

@@ -5,6 +5,9 @@ export type DecompressionResult =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly reason: 'truncated' | 'invalid' | 'tooLarge' }
 
+const INVALID: DecompressionResult = { ok: false, reason: 'invalid' }
+const TRUNCATED: DecompressionResult = { ok: false, reason: 'truncated' }
+
 const HEADER_bytes = 2
 const CHECKSUM_bytes = 4
 /**
@@ -23,25 +26,20 @@ export function compressForUrl(value: unknown): string {
  * verified to detect truncated or altered text.
  */
 export function decompressFromUrl(text: string, maxBytes: number): DecompressionResult {
-  if (!/^[\w-]*$/.test(text)) return { ok: false, reason: 'invalid' }
+  if (!/^[\w-]*$/.test(text)) return INVALID
   // The length of valid base64 text is never 1 more than a multiple of 4.
-  if (text.length % 4 === 1) return { ok: false, reason: 'truncated' }
+  if (text.length % 4 === 1) return TRUNCATED
   const bytes = fromBase64Url(text)
-  if (bytes.length <= HEADER_bytes + CHECKSUM_bytes) return { ok: false, reason: 'truncated' }
-  if (!isZlibHeader(bytes)) return { ok: false, reason: 'invalid' }
-  let inflated: Uint8Array | undefined
+  if (bytes.length <= HEADER_bytes + CHECKSUM_bytes) return TRUNCATED
+  if (!isZlibHeader(bytes)) return INVALID
   try {
-    inflated = inflate(bytes.subarray(HEADER_bytes, -CHECKSUM_bytes), maxBytes)
-  } catch (error) {
-    return { ok: false, reason: isUnexpectedEnd(error) ? 'truncated' : 'invalid' }
-  }
-  if (inflated === undefined) return { ok: false, reason: 'tooLarge' }
-  const checksum = new DataView(bytes.buffer, bytes.byteLength - CHECKSUM_bytes).getUint32(0)
-  if (adler32(inflated) !== checksum) return { ok: false, reason: 'invalid' }
-  try {
+    const inflated = inflate(bytes.subarray(HEADER_bytes, -CHECKSUM_bytes), maxBytes)
+    if (inflated === undefined) return { ok: false, reason: 'tooLarge' }
+    const checksum = new DataView(bytes.buffer, bytes.byteLength - CHECKSUM_bytes).getUint32(0)
+    if (adler32(inflated) !== checksum) return INVALID
     return { ok: true, value: JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(inflated)) }
-  } catch {
-    return { ok: false, reason: 'invalid' }
+  } catch (error) {
+    return isUnexpectedEnd(error) ? TRUNCATED : INVALID
   }
 }
 
@@ -69,8 +67,7 @@ function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array | undefined {
 }
 
 /** A zlib header has compression method 8 and no preset dictionary, and its two bytes form a multiple of 31. */
-function isZlibHeader(bytes: Uint8Array): boolean {
-  const [method, flags] = bytes as unknown as [number, number]
+function isZlibHeader([method = 0, flags = 0]: Uint8Array): boolean {
   return (method & 15) === 8 && (flags & 32) === 0 && (method * 256 + flags) % 31 === 0
 }
 

@@ -2,12 +2,13 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 
 /**
- * Runs the user's functions (such as map and reduce, or a Spark program) in a worker and caches their results, so that slow functions do
+ * Runs the user's functions (such as map and reduce, or a Spark program) in a worker and caches their results, so that
+ * slow functions do
  * not block the page. Returns undefined if there is nothing to wait for.
  *
  * Both the caller and the user can abort `controller`. The scenario must not be run after an abort.
  *
- * @param onProgress replaces the notice with the progress and the Cancel button.
+ * @param onProgress receives the progress as text. Without it, a notice shows the progress and a Cancel button.
  */
 export function precomputeUserFunctions(
   scenario: Scenario,

@@ -36,7 +36,7 @@ export async function runUserFunctionsInWorker(
   let progress: string[] = []
   const showNotice = () => {
     const lines = ['The run will appear when the code finishes, or when it uses too much time or memory.', ...progress]
-    // Keeping the id keeps the Cancel button in place while the user clicks it.
+    // Update the existing notice. A new notice would replace the Cancel button, perhaps in the middle of a click.
     if (noticeId !== undefined)
       return useNotices.setState(({ notices }) => ({
         notices: notices.map((notice) => (notice.id === noticeId ? { ...notice, lines } : notice)),

@@ -1,6 +1,7 @@
 import { Download } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '../controls/Button.tsx'
+import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { downloadFile } from '../dom/download.ts'
 import styles from './ChartPanel.module.css'
 import { ChartTable } from './ChartTable.tsx'
@@ -19,15 +20,13 @@ interface ChartPanelProps {
 /** A chart with its title, its sources, a table view and an SVG download button. */
 export function ChartPanel({ chart, height, fileName, choice }: ChartPanelProps) {
   const [asTable, setAsTable] = useState(false)
+  const sources = formatChartSources(chart)
   const isEmpty = chart.curves.every(({ points }) => points.length === 0)
   return (
     <figure className={styles.figure}>
       <div className={styles.head} data-aside>
         <h2>{chart.title}</h2>
-        <label>
-          <input type="checkbox" checked={asTable} onChange={(event) => setAsTable(event.target.checked)} />
-          Table view
-        </label>
+        <LabeledCheckbox label="Table view" checked={asTable} onChange={setAsTable} />
         <Button
           weight="quiet"
           aria-label={`Download ${chart.title} as SVG`}
@@ -35,21 +34,14 @@ export function ChartPanel({ chart, height, fileName, choice }: ChartPanelProps)
           disabled={isEmpty}
           onClick={() => downloadFile(`${fileName}.svg`, 'image/svg+xml', exportChartSvg(chart))}
         >
-          <Download size={16} aria-hidden="true" />
+          <Download size={16} />
           SVG
         </Button>
       </div>
       <div className={styles.body} style={{ height }}>
         {asTable ? <ChartTable chart={chart} /> : <InteractiveChart chart={chart} height={height} choice={choice} />}
       </div>
-      <SourceCaption chart={chart} />
+      {sources.length > 0 && <figcaption className={styles.sources}>{sources.join(' ')}</figcaption>}
     </figure>
   )
-}
-
-/** Cites the sources of the dashed reference curves. */
-function SourceCaption({ chart }: { chart: ChartModel }) {
-  const lines = formatChartSources(chart)
-  if (lines.length === 0) return null
-  return <figcaption className={styles.sources}>{lines.join(' ')}</figcaption>
 }

@@ -8,8 +8,9 @@ import {
   symbolTriangle,
   symbolWye,
 } from 'd3-shape'
+import type { Point } from '../../scene/graphics/geometry.ts'
 import type { ChartCurve, ChartModel } from './chartModel.ts'
-import type { ChartLabel, ChartLayout, PlacedChartCurve, PlacedChartPoint } from './layoutTypes.ts'
+import type { ChartLabel, ChartLayout, PlacedChartCurve } from './layoutTypes.ts'
 import { CHART_FONT_FAMILY, type ChartPalette } from './palette.ts'
 
 const SHAPES: readonly SymbolType[] = [symbolCircle, symbolSquare, symbolTriangle, symbolDiamond, symbolWye]
@@ -22,9 +23,7 @@ function getMarkerPath(markerIndex: number): string {
 }
 
 /** Returns the `stroke-dasharray` of a reference curve. */
-function getDashPattern(markerIndex: number): string {
-  return DASHES[markerIndex % DASHES.length] as string
-}
+const getDashPattern = ({ mark }: ChartCurve) => DASHES[mark % DASHES.length]
 
 /** A curve with more points has no markers, because they would hide the line. */
 const MAX_MARKERS = 40
@@ -73,18 +72,22 @@ function Axes({ chart, layout: { area, titleY, x, y, fontSize, small }, palette 
       ))}
       <line x1={left} x2={right} y1={bottom} y2={bottom} stroke={palette.axis} />
       {small && <line x1={left} x2={left} y1={top} y2={bottom} stroke={palette.axis} />}
-      {x.ticks.map(({ value, text }) => (
-        <g key={value}>
-          {!small && <line x1={x.at(value)} x2={x.at(value)} y1={bottom} y2={bottom + 5} stroke={palette.axis} />}
-          <text
-            x={x.at(value) + (small && x.at(value) >= right ? 6 : 0)}
-            y={bottom + fontSize + (small ? 4 : 7)}
-            textAnchor={small && x.at(value) >= right ? 'end' : 'middle'}
-          >
-            {text}
-          </text>
-        </g>
-      ))}
+      {x.ticks.map(({ value, text }) => {
+        const at = x.at(value)
+        const isAtEdge = small && at >= right
+        return (
+          <g key={value}>
+            {!small && <line x1={at} x2={at} y1={bottom} y2={bottom + 5} stroke={palette.axis} />}
+            <text
+              x={isAtEdge ? at + 6 : at}
+              y={bottom + fontSize + (small ? 4 : 7)}
+              textAnchor={isAtEdge ? 'end' : 'middle'}
+            >
+              {text}
+            </text>
+          </g>
+        )
+      })}
       {!small && (
         <>
           <text x={left} y={titleY} fill={palette.ink}>
@@ -99,9 +102,10 @@ function Axes({ chart, layout: { area, titleY, x, y, fontSize, small }, palette 
   )
 }
 
-const path = line<PlacedChartPoint>()
-  .x(({ x }) => x)
-  .y(({ y }) => y)
+const path = line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+)
 
 function CurveShape({ placed, layout, palette }: Omit<ChartSvgProps, 'chart'> & { placed: PlacedChartCurve }) {
   const { area, small } = layout
@@ -138,7 +142,7 @@ function CurveShape({ placed, layout, palette }: Omit<ChartSvgProps, 'chart'> & 
         y2={area.bottom}
         stroke={stroke}
         strokeWidth={1.75}
-        strokeDasharray={getDashPattern(curve.mark)}
+        strokeDasharray={getDashPattern(curve)}
         opacity={opacity}
         data-curve={curve.name}
       />
@@ -151,7 +155,7 @@ function CurveShape({ placed, layout, palette }: Omit<ChartSvgProps, 'chart'> & 
         fill="none"
         stroke={stroke}
         strokeWidth={isReference || curve.pale || curve.tone === 'plain' ? 1.75 : small ? 2.5 : 3}
-        strokeDasharray={isReference ? getDashPattern(curve.mark) : undefined}
+        strokeDasharray={isReference ? getDashPattern(curve) : undefined}
       />
       {!small && points.length <= MAX_MARKERS && <PointMarkers curve={curve} points={points} palette={palette} />}
     </g>
@@ -160,7 +164,7 @@ function CurveShape({ placed, layout, palette }: Omit<ChartSvgProps, 'chart'> & 
 
 interface PointMarkersProps {
   curve: ChartCurve
-  points: readonly Pick<PlacedChartPoint, 'x' | 'y'>[]
+  points: readonly Point[]
   palette: ChartPalette
 }
 
@@ -228,7 +232,7 @@ function LegendSwatch({ curve, x, y, palette }: { curve: ChartCurve; x: number; 
         y2={y}
         stroke={palette.line[curve.tone]}
         strokeWidth={1.75}
-        strokeDasharray={curve.tone === 'reference' ? getDashPattern(curve.mark) : undefined}
+        strokeDasharray={curve.tone === 'reference' ? getDashPattern(curve) : undefined}
       />
       <PointMarkers curve={curve} points={[{ x: x + 12, y }]} palette={palette} />
     </g>

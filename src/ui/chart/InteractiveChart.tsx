@@ -4,7 +4,7 @@ import { getPointerPosition } from '../dom/pointerPosition.ts'
 import { useElementSize } from '../hooks/useElementSize.ts'
 import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
 import { ChartSvg } from './ChartSvg.tsx'
-import { type ChartModel, describeChart, formatAxisValue } from './chartModel.ts'
+import { type ChartAxis, type ChartModel, describeChart, formatAxisValue } from './chartModel.ts'
 import styles from './InteractiveChart.module.css'
 import { layOutChart } from './layOutChart.ts'
 import type { ChartLayout } from './layoutTypes.ts'
@@ -31,7 +31,7 @@ interface InteractiveChartProps {
   chart: ChartModel
   height: number
   small?: boolean
-  choice?: ChartXAxisSelection | undefined
+  choice?: ChartXAxisSelection
 }
 
 /**
@@ -66,11 +66,9 @@ export function InteractiveChart({ chart, height, small = false, choice }: Inter
   )
 }
 
-interface ChartCrosshairProps {
-  chart: ChartModel
+interface ChartCrosshairProps extends Pick<InteractiveChartProps, 'chart' | 'choice'> {
   layout: ChartLayout
   width: number
-  choice: ChartXAxisSelection | undefined
 }
 
 /** Shows a vertical line at the nearest data point and a tooltip with the values of the curves there. */
@@ -85,6 +83,13 @@ function ChartCrosshair({ chart, layout, width, choice }: ChartCrosshairProps) {
   const crosshairX = x.at(reading.x)
   const fullHeight = { top: area.top, height: Math.max(0, area.bottom - area.top) }
   const tipSide = crosshairX < width / 2 ? { left: crosshairX + 12 } : { right: width - crosshairX + 12 }
+
+  const tipRow = (name: string, axis: ChartAxis, value: number) => (
+    <div key={name}>
+      <dt>{name}</dt>
+      <dd>{formatAxisValue(axis, value)}</dd>
+    </div>
+  )
 
   const selectReading = (to: number) => {
     if (choice) choice.choose((readings[to] as ChartValuesAtX).x)
@@ -123,16 +128,8 @@ function ChartCrosshair({ chart, layout, width, choice }: ChartCrosshairProps) {
         <>
           <div className={styles.hair} style={{ left: crosshairX, ...fullHeight }} />
           <dl className={styles.tip} style={{ ...tipSide, top: area.top }}>
-            <div>
-              <dt>{chart.x.label}</dt>
-              <dd>{formatAxisValue(chart.x, reading.x)}</dd>
-            </div>
-            {reading.values.map(({ name, y }) => (
-              <div key={name}>
-                <dt>{name}</dt>
-                <dd>{formatAxisValue(chart.y, y)}</dd>
-              </div>
-            ))}
+            {tipRow(chart.x.label, chart.x, reading.x)}
+            {reading.values.map(({ name, y }) => tipRow(name, chart.y, y))}
           </dl>
         </>
       )}

@@ -1,3 +1,5 @@
+import { groupItemsBy } from '../../scene/groupItemsBy.ts'
+
 /** The definition of one axis of a chart. */
 export interface ChartAxis {
   /** The axis title, including the unit. */
@@ -15,8 +17,8 @@ export interface ChartAxis {
 export type ChartPoint = readonly [x: number, y: number]
 
 /**
- * The color of a curve: `now` is the accent color, `plain` is gray, and `reference` is dark and dashed. The category
- * colors are also distinguished by markers.
+ * The color of a curve: `now` is the accent color, `plain` is gray, and `reference` is dark and dashed. `cat-2` to
+ * `cat-5` are further colors, for comparing several curves.
  */
 export type CurveColor = 'now' | 'plain' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'reference'
 
@@ -117,10 +119,10 @@ export function describeChart({ title, x, y, curves }: ChartModel): string {
  * curves.
  */
 export function formatChartSources({ curves }: ChartModel): readonly string[] {
-  const bySource = new Map<string, string[]>()
-  for (const { name, source } of curves) {
-    if (source !== undefined) bySource.set(source, [...(bySource.get(source) ?? []), name])
-  }
-  if (bySource.size === 1) return [...bySource.keys()].map((source) => `Source of dashed lines: ${source}.`)
-  return [...bySource].map(([source, names]) => `${names.join(' and ')}: ${source}.`)
+  const cited = curves.filter(({ source }) => source !== undefined)
+  return [...groupItemsBy(cited, ({ source }) => source)].map(([source, group], _, all) =>
+    all.length === 1
+      ? `Source of dashed lines: ${source}.`
+      : `${group.map(({ name }) => name).join(' and ')}: ${source}.`,
+  )
 }

@@ -68,8 +68,7 @@ export function exportChartSvg(chart: ChartModel): string {
       </svg>,
     ),
   )
-  const svg = container.querySelector('svg')
-  const text = svg === null ? '' : serializeSvg(svg)
+  const text = serializeSvg(container.firstElementChild as Element)
   root.unmount()
   return text
 }

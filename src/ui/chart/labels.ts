@@ -1,13 +1,14 @@
 import { least } from 'd3-array'
+import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartCurve, isVerticalLine } from './chartModel.ts'
-import type { ChartLabel, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './layoutTypes.ts'
+import type { ChartLabel, ChartLayoutOptions, PlacedChartCurve, PlotArea } from './layoutTypes.ts'
 
 /** The margins that the curve labels need, and a function that positions the labels once the curves are laid out. */
 export interface ChartLabelLayout {
   readonly margins: {
     readonly right: number
     readonly top: number
-    /** The part of `top` that lies directly above the curves and below the y axis title. */
+    /** The part of the top margin that holds the labels of vertical lines. */
     readonly over: number
   }
   place(curves: readonly PlacedChartCurve[], area: PlotArea): readonly ChartLabel[]
@@ -15,7 +16,7 @@ export interface ChartLabelLayout {
 
 /** The maximum fraction of the chart's width for labels at the ends of the lines. */
 const MAX_LABEL_SHARE = 0.34
-/** A narrow chart needs more of its width for the lines. */
+/** The smaller fraction for labels in a narrow chart, which needs more of its width for the lines. */
 const MAX_LABEL_SHARE_NARROW = 0.26
 const NARROW_px = 480
 
@@ -44,7 +45,10 @@ export function placeChartLabels(
   if (small) {
     return {
       margins: { right: 12, top: over, over },
-      place: (placed, area) => placeLabelsOnCurves(placed, area, row, measure),
+      place: (placed, area) => [
+        ...placeLabelsOnCurves(placed, area, row, measure),
+        ...placeVerticalLineLabels(placed, area, row, measure),
+      ],
     }
   }
   const widestLabel = Math.max(0, ...lines.map(({ name }) => measure(name)))
@@ -116,7 +120,7 @@ function placeLabelsAtEnds(placed: readonly PlacedChartCurve[], area: PlotArea, 
  */
 export function spreadPositionsApart(positions: readonly number[], gap: number, lowest: number): number[] {
   const result: number[] = []
-  for (const position of positions) result.push(Math.max(position, (result.at(-1) ?? Number.NEGATIVE_INFINITY) + gap))
+  for (const position of positions) result.push(Math.max(position, (result.at(-1) ?? -Infinity) + gap))
   for (let i = result.length - 1, limit = lowest; i >= 0 && (result[i] as number) > limit; i--) {
     result[i] = limit
     limit -= gap
@@ -131,23 +135,19 @@ function placeLabelsOnCurves(
   row: number,
   measure: (text: string) => number,
 ): ChartLabel[] {
-  const names = placed
+  return placed
     .filter(({ isVertical }) => !isVertical)
     .flatMap(({ curve, points }): ChartLabel[] => {
-      const at = findNearestPoint(points, curve.labelAt)
+      const { labelAt } = curve
+      const at = labelAt === undefined ? points.at(-1) : least(points, ({ point }) => Math.abs(point[0] - labelAt))
       if (at === undefined) return []
       const width = measure(curve.name)
-      const left = (x: number) => Math.max(area.left + 4, Math.min(area.right + 8 - width, x))
-      if (curve.labelAt === undefined)
+      const left = (x: number) => clamp(x, area.left + 4, area.right + 8 - width)
+      if (labelAt === undefined)
         return [{ curve, x: left(at.x - width), y: Math.max(row / 2, at.y - row * 0.6), anchor: 'start' }]
       const y = Math.min(area.bottom - row / 2, at.y + row * (curve.before ? 1 : 0.35))
       return [{ curve, x: left(curve.before ? at.x - 8 - width : at.x + 6), y, anchor: 'start' }]
     })
-  return [...names, ...placeVerticalLineLabels(placed, area, row, measure)]
-}
-
-function findNearestPoint(points: readonly PlacedChartPoint[], x: number | undefined): PlacedChartPoint | undefined {
-  return x === undefined ? points.at(-1) : least(points, ({ point }) => Math.abs(point[0] - x))
 }
 
 /** Places the label of each vertical line above the line's top end, each in its own row. */
@@ -161,7 +161,7 @@ function placeVerticalLineLabels(
     .filter(({ isVertical }) => isVertical)
     .map(({ curve, points }, i): ChartLabel => {
       const half = measure(curve.name) / 2
-      const x = Math.max(area.left + half, Math.min(area.right - half, points[0]?.x ?? area.left))
+      const x = clamp(points[0]?.x ?? area.left, area.left + half, area.right - half)
       return { curve, x, y: area.top - row * (i + 0.55), anchor: 'middle' }
     })
 }

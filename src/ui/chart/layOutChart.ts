@@ -1,12 +1,11 @@
+import { clamp } from '../../scene/graphics/geometry.ts'
+import { groupItemsBy } from '../../scene/groupItemsBy.ts'
 import { type ChartModel, filterPlottablePoints, isVerticalLine } from './chartModel.ts'
 import { placeChartLabels } from './labels.ts'
 import type { ChartLayout, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './layoutTypes.ts'
 import { type AxisScaleOptions, createAxisScale } from './scales.ts'
 
-/**
- * Bars are placed at integer x values. Together, the bars of one value take up this fraction of the distance to the next
- * value.
- */
+/** The bars at one x value are together this wide, as a fraction of the distance between two integer x values. */
 const BAR_SHARE = 0.82
 
 /** Computes the pixel positions of a chart's axes, curves and labels. */
@@ -32,7 +31,7 @@ export function layOutChart(chart: ChartModel, options: ChartLayoutOptions): Cha
   }
   const bars = curves.filter(({ shape }) => shape === 'bars')
   const maxTicks = chart.x.scale === 'linear' && bars.length === 0 ? 10 : 20
-  const xCount = small ? 4 : Math.max(2, Math.min(maxTicks, Math.floor((area.right - area.left) / (fontSize * 4.4))))
+  const xCount = small ? 4 : clamp(Math.floor((area.right - area.left) / (fontSize * 4.4)), 2, maxTicks)
   const xs = curves.flatMap(({ points }) => points.map(([x]) => x))
   // Use integer ticks if all x values are integers, such as node counts. A bar chart uses them even before it has data.
   const hasIntegerX =
@@ -67,13 +66,9 @@ const MAX_POINTS = 1000
 /** Keeps only the highest and the lowest point in each pixel column. The resulting line covers the same pixels. */
 function downsample(points: readonly PlacedChartPoint[]): readonly PlacedChartPoint[] {
   if (points.length <= MAX_POINTS) return points
-  const columns = new Map<number, { low: PlacedChartPoint; high: PlacedChartPoint }>()
-  for (const point of points) {
-    const key = Math.round(point.x)
-    const column = columns.get(key)
-    if (column === undefined) columns.set(key, { low: point, high: point })
-    else if (point.y < column.low.y) column.low = point
-    else if (point.y > column.high.y) column.high = point
-  }
-  return [...columns.values()].flatMap(({ low, high }) => (low === high ? [low] : [low, high]))
+  return [...groupItemsBy(points, ({ x }) => Math.round(x)).values()].flatMap((column) => {
+    const low = column.reduce((a, b) => (b.y < a.y ? b : a))
+    const high = column.reduce((a, b) => (b.y > a.y ? b : a))
+    return low === high ? [low] : [low, high]
+  })
 }

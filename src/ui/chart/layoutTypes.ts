@@ -1,10 +1,11 @@
+import type { PixelBounds } from '../../scene/graphics/camera.ts'
+import type { Point } from '../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../hooks/useElementSize.ts'
 import type { ChartCurve, ChartPoint } from './chartModel.ts'
 import type { AxisScale } from './scales.ts'
 
 /** The space available to a chart, and how to measure its text. */
-export interface ChartLayoutOptions {
-  readonly width: number
-  readonly height: number
+export interface ChartLayoutOptions extends ElementSize {
   /** The font size in pixels. */
   readonly fontSize: number
   /** The compact style for the sidebar: few ticks, no axis titles, and labels on the curves. */
@@ -14,12 +15,7 @@ export interface ChartLayoutOptions {
 }
 
 /** The rectangle between the axes. */
-export interface PlotArea {
-  readonly left: number
-  readonly right: number
-  readonly top: number
-  readonly bottom: number
-}
+export type PlotArea = PixelBounds
 
 /** A curve with the pixel positions of its points. */
 export interface PlacedChartCurve {
@@ -31,9 +27,7 @@ export interface PlacedChartCurve {
   readonly bar: { readonly width: number; readonly offset: number }
 }
 
-export interface PlacedChartPoint {
-  readonly x: number
-  readonly y: number
+export interface PlacedChartPoint extends Point {
   readonly point: ChartPoint
 }
 

@@ -1,5 +1,7 @@
 import type { CurveColor } from './chartModel.ts'
 
+type ColorsByCurve = Readonly<Record<CurveColor, string>>
+
 /** The colors of a chart, as SVG attribute values. */
 export interface ChartPalette {
   readonly paper: string
@@ -8,23 +10,24 @@ export interface ChartPalette {
   /** The color of the tick labels. */
   readonly quiet: string
   readonly ink: string
-  /** The line color for each kind of curve. `fill` gives the colors of bars. */
-  readonly line: Readonly<Record<CurveColor, string>>
-  readonly fill: Readonly<Record<CurveColor, string>>
-  /** The label color for each kind of curve. */
-  readonly text: Readonly<Record<CurveColor, string>>
+  /** For each kind of curve, the colors of its line, its bars and its label. */
+  readonly line: ColorsByCurve
+  readonly fill: ColorsByCurve
+  readonly text: ColorsByCurve
 }
 
-/** Builds a palette from the tokens in `tokens.css`. */
+/** Builds a palette from the named colors in `tokens.css`. `token` returns the value for a color's name. */
 function createPalette(token: (name: string) => string): ChartPalette {
-  const cat = (suffix: string) => ({
+  const curveColors = (accent: string, suffix: string): ColorsByCurve => ({
+    now: token(accent),
+    plain: token('ink-3'),
     'cat-2': token(`cat-2${suffix}`),
     'cat-3': token(`cat-3${suffix}`),
     'cat-4': token(`cat-4${suffix}`),
     'cat-5': token(`cat-5${suffix}`),
+    // Reference curves must be dark enough to be visible on top of the measured lines.
+    reference: token('ink'),
   })
-  // Reference curves must be dark enough to be visible on top of the measured lines.
-  const reference = token('ink')
   return {
     paper: token('paper'),
     grid: token('line'),
@@ -32,9 +35,9 @@ function createPalette(token: (name: string) => string): ChartPalette {
     quiet: token('ink-3'),
     ink: token('ink'),
     // Thin lines use the dark `-ink` variant of a category color, because the base color is too pale.
-    line: { now: token('msg'), plain: token('ink-3'), ...cat('-ink'), reference },
-    fill: { now: token('msg'), plain: token('ink-3'), ...cat(''), reference },
-    text: { now: token('msg-ink'), plain: token('ink-3'), ...cat('-ink'), reference },
+    line: curveColors('msg', '-ink'),
+    fill: curveColors('msg', ''),
+    text: curveColors('msg-ink', '-ink'),
   }
 }
 

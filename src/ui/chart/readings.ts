@@ -1,4 +1,5 @@
 import { bisectCenter } from 'd3-array'
+import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartModel, filterPlottablePoints, formatAxisValue, isVerticalLine } from './chartModel.ts'
 
 /** The values of all curves at one x. */
@@ -51,5 +52,5 @@ export function chartIndexAfterKeyPress(key: string, index: number, count: numbe
     End: count - 1,
   }
   const to = Object.hasOwn(moves, key) ? moves[key] : undefined
-  return to === undefined ? undefined : Math.max(0, Math.min(count - 1, to))
+  return to === undefined ? undefined : clamp(to, 0, count - 1)
 }

@@ -1,3 +1,4 @@
+import { extent } from 'd3-array'
 import { scaleLinear, scaleLog } from 'd3-scale'
 import { type ChartAxis, formatTickLabel } from './chartModel.ts'
 
@@ -28,6 +29,8 @@ export interface AxisScaleOptions {
 }
 
 /**
+ * Creates the mapping from an axis's values to pixels, and chooses its ticks.
+ *
  * @param values The data values. The caller must remove values that the axis cannot show.
  * @param range The pixel positions of the axis's ends.
  * @param count The number of ticks that fit.
@@ -35,7 +38,7 @@ export interface AxisScaleOptions {
 export function createAxisScale(
   axis: ChartAxis,
   values: readonly number[],
-  range: readonly [number, number],
+  range: Domain,
   count: number,
   options: AxisScaleOptions,
 ): AxisScale {
@@ -81,24 +84,18 @@ function logScale(axis: ChartAxis, domain: Domain, range: Domain, count: number,
  * Replaces each end with the axis's fixed end, if it has one. A logarithmic axis ignores a fixed end that is not
  * positive.
  */
-function applyFixedEnds({ scale, from, to }: ChartAxis, [low, high]: readonly number[]): [number, number] {
-  const isValidEnd = (end: number | undefined) => end !== undefined && (scale === 'linear' || end > 0)
-  return [isValidEnd(from) ? (from as number) : (low as number), isValidEnd(to) ? (to as number) : (high as number)]
+function applyFixedEnds({ scale, from, to }: ChartAxis, [low = 0, high = 1]: readonly number[]): Domain {
+  const isValidEnd = (end: number | undefined): end is number => end !== undefined && (scale === 'linear' || end > 0)
+  return [isValidEnd(from) ? from : low, isValidEnd(to) ? to : high]
 }
 
 const baseOf = ({ scale }: ChartAxis) => (scale === 'log2' ? 2 : 10)
 
 function domainOf(axis: ChartAxis, values: readonly number[], { zero, margin = 0 }: AxisScaleOptions): Domain {
   const isLog = axis.scale !== 'linear'
-  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
-  for (const value of values) {
-    min = Math.min(min, value)
-    max = Math.max(max, value)
-  }
-  if (min > max) [min, max] = isLog ? [1, baseOf(axis)] : [0, 1]
+  let [min = isLog ? 1 : 0, max = isLog ? baseOf(axis) : 1] = extent(values)
   if (zero && !isLog) [min, max] = [Math.min(0, min), Math.max(0, max)]
-  // A fixed end is the first or last data value, not the edge of the axis. So the margin for bars is added to fixed
-  // ends too.
+  // Add the margin even if the axis has fixed ends, because a bar at the first or last value needs space on both sides.
   const [first, last] = applyFixedEnds(axis, [min, max])
   const [low, high] = isLog ? [first / (1 + margin), last * (1 + margin)] : [first - margin, last + margin]
   if (low < high) return [low, high]

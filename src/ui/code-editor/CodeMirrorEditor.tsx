@@ -7,11 +7,11 @@ export interface CodeEditorProps {
   /** The name of the field for screen readers. */
   readonly label: string
   readonly text: string
-  /** Each new object marks its line again and may move the cursor there, so keep the same object between renders. */
-  readonly error?: CodeErrorMark | undefined
-  readonly running?: RunningCodeMark | undefined
-  /** Each new object moves the cursor and the focus to its line. The first line is 1. */
-  readonly jumpTarget?: { readonly line: number } | undefined
+  /** The error to mark in the code. Pass the same object on every render, because a new object may move the cursor. */
+  readonly error?: CodeErrorMark
+  readonly running?: RunningCodeMark
+  /** Whenever this is a new object, the editor gets the focus and its cursor moves to `line`. The first line is 1. */
+  readonly jumpTarget?: { readonly line: number }
   /** Whether the editor has the height of its parent and scrolls. By default, it grows with the text. */
   readonly fillsParent?: boolean
   /** Called for the user's edits, but not when the `text` prop changes. */

@@ -10,7 +10,7 @@ interface EditorDialogProps {
   readonly children: ReactNode
 }
 
-/** Hides a drag from the page, which would replace the scenario with the dropped file. */
+/** Keeps a drag event from reaching the page. The page would open a dropped file as a scenario. */
 function keepDragInDialog(event: DragEvent): void {
   event.stopPropagation()
   if (event.dataTransfer.types.includes('Files')) event.preventDefault()
@@ -18,7 +18,7 @@ function keepDragInDialog(event: DragEvent): void {
 
 /** A large dialog in which the user edits code and its input files. */
 export function EditorDialog({ title, onDropFiles, onClose, children }: EditorDialogProps) {
-  // The portal keeps the styles and the pointer handling of the figure away from the dialog.
+  // Render into the body, so that the figure's styles and native pointer listeners do not apply to the dialog.
   return createPortal(
     // biome-ignore lint/a11y/noStaticElementInteractions: "Open files…" does the same as a drop
     <div

@@ -6,12 +6,15 @@ import { TooLongNote } from '../controls/TooLongNote.tsx'
 import styles from './EditorDialog.module.css'
 import { type InputFileDraft, MAX_INPUT_NAME_LENGTH, withInputFile } from './inputFileDrafts.ts'
 
-/** A longer text would make its field slow, so only its beginning is shown. */
+/**
+ * A file with more characters than this would make its text field slow, so it is read-only and only its beginning is
+ * shown.
+ */
 const MAX_EDITABLE_LENGTH = 50_000
 const PREVIEW_LENGTH = 1000
 
 interface InputFilesEditorProps {
-  /** Undefined if the input is a list of pairs. */
+  /** Undefined if the job reads a list of key-value pairs instead of files. */
   readonly files: readonly InputFileDraft[] | undefined
   readonly maxFiles: number
   readonly maxNameLength?: number
@@ -68,11 +71,11 @@ export function InputFilesEditor({
           disabled={isFull}
           onClick={() => onChange(withInputFile(list, { name: 'input', text: '' }))}
         >
-          <Plus size={15} aria-hidden="true" />
+          <Plus size={15} />
           Add a file
         </Button>
         <Button disabled={isFull} onClick={() => picker.current?.click()}>
-          <Upload size={15} aria-hidden="true" />
+          <Upload size={15} />
           Open files…
         </Button>
         <input
@@ -115,7 +118,7 @@ function InputFileFields({ file, number, maxNameLength, onChange, onRemove }: In
           onChange={({ target }) => onChange({ ...file, name: target.value })}
         />
         <Button weight="quiet" aria-label={`Remove file ${number}`} title="Remove this file" onClick={onRemove}>
-          <X size={15} aria-hidden="true" />
+          <X size={15} />
         </Button>
       </div>
       <TooLongNote text={file.name} maxLength={maxNameLength} />

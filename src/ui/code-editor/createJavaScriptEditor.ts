@@ -10,7 +10,7 @@ const editorTheme = EditorView.theme({
   '&.cm-focused': { outline: '2px solid var(--ink)', outlineOffset: '1px' },
   '&[data-fills-parent]': { height: '100%', border: 'none', borderRadius: '0', background: 'none' },
   '&[data-fills-parent].cm-focused': { outlineOffset: '-2px' },
-  // A ligature would hide which keys to press for `=>` or `!==`.
+  // Turn off ligatures. They would draw `=>` or `!==` as one symbol, so a beginner could not see what to type.
   '.cm-scroller': { font: '400 var(--fs-editor, 14px) / 1.5 var(--font-code)', fontVariantLigatures: 'none' },
   '.cm-content': { caretColor: 'var(--ink)', color: 'var(--ink)', padding: '6px 0' },
   '.cm-gutters': { border: 'none', background: 'none', color: 'var(--ink-3)' },

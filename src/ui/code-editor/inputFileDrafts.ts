@@ -26,7 +26,10 @@ export function withInputFile(files: readonly InputFileDraft[], { name, text }: 
   return [...files, { name: unusedFileName(name, files), text }]
 }
 
-/** Appends a file under its own name, by which a program may read it. Only a name that is taken gets a number. */
+/**
+ * Appends a file and keeps its name, because a program may read the file by that name. If the name is taken, adds a
+ * number.
+ */
 export function withNamedInputFile(files: readonly InputFileDraft[], file: InputFileDraft): InputFileDraft[] {
   let { name } = file
   for (let copy = 2; files.some((other) => other.name === name); copy++)

@@ -1,5 +1,6 @@
 import { type Range, StateEffect, StateField, type Text } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import { clamp } from '../../scene/graphics/geometry.ts'
 
 export interface CodeErrorMark {
   /** The first line is 1. */
@@ -31,53 +32,50 @@ function createLineMarks() {
     },
     provide: (field) => EditorView.decorations.from(field),
   })
-  return { replace, field }
+  const show = (view: EditorView, marks: Range<Decoration>[]) => view.dispatch({ effects: replace.of(marks) })
+  return { show, field }
 }
 
 const errorMarks = createLineMarks()
 const runningMarks = createLineMarks()
 
-/** An error such as a missing closing brace can be reported after the last line. */
-const nearestLine = (doc: Text, line: number) => doc.line(Math.min(Math.max(line, 1), doc.lines))
+/**
+ * Returns the closest line that exists. An error such as a missing closing brace can be reported after the last line.
+ */
+const nearestLine = (doc: Text, line: number) => doc.line(clamp(line, 1, doc.lines))
 
 const markLine = (doc: Text, line: number, attributes: Record<string, string>) =>
   Decoration.line({ attributes }).range(nearestLine(doc, line).from)
 
 /** Marks the line of an error, or removes the mark. */
 export function markErrorLine(view: EditorView, error: CodeErrorMark | undefined): void {
-  if (error === undefined || error.line === null) {
-    view.dispatch({ effects: errorMarks.replace.of([]) })
-    return
-  }
+  if (error?.line == null) return errorMarks.show(view, [])
   const { from, number } = nearestLine(view.state.doc, error.line)
   const attributes = {
     'data-error-line': String(number),
     ...(error.inlineMessage && { 'data-message': error.inlineMessage }),
   }
-  view.dispatch({ effects: errorMarks.replace.of([markLine(view.state.doc, number, attributes)]) })
+  errorMarks.show(view, [markLine(view.state.doc, number, attributes)])
   if (!error.keepsCursor) view.dispatch({ selection: { anchor: from }, scrollIntoView: true })
   else if (!view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(from, { yMargin: 80 }) })
 }
 
 /** Marks the running function, or removes the mark. Scrolls to the function unless the user is typing. */
 export function markRunningCode(view: EditorView, running: RunningCodeMark | undefined): void {
-  if (running === undefined) {
-    view.dispatch({ effects: runningMarks.replace.of([]) })
-    return
-  }
+  if (running === undefined) return runningMarks.show(view, [])
   const { doc } = view.state
   const { from, to, label, notes } = running
   const marks = [...notes].map(([line, note]) => markLine(doc, line, { 'data-effect': note }))
   marks.push(markLine(doc, from, { 'data-running-label': label }))
   for (let line = from; line <= to; line++) marks.push(markLine(doc, line, { 'data-running-line': String(line) }))
-  view.dispatch({ effects: runningMarks.replace.of(marks) })
+  runningMarks.show(view, marks)
   if (view.hasFocus) return
   // In a long function, the first line with an effect matters more than the function's name.
   const target = [...notes.keys()].find((line) => line >= from && line <= to) ?? from
   view.dispatch({ effects: EditorView.scrollIntoView(nearestLine(doc, target).from, { yMargin: 80 }) })
 }
 
-// The texts are pseudo-elements, so that they cannot be selected, copied or edited.
+// Notes beside the code are CSS pseudo-elements, so that the user cannot select, copy or edit them.
 const NOTE_STYLE = { float: 'right', padding: '0 6px 0 12px', font: '500 13px / 1.5 var(--font-ui)' }
 
 const lineMarkTheme = EditorView.theme({

@@ -16,7 +16,7 @@ export type EditCodeDraft<Draft> = (change: (old: Draft) => Draft, removed?: str
 interface CodeDraftState<Draft> {
   readonly draft: Draft
   readonly earlierDrafts: readonly EarlierDraft<Draft>[]
-  /** Set if the browser does not hold all of the draft. */
+  /** A warning, present if the browser could not save all of the draft. */
   readonly storageWarning: string | undefined
   /** The latest change, if it removed something. */
   readonly removal: { readonly message: string; undo(): void } | undefined
@@ -47,7 +47,7 @@ export function useCodeDraft<Draft extends CodeDraft>(
   unedited: Draft,
 ): CodeDraftState<Draft> {
   const [draft, setDraft] = useState(() => store.read(id) ?? unedited)
-  // A file may finish loading after the user has typed more, so an edit cannot use the draft of its own render.
+  // Edits start from the newest draft, not from `draft`. The user may type more while a file is still loading.
   const latest = useRef(draft)
   const [earlierDrafts, setEarlierDrafts] = useState(() => store.listEarlier())
   const [removal, setRemoval] = useState<CodeDraftState<Draft>['removal']>()
@@ -65,7 +65,8 @@ export function useCodeDraft<Draft extends CodeDraft>(
   const unsavedPart = store.findUnsavedPart(id)
   return {
     draft,
-    // An earlier draft holds no large input, so restoring its code must not delete the editor's.
+    // Earlier drafts are saved without large input files. Give them the current files, so that restoring one keeps the
+    // input.
     earlierDrafts: hasLargeInput(draft)
       ? earlierDrafts.map((item) => ({ ...item, draft: { ...item.draft, files: item.draft.files ?? draft.files } }))
       : earlierDrafts,
@@ -87,7 +88,8 @@ export function useCodeDraft<Draft extends CodeDraft>(
       // The draft stays if the edit was refused, or if the user typed in another tab while the code was being checked.
       if (run === undefined || run.scenario === before?.scenario || latest.current !== draft) return
       const isInUrl = run === mainSession.getState().opened && fitsInLink(run)
-      // An earlier draft holds no large input, so this draft is the only copy that outlasts the tab.
+      // Keep a draft with large input files unless the URL holds them. Otherwise they would be lost when the tab
+      // closes.
       if (isInUrl || !hasLargeInput(draft)) store.delete(id)
       if (!isInUrl && JSON.stringify(draft) !== JSON.stringify(unedited)) store.keepAsEarlier(draft)
     },

@@ -5,7 +5,12 @@ import { performAction } from '../../store/session/performAction.ts'
 import { CloseMoreActionsMenuContext } from '../menus/MoreActionsMenu.tsx'
 import { Popup } from '../menus/Popup.tsx'
 import styles from './ActionForm.module.css'
-import { type ActionFormField, type ClarifyingQuestion, toActionArguments } from './actionFields.ts'
+import {
+  type ActionFormField,
+  type ActionFormValues,
+  type ClarifyingQuestion,
+  toActionArguments,
+} from './actionFields.ts'
 import { Button } from './Button.tsx'
 import { useActionFormOpenState } from './openActionForm.ts'
 import { pasteInteger } from './pasteHandlers.ts'
@@ -14,16 +19,18 @@ import { refuseTextLongerThan } from './TooLongNote.tsx'
 export interface ActionFormProps {
   label: string
   fields: readonly ActionFormField[]
-  /** By default, the action bar decides which form is open. */
+  /**
+   * Whether the form is open. If omitted, the surrounding `ActionBar` decides, so that only one of its forms is open.
+   */
   open?: boolean
   onOpenChange?(open: boolean): void
   /** Returns the label of the submit button, if the label depends on the form's values. */
-  submitLabel?(values: Readonly<Record<string, string>>): string
+  submitLabel?(values: ActionFormValues): string
   /**
    * What happens on submit. If it is an action, the form's values are added to it as arguments, and it is performed. If
    * it is a function, it must perform the action itself and return false if the action was rejected.
    */
-  onSubmit: ScenarioAction | ((values: Readonly<Record<string, string>>) => boolean)
+  onSubmit: ScenarioAction | ((values: ActionFormValues) => boolean)
 }
 
 /** A button that opens a form for an action's arguments. The form stays open if the action is rejected. */
@@ -155,7 +162,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
 
 const focusFirstButton = (element: HTMLElement | null) => element?.querySelector('button')?.focus()
 
-function readFormValues(form: HTMLFormElement, fields: readonly ActionFormField[]): Readonly<Record<string, string>> {
+function readFormValues(form: HTMLFormElement, fields: readonly ActionFormField[]): ActionFormValues {
   const data = new FormData(form)
   const textOf = (name: string) =>
     data
@@ -182,9 +189,10 @@ function CheckboxGroup({ name, label, options, initial, hint }: Extract<ActionFo
 }
 
 function FieldInput({ field, id }: { field: Exclude<ActionFormField, { kind: 'set' }>; id: string }) {
+  const common = { id, name: field.name, defaultValue: field.initial }
   if (field.kind === 'choice') {
     return (
-      <select id={id} name={field.name} defaultValue={field.initial}>
+      <select {...common}>
         {field.options
           .map((option) => (typeof option === 'string' ? { value: option, text: option } : option))
           .map(({ value, text }) => (
@@ -196,27 +204,16 @@ function FieldInput({ field, id }: { field: Exclude<ActionFormField, { kind: 'se
     )
   }
   if (field.kind === 'text')
-    return (
-      <input
-        id={id}
-        name={field.name}
-        defaultValue={field.initial}
-        title={field.hint}
-        onInput={refuseTextLongerThan(200)}
-        required
-      />
-    )
+    return <input {...common} title={field.hint} onInput={refuseTextLongerThan(200)} required />
   return (
     <input
-      id={id}
-      name={field.name}
+      {...common}
       type="number"
       onPaste={pasteInteger}
       inputMode="numeric"
       min={field.min}
       max={field.max}
       step={1}
-      defaultValue={field.initial}
       required
     />
   )

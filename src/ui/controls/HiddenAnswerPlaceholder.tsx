@@ -7,7 +7,7 @@ export function HiddenAnswerPlaceholder({ className = '', children, ...rest }: H
   return (
     <div className={`${styles.cover} ${className}`} {...rest}>
       <span>
-        <EyeOff size={16} aria-hidden="true" /> {children}
+        <EyeOff size={16} /> {children}
       </span>
     </div>
   )

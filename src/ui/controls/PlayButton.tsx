@@ -7,7 +7,7 @@ export function PlayButton({ playing, onClick }: { playing: boolean; onClick(): 
   const [label, Icon] = playing ? ['Pause', Pause] : ['Play', Play]
   return (
     <Button weight="solid" className={styles.play} aria-label={label} title={`${label} (Space)`} onClick={onClick}>
-      <Icon size={19} aria-hidden="true" />
+      <Icon size={19} />
     </Button>
   )
 }

@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, SkipBack, SkipForward, StepBack, StepForward } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { PageNavigationHandlers, TimelineNavigationAction } from '../../store/player/pageStepHandlers.ts'
+import type { PageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
 import { Button } from './Button.tsx'
 import styles from './TimelineNavigationButtons.module.css'
 
@@ -26,7 +26,7 @@ interface TimelineNavigationButtonsProps {
 /** The timeline navigation buttons of a page that does not show a run. */
 export function TimelineNavigationButtons({ moves, milestone, children }: TimelineNavigationButtonsProps) {
   const button = ({ move, label, key, Icon }: (typeof BACKWARD_BUTTONS | typeof FORWARD_BUTTONS)[number]) => {
-    const isJump = (['toStart', 'toEnd'] as TimelineNavigationAction[]).includes(move)
+    const isJump = move === 'toStart' || move === 'toEnd'
     const fullLabel = move.endsWith('Milestone') ? `${label} ${milestone}` : label
     return (
       <Button
@@ -38,7 +38,7 @@ export function TimelineNavigationButtons({ moves, milestone, children }: Timeli
         disabled={moves[move] === undefined}
         onClick={() => moves[move]?.()}
       >
-        <Icon size={19} aria-hidden="true" />
+        <Icon size={19} />
       </Button>
     )
   }

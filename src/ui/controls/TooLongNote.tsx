@@ -1,6 +1,6 @@
 import styles from './TooLongNote.module.css'
 
-/** Returns undefined if the text fits. */
+/** Returns an error message if the text has more than `maxLength` characters, and otherwise undefined. */
 export function describeTooLongText({ length }: string, maxLength: number): string | undefined {
   if (length <= maxLength) return undefined
   return `Too long: ${length.toLocaleString('en')} characters, but the limit is ${maxLength.toLocaleString('en')}.`

@@ -1,3 +1,6 @@
+/** The text in each field of an `ActionForm`, by field name. */
+export type ActionFormValues = Readonly<Record<string, string>>
+
 /** A field of an `ActionForm`. All values are strings; the caller converts them to numbers. */
 export type ActionFormField = { readonly name: string; readonly label: string; readonly initial: string } & (
   | { readonly kind: 'integer'; readonly min: number; readonly max: number }
@@ -6,7 +9,7 @@ export type ActionFormField = { readonly name: string; readonly label: string; r
   | {
       readonly kind: 'text'
       readonly hint?: string
-      readonly follows?: (values: Readonly<Record<string, string>>) => string
+      readonly follows?: (values: ActionFormValues) => string
       /** Returns a question if the text is ambiguous. The form is submitted only after the answer. */
       readonly ask?: (text: string) => ClarifyingQuestion | undefined
     }
@@ -61,7 +64,7 @@ export function checkboxesField(name: string, label: string, options: readonly s
 /** Converts a form's values to the arguments of an action, in which integer fields are numbers. */
 export function toActionArguments(
   fields: readonly ActionFormField[],
-  values: Readonly<Record<string, string>>,
+  values: ActionFormValues,
 ): Record<string, string | number | undefined> {
   return Object.fromEntries(
     fields.map(({ name, kind }) => [name, kind === 'integer' ? Number(values[name]) : values[name]]),

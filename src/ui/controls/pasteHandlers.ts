@@ -18,7 +18,7 @@ export function pasteInteger(event: ClipboardEvent<HTMLInputElement>): void {
   }
   input.setCustomValidity(parsed.error)
   input.reportValidity()
-  // The field still holds its earlier value, which is valid.
+  // Clear the error as soon as the user continues. The paste was refused, so the field's value is still valid.
   const clear = () => input.setCustomValidity('')
   for (const type of ['keydown', 'input', 'blur']) input.addEventListener(type, clear, { once: true })
 }

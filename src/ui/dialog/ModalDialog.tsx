@@ -17,7 +17,7 @@ export function ModalDialog({
   title: string
   /** If true, only screen readers get the title, and there is no close button. */
   titleIsHidden?: boolean
-  className?: string | undefined
+  className?: string
   onClose(): void
   children: ReactNode
 }) {
@@ -67,7 +67,7 @@ export function ModalDialog({
           <header className={styles.header}>
             <h2 id={titleId}>{title}</h2>
             <Button weight="quiet" className={styles.close} aria-label="Close" title="Close (Esc)" onClick={onClose}>
-              <X size={18} aria-hidden="true" />
+              <X size={18} />
             </Button>
           </header>
         )}

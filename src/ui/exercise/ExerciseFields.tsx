@@ -1,6 +1,8 @@
-import { Minus, Plus } from 'lucide-react'
 import { type ReactNode, useId } from 'react'
-import { type IntegerRange, parsePastedInteger } from '../../engine/text/pastedList.ts'
+import { parsePastedInteger } from '../../engine/text/pastedList.ts'
+import type { ChoiceControlProps } from '../controls/LabeledSelect.tsx'
+import type { SteppedNumberProps } from '../controls/MinusAndPlusButtons.tsx'
+import { MinusAndPlusButtons } from '../controls/MinusAndPlusButtons.tsx'
 import { pasteLinesAsList } from '../controls/pasteHandlers.ts'
 import { SegmentedControl } from '../controls/SegmentedControl.tsx'
 import styles from './ExerciseFields.module.css'
@@ -16,7 +18,7 @@ export function ExerciseFieldError({ id, error }: { id: string; error: string | 
 }
 
 interface ExerciseTextFieldProps<Value> extends DraftConversion<Value, string> {
-  /** States the field's limits too, as in "Nodes (IDs from 0 to 31)". */
+  /** The label should include the field's limits, as in "Nodes (IDs from 0 to 31)". */
   label: string
   /** The width in pixels. */
   width?: number
@@ -25,82 +27,65 @@ interface ExerciseTextFieldProps<Value> extends DraftConversion<Value, string> {
   placeholder?: string
 }
 
-/** A field for a list or another text. While the text is invalid, the field shows why and the last value stays. */
+/**
+ * A text field, for example for a list of nodes. While its text is invalid, it shows an error and does not call
+ * `onChange`.
+ */
 export function ExerciseTextField<Value>(props: ExerciseTextFieldProps<Value>) {
   const { label, width = 232, lines = 1, placeholder } = props
-  const { draft, setDraft, error } = useInputDraft(props)
-  const id = useId()
-  const attributes = { ...inputAttributes(id, error), className: styles.input, value: draft, placeholder }
+  const { input, errorMessage } = useTextInput(props)
+  const attributes = { ...input, className: styles.input, placeholder }
 
   return (
     <div className={`${styles.field} ${styles.text}`} style={{ width }}>
-      <label htmlFor={id}>{label}</label>
+      <label htmlFor={input.id}>{label}</label>
       {lines > 1 ? (
-        <textarea {...attributes} rows={lines} onChange={(event) => setDraft(event.target.value)} />
+        <textarea {...attributes} rows={lines} />
       ) : (
-        <input
-          {...attributes}
-          type="text"
-          onChange={(event) => setDraft(event.target.value)}
-          onPaste={pasteLinesAsList}
-        />
+        <input {...attributes} type="text" onPaste={pasteLinesAsList} />
       )}
-      <ExerciseFieldError id={`${id}-error`} error={error} />
+      {errorMessage}
     </div>
   )
 }
 
-const inputAttributes = (id: string, error: string | undefined) => ({
-  id,
-  'aria-invalid': error !== undefined,
-  'aria-describedby': `${id}-error`,
-  autoComplete: 'off',
-  autoCapitalize: 'off',
-  spellCheck: false,
-})
-
-interface ExerciseNumberFieldProps extends IntegerRange {
-  label: string
-  value: number
-  onChange(value: number): void
+/** Returns the attributes of a text input that edits a value, and the element that shows why its text is invalid. */
+function useTextInput<Value>(conversion: DraftConversion<Value, string>) {
+  const { draft, setDraft, error } = useInputDraft(conversion)
+  const id = useId()
+  const input = {
+    id,
+    'aria-invalid': error !== undefined,
+    'aria-describedby': `${id}-error`,
+    autoComplete: 'off',
+    autoCapitalize: 'off',
+    spellCheck: false,
+    value: draft,
+    onChange: (event: { target: { value: string } }) => setDraft(event.target.value),
+  }
+  return { input, setDraft, errorMessage: <ExerciseFieldError id={`${id}-error`} error={error} /> }
 }
 
 /** A small whole number, which the user can type or change with the minus and plus buttons. */
-export function ExerciseNumberField({ label, value, min, max, onChange }: ExerciseNumberFieldProps) {
+export function ExerciseNumberField(props: Omit<SteppedNumberProps, 'step'>) {
+  const { label, value, min, max, onChange } = props
   const parse = (text: string) => parsePastedInteger(text, { min, max })
-  const { draft, setDraft, error } = useInputDraft<number, string>({ value, format: String, parse, onChange })
-  const id = useId()
+  const { input, setDraft, errorMessage } = useTextInput<number>({ value, format: String, parse, onChange })
   return (
     <div className={styles.field}>
-      <label htmlFor={id}>{label}</label>
+      <label htmlFor={input.id}>{label}</label>
       <span className={styles.stepper}>
-        <button
-          type="button"
-          aria-label={`decrease ${label}`}
-          disabled={value <= min}
-          onClick={() => setDraft(String(value - 1))}
-        >
-          <Minus size={13} aria-hidden="true" />
-        </button>
-        <input
-          {...inputAttributes(id, error)}
-          type="text"
-          inputMode="numeric"
-          style={{ width: `${Math.max(2, String(max).length) + 0.6}ch` }}
-          value={draft}
-          onFocus={(event) => event.target.select()}
-          onChange={(event) => setDraft(event.target.value)}
-        />
-        <button
-          type="button"
-          aria-label={`increase ${label}`}
-          disabled={value >= max}
-          onClick={() => setDraft(String(value + 1))}
-        >
-          <Plus size={13} aria-hidden="true" />
-        </button>
+        <MinusAndPlusButtons {...props} onChange={(next) => setDraft(String(next))}>
+          <input
+            {...input}
+            type="text"
+            inputMode="numeric"
+            style={{ width: `${Math.max(2, String(max).length) + 0.6}ch` }}
+            onFocus={(event) => event.target.select()}
+          />
+        </MinusAndPlusButtons>
       </span>
-      <ExerciseFieldError id={`${id}-error`} error={error} />
+      {errorMessage}
     </div>
   )
 }
@@ -117,31 +102,28 @@ interface ExerciseInlineFieldProps<Value> extends DraftConversion<Value, string>
 /** A short value inside a phrase, as in "Node [10] joins". */
 export function ExerciseInlineField<Value>(props: ExerciseInlineFieldProps<Value>) {
   const { label, before, after, width = 52 } = props
-  const { draft, setDraft, error } = useInputDraft(props)
-  const id = useId()
+  const { input, errorMessage } = useTextInput(props)
   return (
     <div className={`${styles.field} ${styles.inline}`}>
       <span className={styles.phrase}>
         {before}
         <input
-          {...inputAttributes(id, error)}
+          {...input}
           type="text"
           aria-label={label}
           className={styles.input}
           style={{ width }}
-          value={draft}
           onFocus={(event) => event.target.select()}
-          onChange={(event) => setDraft(event.target.value)}
         />
         {after}
       </span>
-      <ExerciseFieldError id={`${id}-error`} error={error} />
+      {errorMessage}
     </div>
   )
 }
 
 /** A choice among a few values, with its label above it. */
-export function ExerciseChoiceField<Value extends string>(props: Parameters<typeof SegmentedControl<Value>>[0]) {
+export function ExerciseChoiceField<Value extends string>(props: ChoiceControlProps<Value>) {
   return (
     <div className={`${styles.field} ${styles.choice}`}>
       <span aria-hidden="true">{props.label}</span>
@@ -150,7 +132,10 @@ export function ExerciseChoiceField<Value extends string>(props: Parameters<type
   )
 }
 
-/** Keeps the fields that ask the question together, at the right end of the strip. */
+/**
+ * Groups the fields that state the exercise's question, such as the key to look up, at the right end of the row of
+ * fields.
+ */
 export function ExerciseQuestionFields({ children }: { children: ReactNode }) {
   return <div className={styles.question}>{children}</div>
 }

@@ -1,25 +1,26 @@
 import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Address, Sentence } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/kernel/role.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { type ExerciseScenario, openExerciseRun } from '../../store/url/openExerciseRun.ts'
 import { Button } from '../controls/Button.tsx'
 import { PageNarration } from '../narration/Narration.tsx'
-import type { NodeChipStyle } from '../narration/NodeChip.tsx'
+import type { NodeChipStyler } from '../narration/NodeChip.tsx'
+import { plainNodeChipStyle } from '../narration/NodeChip.tsx'
 import { flushUrlState } from '../page/useUrlState.ts'
 import styles from './ExercisePage.module.css'
 
 interface ExercisePageProps {
   /** The topic's name, such as "Chord". */
   topic: string
-  /** The end of the topic line, such as "Node 10 joins". */
-  question?: string | undefined
-  /** The components of `ExerciseFields.tsx` and `ExerciseTableField.tsx`. */
+  /** The last part of the small heading above the answer, such as "Node 10 joins". */
+  question?: string
+  /** The input fields in which the user enters the exercise. */
   fields: ReactNode
   /** The answer in one sentence. In a string, text between asterisks is highlighted. */
   headline: Sentence | string
   /** The style of each node's chip in the headline. */
-  toneOf?: (address: Address) => NodeChipStyle
+  toneOf?: NodeChipStyler
   /** Creates the scenario that "Step through it" opens. Without it, the button is disabled. */
   scenario: (() => ExerciseScenario) | undefined
   /** A sentence below the headline, such as the reason why there is no run. */
@@ -32,7 +33,7 @@ interface ExercisePageProps {
 
 /** The layout of every "Enter your own exercise" page: a strip of fields, a headline, and the whole answer. */
 export function ExercisePage(props: ExercisePageProps) {
-  const { topic, question, fields, headline, toneOf = () => 'plain', scenario, note, figure, children } = props
+  const { topic, question, fields, headline, toneOf = plainNodeChipStyle, scenario, note, figure, children } = props
   return (
     <div className={styles.page} data-projected>
       <h1 className="visually-hidden">{topic}: Enter your own exercise</h1>
@@ -60,7 +61,7 @@ export function ExercisePage(props: ExercisePageProps) {
           }}
         >
           Step through it
-          <ArrowRight size={18} aria-hidden="true" />
+          <ArrowRight size={18} />
         </Button>
       </div>
       <div className={styles.answer} data-testid="exercise-answer">
@@ -80,7 +81,9 @@ interface ExerciseSectionProps {
   children: ReactNode
 }
 
-/** A titled part of the answer. A plain `<table>` inside gets the exercise style, and scrolls sideways if it is wide. */
+/**
+ * A titled part of the answer. A plain `<table>` inside gets the exercise style, and scrolls sideways if it is wide.
+ */
 export function ExerciseSection({ title, subtitle, explanation, children }: ExerciseSectionProps) {
   return (
     <div className={styles.section}>

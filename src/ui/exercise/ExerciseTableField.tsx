@@ -26,7 +26,10 @@ interface ExerciseTableFieldProps<Value> extends DraftConversion<Value, Cells> {
   createRow?(rows: Cells): readonly string[]
 }
 
-/** An editable table. A pasted table fills the cells from the focused cell on. In the first row, it replaces all rows. */
+/**
+ * An editable table. Pasted rows fill the cells starting at the focused cell. If pasted into the first row, they
+ * replace all rows.
+ */
 export function ExerciseTableField<Value>(props: ExerciseTableFieldProps<Value>) {
   const { label, columns, rowNoun, maxRows, createRow } = props
   const { draft: rows, setDraft, error } = useInputDraft(props)
@@ -59,8 +62,8 @@ export function ExerciseTableField<Value>(props: ExerciseTableFieldProps<Value>)
   }
 
   function removeRow(row: number): void {
-    setRows(rows.filter((_, i) => i !== row))
-    // The clicked button may be unmounted.
+    setRows(rows.toSpliced(row, 1))
+    // The clicked button may disappear with its row, so move the focus to the first cell.
     table.current?.querySelector('input')?.focus()
   }
 
@@ -94,8 +97,9 @@ export function ExerciseTableField<Value>(props: ExerciseTableFieldProps<Value>)
                     onFocus={(event) => event.target.select()}
                     onChange={({ target }) =>
                       setRows(
-                        rows.map((old, i) =>
-                          i === row ? old.map((cell, j) => (j === column ? target.value : cell)) : old,
+                        rows.with(
+                          row,
+                          cells.map((cell, j) => (j === column ? target.value : cell)),
                         ),
                       )
                     }
@@ -111,7 +115,7 @@ export function ExerciseTableField<Value>(props: ExerciseTableFieldProps<Value>)
                     disabled={rows.length === 1}
                     onClick={() => removeRow(row)}
                   >
-                    <X size={15} aria-hidden="true" />
+                    <X size={15} />
                   </Button>
                 </td>
               )}
@@ -121,7 +125,7 @@ export function ExerciseTableField<Value>(props: ExerciseTableFieldProps<Value>)
       </table>
       {createRow && (
         <Button weight="quiet" disabled={rows.length >= maxRows} onClick={() => setRows([...rows, createRow(rows)])}>
-          <Plus size={15} aria-hidden="true" />
+          <Plus size={15} />
           Add {rowNoun}
         </Button>
       )}

@@ -9,7 +9,7 @@ export interface DraftConversion<Value, Draft> {
   /** Called only with valid values, so the last answer stays while the draft is invalid. */
   onChange(value: Value): void
   /** An error about a value that parses but does not fit the other fields. */
-  conflict?: string | undefined
+  conflict?: string
 }
 
 /**
@@ -19,7 +19,8 @@ export interface DraftConversion<Value, Draft> {
 export function useInputDraft<Value, Draft>(conversion: DraftConversion<Value, Draft>) {
   const { value, format, parse, onChange, conflict } = conversion
   const current = JSON.stringify(format(value))
-  // `taken` is the page's value after the edit. It is read in the next render, because a page may sort or round it.
+  // `taken` is the value that the page adopted after the edit. It is only known in the next render, because the page
+  // may sort or round the value.
   const [edit, setEdit] = useState<{ draft: Draft; isValid: boolean; taken: string | undefined }>()
   if (edit !== undefined && edit.taken !== current)
     setEdit(edit.taken === undefined ? { ...edit, taken: current } : undefined)
@@ -35,7 +36,8 @@ export function useInputDraft<Value, Draft>(conversion: DraftConversion<Value, D
 
   // A change to another field, such as more ID bits, can make an invalid draft valid.
   useEffect(() => {
-    // oxlint-disable-next-line react/set-state-in-effect -- `setDraft` also notifies the page, which a render must not do
+    // oxlint-disable-next-line react/set-state-in-effect -- `setDraft` also notifies the page, which a render must not
+    // do
     if (edit?.isValid === false && parsed.ok) setDraft(edit.draft)
   })
   return { draft, setDraft, error: parsed.ok ? conflict : parsed.error }

@@ -8,7 +8,7 @@ export function useLabGlossary(): Glossary {
   return { glossary: {}, ...(isEmbedded ? undefined : use(TimelineLaneProviderContext)) }.glossary
 }
 
-/** Renders a text and marks the lab's glossary terms in it, so that hovering shows their definitions. */
+/** Renders `text` and marks the lab's glossary terms in it, so that hovering shows their definitions. */
 export function TextWithGlossaryTerms({ text }: { text: string }) {
   return splitAtGlossaryTerms(text, useLabGlossary()).map((piece, i) =>
     piece.term === undefined ? (

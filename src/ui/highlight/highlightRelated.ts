@@ -69,7 +69,8 @@ export function highlightRelatedElements(
     ),
   ]
   for (const element of highlighted) element.dataset.meant = ''
-  // Record where the pointer is. The style sheet dims the other parts of the figure only while the pointer is outside
+  // Tell the style sheet whether the pointer is over the figure. The style sheet dims the other parts of the figure
+  // only while the pointer is outside
   // the figure. Otherwise the figure would flicker as the pointer moves across it.
   if (highlighted.length > 0) page.dataset.pointing = source.closest('[data-figure]') ? 'figure' : 'words'
   return () => {

@@ -7,8 +7,10 @@ export interface ElementSize {
   readonly height: number
 }
 
+export type HtmlElementRef = RefObject<HTMLElement | null>
+
 /** Returns the element's size and updates it on resize. Returns undefined before the first layout. */
-export function useElementSize(ref: RefObject<HTMLElement | null>): ElementSize | undefined {
+export function useElementSize(ref: HtmlElementRef): ElementSize | undefined {
   const [size, setSize] = useState<ElementSize>()
   useLayoutEffect(() => {
     const element = ref.current

@@ -4,14 +4,8 @@ import { useEffect, useState } from 'react'
 export function useFontsLoaded(): boolean {
   const [ready, setReady] = useState(false)
   useEffect(() => {
-    let isUnmounted = false
     // `document.fonts` is undefined in environments without layout, such as tests.
-    void document.fonts?.ready.then(() => {
-      if (!isUnmounted) setReady(true)
-    })
-    return () => {
-      isUnmounted = true
-    }
+    void document.fonts?.ready.then(() => setReady(true))
   }, [])
   return ready
 }

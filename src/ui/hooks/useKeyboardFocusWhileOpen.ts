@@ -1,4 +1,5 @@
-import { type RefObject, useEffect } from 'react'
+import { useEffect } from 'react'
+import type { HtmlElementRef } from './useElementSize.ts'
 
 /**
  * Gives a panel the keyboard focus when it opens. When it closes, the focus returns to the element that had it before.
@@ -6,7 +7,7 @@ import { type RefObject, useEffect } from 'react'
  * @param opener A CSS selector for the button that opens the panel. The button gets the focus if the earlier element no
  * longer exists.
  */
-export function useKeyboardFocusWhileOpen(panel: RefObject<HTMLElement | null>, opener: string): void {
+export function useKeyboardFocusWhileOpen(panel: HtmlElementRef, opener: string): void {
   useEffect(() => {
     const before = document.activeElement
     panel.current?.focus({ preventScroll: true })

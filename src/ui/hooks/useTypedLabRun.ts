@@ -9,7 +9,7 @@ import { type SessionState, useSession } from '../../store/session/session.ts'
 const typedRunOf = <State, Config>({ opened }: SessionState, lab?: string) =>
   lab === undefined || opened?.scenario.lab === lab ? (opened as LoadedRun<State, Config> | undefined) : undefined
 
-/** Returns the component's run with the types of a lab. See `typedRunOf`. */
+/** Returns the component's run, typed with a lab's node state and configuration. See `typedRunOf` for the parameter. */
 export const useTypedLabRun = <State, Config = unknown>(lab?: string) =>
   useSession((session) => typedRunOf<State, Config>(session, lab))
 

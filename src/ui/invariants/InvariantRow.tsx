@@ -3,7 +3,7 @@ import type { Property, PropertyVerdict } from '../../engine/checker/property.ts
 import { formatInvariantStatus, type InvariantStatus } from '../../scene/invariantStatus.ts'
 import { nextPropertyStatusChange, type PropertyStatusChange } from '../../scene/timeline/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
@@ -15,9 +15,9 @@ const UNCHANGING = {
   holds: 'This invariant holds at every step of the run.',
   violated: 'This invariant is violated at every step of the run.',
   pending: 'This invariant never holds during the run.',
-} as const satisfies Record<InvariantStatus, string>
+}
 
-/** An invariant and its status at the cursor. */
+/** An invariant and its status at the current step. */
 export interface InvariantRowModel {
   readonly property: Property
   readonly label: string
@@ -64,7 +64,7 @@ export function InvariantRow({
         title={opened.frame.revealsFuture ? hint : undefined}
         onClick={() => {
           if (target === undefined) return
-          usePlayer.getState().seek(target.step)
+          jumpToStep(target.step)
           if (pane === undefined || target.holds) return
           showPane(pane)
           useSidebar.getState().showTab('step')

@@ -7,5 +7,5 @@ export const INVARIANT_STATUS_ICONS = { holds: Check, violated: X, pending: Circ
 /** Shows a check mark if an invariant holds, a cross if it is violated, or a dashed circle if it is pending. */
 export function InvariantStatusIcon({ state }: { state: InvariantStatus }) {
   const Icon = INVARIANT_STATUS_ICONS[state]
-  return <Icon className={`${styles.icon} ${styles[state]}`} size={17} aria-hidden="true" />
+  return <Icon className={`${styles.icon} ${styles[state]}`} size={17} />
 }

@@ -1,12 +1,8 @@
 import { createContext, use } from 'react'
 import { createPortal } from 'react-dom'
-import type { PropertyVerdict } from '../../engine/checker/property.ts'
-import {
-  countInvariantsWithWorstStatus,
-  type InvariantStatus,
-  type InvariantStatusCount,
-} from '../../scene/invariantStatus.ts'
+import { countInvariantsWithWorstStatus, type InvariantStatusCount } from '../../scene/invariantStatus.ts'
 import { useSidebar } from '../../store/sidebar.ts'
+import type { InvariantRowModel } from './InvariantRow.tsx'
 import { INVARIANT_STATUS_ICONS } from './InvariantStatusIcon.tsx'
 import styles from './InvariantSummary.module.css'
 
@@ -16,10 +12,7 @@ export const InvariantSummaryPortalsContext = createContext<{
   readonly alert: HTMLElement | null
 }>({ badge: null, alert: null })
 
-interface Row {
-  readonly label: string
-  readonly status: InvariantStatus
-  readonly verdict: PropertyVerdict
+interface Row extends Pick<InvariantRowModel, 'label' | 'status' | 'verdict'> {
   /**
    * Whether the invariant holds at the end of the original run, but not at the end of the run with the user's code
    * changes.
@@ -27,7 +20,10 @@ interface Row {
   readonly failsWithChangedCode?: boolean
 }
 
-/** The count on the Invariants tab, and a warning on the other tabs while an invariant is violated. */
+/**
+ * Shows a count of invariants on the sidebar's Invariants tab. While an invariant is violated, also shows a warning in
+ * the other tabs.
+ */
 export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
   const { badge, alert } = use(InvariantSummaryPortalsContext)
   const violated = rows.filter(({ status }) => status === 'violated')

@@ -6,14 +6,14 @@ import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { invariantStatus } from '../../scene/invariantStatus.ts'
 import { findPropertyStatusChanges } from '../../scene/timeline/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
-import { useSession } from '../../store/session/session.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { type InvariantListProps, useFeatureSlotContents } from '../slots.tsx'
 import { InvariantRow, type InvariantRowModel } from './InvariantRow.tsx'
 import { InvariantSummary } from './InvariantSummary.tsx'
 import styles from './InvariantsPane.module.css'
 
 interface InvariantsPaneProps {
-  hidden?: readonly string[] | undefined
+  hidden?: readonly string[]
   formatViolation?: (property: string, frame: Frame<unknown>, where: readonly Address[]) => string | undefined
   explainedBy?: Readonly<Record<string, PaneId>>
 }
@@ -28,29 +28,29 @@ interface InvariantsPaneProps {
  * pane.
  */
 export function InvariantsPane({ hidden, formatViolation, explainedBy = {} }: InvariantsPaneProps) {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const recording = opened?.recording
   const length = opened?.length ?? 0
   const suite = opened && propertySuiteOf(opened.protocol, opened.scenario)
-  const properties = suite?.properties ?? []
+
   // Search for status changes only when the recording grows, not on every cursor move.
   const turns = useMemo(
     () =>
-      recording === undefined || suite === undefined || length < 0
-        ? []
-        : suite.properties.map((property, i) => findPropertyStatusChanges(recording, property, i)),
+      recording && length >= 0
+        ? suite?.properties.map((property, i) => findPropertyStatusChanges(recording, property, i))
+        : [],
     [recording, length, suite],
   )
   const [List = PlainInvariantList] = useFeatureSlotContents('InvariantList')
-  if (opened === undefined) return null
-  const rows = properties.map((property, i): InvariantRowModel => {
+  if (opened === undefined || suite === undefined) return null
+  const rows = suite.properties.map((property, i): InvariantRowModel => {
     const verdict = opened.frame.verdicts[i] as PropertyVerdict
     const status = invariantStatus(property, verdict, opened.scenario.config)
     const violation =
       status === 'violated' ? formatViolation?.(property.name, opened.frame, verdict.where ?? []) : undefined
     const label = violation ?? property.label
     const isRelevant = !hidden?.includes(property.name)
-    return { property, verdict, status, label, isRelevant, turns: turns[i] ?? [], pane: explainedBy[property.name] }
+    return { property, verdict, status, label, isRelevant, turns: turns?.[i] ?? [], pane: explainedBy[property.name] }
   })
   return (
     <section className={styles.checks} aria-label="Invariants">

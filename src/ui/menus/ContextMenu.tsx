@@ -1,4 +1,6 @@
 import { DropdownMenu } from 'radix-ui'
+import type { ComponentProps } from 'react'
+import type { Point } from '../../scene/graphics/geometry.ts'
 import styles from './ContextMenu.module.css'
 
 /**
@@ -15,6 +17,15 @@ export interface MenuItem {
   run(): void
 }
 
+/** The box that holds the items of a dropdown menu. Use it inside a `DropdownMenu.Root`. */
+export function MenuContent(props: ComponentProps<typeof DropdownMenu.Content>) {
+  return (
+    <DropdownMenu.Portal>
+      <DropdownMenu.Content className={styles.menu} align="start" sideOffset={6} collisionPadding={8} {...props} />
+    </DropdownMenu.Portal>
+  )
+}
+
 /** The instruction in the first row of a menu that was opened by "Try it". */
 export function MenuInstruction({ text }: { text: string | undefined }) {
   return (
@@ -28,9 +39,9 @@ export function MenuInstruction({ text }: { text: string | undefined }) {
 
 interface ContextMenuProps {
   /** The position in viewport pixels. */
-  at: { readonly x: number; readonly y: number }
+  at: Point
   title: string
-  instruction?: string | undefined
+  instruction?: string
   items: readonly MenuItem[]
   onClose(): void
 }
@@ -45,30 +56,21 @@ export function ContextMenu({ at, title, instruction, items, onClose }: ContextM
       <DropdownMenu.Trigger asChild>
         <span className={styles.anchor} style={{ left: at.x, top: at.y }} />
       </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content
-          className={styles.menu}
-          side={side}
-          sideOffset={6}
-          align="start"
-          collisionPadding={8}
-          aria-label={title}
-        >
-          <MenuInstruction text={instruction} />
-          <DropdownMenu.Label className={styles.title}>{title}</DropdownMenu.Label>
-          {items.map((item) => (
-            <DropdownMenu.Item
-              key={item.label}
-              className={styles.item}
-              disabled={item.disabled ?? false}
-              onSelect={() => item.run()}
-            >
-              {item.label}
-              {item.hint && <span className={styles.hint}>{item.hint}</span>}
-            </DropdownMenu.Item>
-          ))}
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
+      <MenuContent side={side} aria-label={title}>
+        <MenuInstruction text={instruction} />
+        <DropdownMenu.Label className={styles.title}>{title}</DropdownMenu.Label>
+        {items.map((item) => (
+          <DropdownMenu.Item
+            key={item.label}
+            className={styles.item}
+            disabled={item.disabled}
+            onSelect={() => item.run()}
+          >
+            {item.label}
+            {item.hint && <span className={styles.hint}>{item.hint}</span>}
+          </DropdownMenu.Item>
+        ))}
+      </MenuContent>
     </DropdownMenu.Root>
   )
 }

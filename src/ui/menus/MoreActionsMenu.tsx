@@ -4,7 +4,7 @@ import { Button } from '../controls/Button.tsx'
 import styles from './MoreActionsMenu.module.css'
 import { Popup } from './Popup.tsx'
 
-/** The buttons and forms of a lab beyond its three primary actions. */
+/** The "More actions" menu. It holds the buttons and forms for which a lab's action bar has no space. */
 export function MoreActionsMenu({ children }: { children: ReactNode }) {
   const [isOpen, setOpen] = useState(false)
   // Close the menu after a click on one of its buttons. The exception is a button that opens a form, because the form
@@ -18,7 +18,7 @@ export function MoreActionsMenu({ children }: { children: ReactNode }) {
       trigger={
         <Button weight="quiet">
           More actions
-          <ChevronDown size={15} aria-hidden="true" />
+          <ChevronDown size={15} />
         </Button>
       }
       open={isOpen}

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useEffectEvent } from 'react'
 import { type RequestToOpenMenu, sendRequestToOpenMenu, usePendingMenuRequest } from '../../store/menuRequest.ts'
 
 /**
@@ -10,13 +10,10 @@ const LAYOUT_DELAY_ms = 80
 /** Passes each request for a menu to `open`, which returns whether it has opened the menu. */
 export function useMenuRequestHandler(open: (request: RequestToOpenMenu) => boolean): void {
   const request = usePendingMenuRequest((state) => state.request)
-  const latest = useRef(open)
-  useEffect(() => {
-    latest.current = open
-  })
+  const tryToOpen = useEffectEvent(open)
   useEffect(() => {
     if (request === undefined) return
-    const timer = setTimeout(() => latest.current(request) && sendRequestToOpenMenu(undefined), LAYOUT_DELAY_ms)
+    const timer = setTimeout(() => tryToOpen(request) && sendRequestToOpenMenu(undefined), LAYOUT_DELAY_ms)
     return () => clearTimeout(timer)
   }, [request])
 }

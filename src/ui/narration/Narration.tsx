@@ -1,32 +1,30 @@
 import { useContext } from 'react'
-import { type Address, type Sentence, type SentenceSegment, sentenceToText } from '../../engine/kernel/role.ts'
+import { type Sentence, type SentenceSegment, sentenceToText } from '../../engine/kernel/role.ts'
 import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { sentenceSegmentToMentionedItem } from '../../scene/mention.ts'
 import { TextWithGlossaryTerms } from '../highlight/TextWithGlossaryTerms.tsx'
 import { LectureHeadlineContext } from './lectureClaimContext.ts'
 import styles from './Narration.module.css'
-import { NodeChip, type NodeChipStyle } from './NodeChip.tsx'
+import { NodeChip, type NodeChipStyler, plainNodeChipStyle } from './NodeChip.tsx'
 import { useNodeChipStyle } from './useNodeChipStyle.ts'
 
 interface NarrationProps {
   sentence: Sentence
   isLive?: boolean
   /** The style of each node's chip. By default, it shows the node's status in the open run. */
-  toneOf?: (address: Address) => NodeChipStyle
+  toneOf?: NodeChipStyler
 }
 
 /**
  * Shows the sentences that describe the current step. The first mention of each node is drawn as a chip. An ARIA live
  * region gives screen readers the same text.
  */
-export function Narration({ sentence, isLive = true, toneOf: givenToneOf }: NarrationProps) {
+export function Narration({ sentence, isLive = true, toneOf }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
-  const toneOf = givenToneOf ?? toneInRun
+
   return (
     <>
-      <p className={classOf(sentence)} data-testid="narration" aria-hidden="true">
-        <SentenceSegments sentence={sentence} toneOf={toneOf} />
-      </p>
+      <StaticNarration sentence={sentence} toneOf={toneOf ?? toneInRun} data-testid="narration" aria-hidden="true" />
       <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'}>
         {sentenceToText(sentence)}
       </p>
@@ -39,18 +37,18 @@ export function PageNarration({ sentence, ...options }: NarrationProps) {
   return <Narration sentence={useContext(LectureHeadlineContext) ?? sentence} {...options} />
 }
 
-interface StaticNarrationProps {
-  sentence: Sentence
-  toneOf: (address: Address) => NodeChipStyle
-}
-
 /**
  * Shows a sentence like `Narration`, but screen readers do not announce its changes. Use it for text that never
  * changes, or for items in a list.
  */
-export function StaticNarration({ sentence, toneOf }: StaticNarrationProps) {
+export function StaticNarration({
+  sentence,
+  toneOf = plainNodeChipStyle,
+  ...attributes
+}: Omit<NarrationProps, 'isLive'>) {
+  const isLong = sentenceToText(sentence).length > MAX_SENTENCE_LENGTH
   return (
-    <p className={classOf(sentence)}>
+    <p className={`${styles.narration} ${isLong ? styles.long : ''}`} {...attributes}>
       <SentenceSegments sentence={sentence} toneOf={toneOf} />
     </p>
   )
@@ -59,13 +57,8 @@ export function StaticNarration({ sentence, toneOf }: StaticNarrationProps) {
 /** The maximum length of a sentence at normal font size, in characters. Only long names exceed it. */
 const MAX_SENTENCE_LENGTH = 150
 
-const classOf = (sentence: Sentence) =>
-  `${styles.narration} ${sentenceToText(sentence).length > MAX_SENTENCE_LENGTH ? styles.long : ''}`
-
-function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeChipStyle }) {
-  const mentioned = new Set<Address>()
+function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: NodeChipStyler }) {
   return sentence.map((segment, i) => {
-    const first = isFirstMention(segment, mentioned)
     if (typeof segment === 'string')
       return (
         <TextWithGlossaryTerms
@@ -74,6 +67,7 @@ function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: (a
         />
       )
     const next = sentence[i + 1]
+    const first = isNode(segment) && sentence.findIndex((other) => isNode(other) && other.node === segment.node) === i
     const piece = <Piece key={i} segment={segment} toneOf={toneOf} first={first} />
     if (!isNode(segment) || typeof next !== 'string') return piece
     return (
@@ -90,19 +84,11 @@ const LEADING_PUNCTUATION = /^[.,:;)]+/
 
 const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'object' && 'node' in segment
 
-function isFirstMention(segment: SentenceSegment, mentioned: Set<Address>): boolean {
-  if (typeof segment === 'string' || !('node' in segment) || mentioned.has(segment.node)) return false
-  mentioned.add(segment.node)
-  return true
-}
-
 /**
  * The number of characters that fit in one line on a phone. A longer message label is truncated here; the list of
  * in-flight messages shows it in full.
  */
 const MAX_LINE_LENGTH = 36
-
-const truncateCall = (call: string) => truncateLabel(call, MAX_LINE_LENGTH)
 
 /** A word such as "(multiprogramming)" or "producer-consumer", with any punctuation around it. */
 const ORDINARY_WORD = /^\p{P}*\p{L}\p{Ll}{0,23}([-’'/]\p{L}{1,15}){0,3}\p{P}*$/u
@@ -116,7 +102,7 @@ const truncateLongWords = (text: string) =>
 interface PieceProps {
   segment: Exclude<SentenceSegment, string>
   first: boolean
-  toneOf: (address: Address) => NodeChipStyle
+  toneOf: NodeChipStyler
 }
 
 function Piece({ segment, first, toneOf }: PieceProps) {
@@ -131,7 +117,7 @@ function Piece({ segment, first, toneOf }: PieceProps) {
   if ('call' in segment)
     return (
       <code {...mention} dir="auto" title={segment.call.length > MAX_LINE_LENGTH ? segment.call : undefined}>
-        {truncateCall(segment.call)}
+        {truncateLabel(segment.call, MAX_LINE_LENGTH)}
       </code>
     )
   if ('key' in segment)

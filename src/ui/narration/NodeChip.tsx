@@ -4,10 +4,15 @@ import styles from './NodeChip.module.css'
 /** The style that shows a node's status: joining nodes are dashed, and failed nodes are struck through. */
 export type NodeChipStyle = 'plain' | 'joining' | 'down' | 'faint'
 
+/** Returns the style of a node's chip. */
+export type NodeChipStyler = (address: Address) => NodeChipStyle
+
+export const plainNodeChipStyle: NodeChipStyler = () => 'plain'
+
 interface NodeChipProps {
   address: Address
   /** Text to show in place of the address. */
-  label?: string | undefined
+  label?: string
   tone?: NodeChipStyle
   selected?: boolean
   /** Whether the chip is in a sentence, where hovering over it highlights the node. */

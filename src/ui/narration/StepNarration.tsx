@@ -1,6 +1,6 @@
 import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
 import { currentKeyStepHeadline, finalKeyStepHeadline, userCodeFailureHeadline } from '../../store/player/keySteps.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
@@ -8,7 +8,7 @@ import { Narration } from './Narration.tsx'
 interface StepNarrationProps {
   opened: LoadedRun
   /** Replaces the key step's headline. */
-  headline?: string | undefined
+  headline?: string
 }
 
 /**
@@ -18,7 +18,7 @@ interface StepNarrationProps {
 export function StepNarration({ opened, headline }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'keySteps')
+  const isKeyStepMode = useSteppingMode() === 'keySteps'
   const heading = usePlayer((player) => player.targetKeyStep)
   // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
   const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)

@@ -1,14 +1,15 @@
 import { createContext, use, useCallback } from 'react'
-import type { Address } from '../../engine/kernel/role.ts'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { useSession } from '../../store/session/session.ts'
-import type { NodeChipStyle } from './NodeChip.tsx'
+import type { NodeChipStyler } from './NodeChip.tsx'
 
 /** The current lab's `TimelineLaneProvider`, which reports the status of its nodes. The page provides it. */
 export const TimelineLaneProviderContext = createContext<TimelineLaneProvider | undefined>(undefined)
 
-/** Returns a function that gives the chip style for a node's status in the current frame. */
-export function useNodeChipStyle(): (address: Address) => NodeChipStyle {
+/**
+ * Returns a function that gives the style of a node's chip (its name in a small circle) for the node's current status.
+ */
+export function useNodeChipStyle(): NodeChipStyler {
   const source = use(TimelineLaneProviderContext)
   const frame = useSession((session) => session.opened?.frame)
   return useCallback(

@@ -1,5 +1,6 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { InvariantStatusIcon } from '../invariants/InvariantStatusIcon.tsx'
 import { PageNarration } from '../narration/Narration.tsx'
@@ -51,10 +52,13 @@ export function CalculatorPage({
       </div>
       <div className={styles.tools}>
         {tools}
-        <label className={styles.asTable} data-aside={asTable ? undefined : true}>
-          <input type="checkbox" checked={asTable} onChange={(event) => setAsTable(event.target.checked)} />
-          Table view
-        </label>
+        <LabeledCheckbox
+          className={styles.asTable}
+          data-aside={asTable ? undefined : true}
+          label="Table view"
+          checked={asTable}
+          onChange={setAsTable}
+        />
       </div>
       {sidebar && <div className={styles.sidebar}>{sidebar}</div>}
       {footer && (

@@ -1,3 +1,5 @@
+import { clamp } from '../../scene/graphics/geometry.ts'
+
 const UNITS = [
   ['year', 365.25 * 86_400],
   ['day', 86_400],
@@ -22,7 +24,7 @@ export const formatLargeNumber = (count: number): string => LARGE_NUMBER_FORMAT.
 
 /** Formats a number of bytes with a decimal unit: `1 TB`. */
 export function formatByteSize(bytes: number): string {
-  const power = Math.min(8, Math.max(0, Math.floor(Math.log10(bytes) / 3)))
+  const power = clamp(Math.floor(Math.log10(bytes) / 3), 0, 8)
   return `${TWO_DIGIT_FORMAT.format(bytes / 1000 ** power)} ${['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB', 'ZB', 'YB'][power]}`
 }
 

@@ -15,8 +15,8 @@ interface PageTimeline {
 }
 
 /**
- * Returns the navigation callbacks for a page's timeline and binds them to the step keys. Any manual move stops
- * playback.
+ * Returns the navigation callbacks for a page's timeline and binds them to the keyboard shortcuts for stepping.
+ * Playback stops when the user moves to another position.
  */
 export function usePagePlayback(
   { stops, milestones, now, last }: PageTimeline,

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { UrlCodec } from '../../engine/text/urlCodec.ts'
-import { useNotices } from '../../store/notices.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
 import { useUrlState } from './useUrlState.ts'
 
 /** Merges changes into the state of a page. */
@@ -31,7 +31,7 @@ export function usePageState<State>(
     if (errors.length === 0 || notice === 'silent') return
     const { title = 'Part of this link is invalid', advice } = notice
     const lines = advice === undefined ? errors : [...errors, advice]
-    useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, title, lines })
+    showErrorNotice(title, lines, SHOW_UNTIL_NAVIGATION)
   }, [urlState, codec, notice])
   return [
     state,

@@ -1,7 +1,10 @@
 import { useEffect } from 'react'
 import { type PageNavigationHandlers, registerPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
 
-/** Binds the step keys to `moves` while the calling component is mounted. A key whose move is missing does nothing. */
+/**
+ * Makes the keyboard shortcuts for stepping, such as → and Home, call the handlers in `moves` while the component is
+ * mounted.
+ */
 export function useTimelineKeyboardShortcuts(moves: Partial<PageNavigationHandlers>): void {
   useEffect(() => registerPageNavigationHandlers(moves), [moves])
 }

@@ -23,7 +23,7 @@ export function useUrlState<T>(
 ): [T, (change: (state: T) => T) => void] {
   const [state, setState] = useState(() => parse(rest))
   const syncedText = useRef(rest)
-  const writtenAt = useRef(Number.NEGATIVE_INFINITY)
+  const writtenAt = useRef(-Infinity)
   const latestWriteUrl = useRef(writeUrl)
   useEffect(() => {
     latestWriteUrl.current = writeUrl
@@ -37,7 +37,8 @@ export function useUrlState<T>(
     const text = format(state)
     // The default state does not need to be written to the URL.
     if (text === syncedText.current || (syncedText.current === '' && text === format(parse('')))) return
-    // A lecture recognizes its key step by the URL state, so that state must keep the spelling of the lecture file.
+    // A lecture finds its current key step by comparing the URL with the text in the lecture file. So do not rewrite a
+    // URL that already means the same state.
     if (usePresentedStop.getState().page !== undefined && text === format(parse(syncedText.current))) return
     const write = () => {
       if (text === syncedText.current) return

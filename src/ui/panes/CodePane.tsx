@@ -1,26 +1,11 @@
-import { useSession } from '../../store/session/session.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { useNodeChipStyle } from '../narration/useNodeChipStyle.ts'
-import { type NodesByCodeLine, PseudocodeListing } from './PseudocodeListing.tsx'
-
-interface CodePaneProps {
-  nodesAtLine?: NodesByCodeLine
-  idleProcedure?: string
-  procedureGroup?: readonly string[]
-}
+import { PseudocodeListing, type PseudocodeListingOptions } from './PseudocodeListing.tsx'
 
 /** Shows the pseudocode for the current step. */
-export function CodePane({ nodesAtLine, idleProcedure, procedureGroup }: CodePaneProps) {
-  const opened = useSession((session) => session.opened)
+export function CodePane(options: PseudocodeListingOptions) {
+  const opened = useLoadedRun()
   const toneOf = useNodeChipStyle()
   if (opened === undefined) return null
-  return (
-    <PseudocodeListing
-      lastStep={opened.frame.last}
-      listing={opened.listing}
-      toneOf={toneOf}
-      nodesAtLine={nodesAtLine}
-      idleProcedure={idleProcedure}
-      procedureGroup={procedureGroup}
-    />
-  )
+  return <PseudocodeListing lastStep={opened.frame.last} listing={opened.listing} toneOf={toneOf} {...options} />
 }

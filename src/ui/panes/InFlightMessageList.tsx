@@ -1,7 +1,8 @@
 import { useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { compareMessageImportance, visibleMessages } from '../../scene/visibleMessages.ts'
-import { useSession } from '../../store/session/session.ts'
+import type { Point } from '../../scene/graphics/geometry.ts'
+import { messagesByImportance } from '../../scene/visibleMessages.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { FeatureSlot } from '../slots.tsx'
 import { MessageMenu } from '../stage/MessageMenu.tsx'
@@ -15,14 +16,12 @@ const MAX_ROW_CHARACTERS = 12
  * screen reader users access to the message menus.
  */
 export function InFlightMessageList() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const hoverMessage = useView((view) => view.hoverMessage)
   const [isExpanded, setExpanded] = useState(false)
-  const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
+  const [menu, setMenu] = useState<{ message: MessageId; at: Point }>()
   if (opened === undefined) return null
-  const inFlight = visibleMessages(opened.frame)
-    .filter(({ look }) => look.tone !== 'lost')
-    .sort((a, b) => compareMessageImportance(a.look, b.look))
+  const inFlight = messagesByImportance(opened.frame).filter(({ look }) => look.tone !== 'lost')
   if (inFlight.length === 0) return <span className={styles.none}>no messages</span>
   const firstTwoLabels = inFlight.slice(0, 2).map(({ record }) => opened.protocol.label(record.message))
   const shown = firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1

@@ -53,7 +53,7 @@ export function NodeInspector({
         {statusText && <span className={styles.statusText}>{statusText}</span>}
         <span className={styles.actions}>
           {actions.map((item) => (
-            <Button key={item.label} title={item.hint} disabled={item.disabled ?? false} onClick={() => item.run()}>
+            <Button key={item.label} title={item.hint} disabled={item.disabled} onClick={() => item.run()}>
               {item.label}
             </Button>
           ))}

@@ -1,23 +1,17 @@
 import { memo, useEffect, useRef } from 'react'
 import type { Address, StepNote } from '../../engine/kernel/role.ts'
+import { findPseudocodeLine } from '../../engine/record/narrate.ts'
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
 import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { jumpToStep } from '../../store/player/player.ts'
 import { useElementSize } from '../hooks/useElementSize.ts'
-import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
+import { NodeChip, type NodeChipStyler } from '../narration/NodeChip.tsx'
 import { FeatureSlot } from '../slots.tsx'
 import { useEditOptionsOfCodeLine } from './lineVariant.ts'
 import styles from './PseudocodeListing.module.css'
 
 type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
-
-/** A procedure to display, with the step that ran it. The step's `notes` say which lines ran. */
-interface ShownProcedure {
-  readonly procedure: PseudocodeProcedure
-  /** Undefined if the procedure is displayed but did not run in this step. */
-  readonly step: ListedStep | undefined
-}
 
 /**
  * Maps a line id to the nodes that are paused at that line, as threads can be. If a lab provides this map, all
@@ -28,15 +22,19 @@ export type NodesByCodeLine = ReadonlyMap<string, readonly Address[]>
 /** Space above the first line, in pixels. Must match the style sheet. */
 const PADDING = 12
 
-interface PseudocodeListingProps {
+interface PseudocodeListingProps extends PseudocodeListingOptions {
   lastStep: ListedStep | undefined
   listing: readonly PseudocodeProcedure[]
-  toneOf: (address: Address) => NodeChipStyle
-  nodesAtLine?: NodesByCodeLine | undefined
+  toneOf: NodeChipStyler
+}
+
+/** Lets a lab show more procedures than the one that is running. */
+export interface PseudocodeListingOptions {
+  nodesAtLine?: NodesByCodeLine
   /** The name of the procedure to show in a step that runs no code. */
-  idleProcedure?: string | undefined
+  idleProcedure?: string
   /** The names of procedures that belong together. If one of them is shown, all are. */
-  procedureGroup?: readonly string[] | undefined
+  procedureGroup?: readonly string[]
 }
 
 /** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
@@ -49,12 +47,12 @@ export function PseudocodeListing({
   procedureGroup = [],
 }: PseudocodeListingProps) {
   const lineId = lastStep && lastPseudocodeLineId(lastStep)
-  const running = lineId === undefined ? undefined : findProcedure(listing, lineId)
+  const running = lineId === undefined ? undefined : findPseudocodeLine(listing, lineId)?.procedure
   const current = running?.name ?? idleProcedure
   const names = procedureGroup.some((name) => name === current) ? procedureGroup : [current]
   const shown = listing
     .filter((procedure) => nodesAtLine !== undefined || names.includes(procedure.name))
-    .map((procedure): ShownProcedure => ({ procedure, step: procedure === running ? lastStep : undefined }))
+    .map((procedure) => ({ procedure, step: procedure === running ? lastStep : undefined }))
   const box = useRef<HTMLElement>(null)
   const height = useElementSize(box)?.height
   // Scroll the running line into view if the pane is too short for the whole listing.
@@ -163,10 +161,6 @@ function shortenValue(value: string, lineText: string): string {
   return !fits(value) && fits(short) ? short : value
 }
 
-function findProcedure(listing: readonly PseudocodeProcedure[], line: string): PseudocodeProcedure | undefined {
-  return listing.find((procedure) => procedure.lines.some((candidate) => candidate.id === line))
-}
-
 /** Moves the cursor to the next step that runs the line, wrapping around after the last such step. */
 function goToNextRunOf(line: string): void {
   const opened = getVisibleRun()
@@ -174,5 +168,5 @@ function goToNextRunOf(line: string): void {
   const runs = (step: Step<unknown>) => step.notes.some((note) => note.line === line)
   const { steps } = opened.recording
   const found = steps.slice(opened.cursor).find(runs) ?? steps.find(runs)
-  if (found !== undefined) usePlayer.getState().seek(found.index)
+  if (found !== undefined) jumpToStep(found.index)
 }

@@ -14,7 +14,7 @@ export interface SidebarPane<Config = unknown> {
    * Presenter mode shows the code only on request.
    */
   readonly kind: 'code' | 'state'
-  /** Shows the pane only as a tab on narrow screens. On wide screens, the stage shows the same content. */
+  /** If set, the pane appears only on narrow screens. On wide screens, the figure already shows the same content. */
   readonly onlyNarrow?: true
   /** On a wide screen, all tabbed panes share one area of the sidebar, which shows one of them at a time. */
   readonly tabbed?: true

@@ -1,6 +1,6 @@
-import { type MouseEvent, useCallback, useLayoutEffect, useRef } from 'react'
+import { type MouseEvent, useRef } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { crossPath, easeInOut, ORIGIN_POINT } from '../../scene/graphics/geometry.ts'
+import { crossPath, easeInOut, ORIGIN_POINT, type Point } from '../../scene/graphics/geometry.ts'
 import {
   type DrawnMessage,
   MESSAGE_LABEL_DIMENSIONS,
@@ -8,8 +8,9 @@ import {
   showsLostIconBeforeLabel,
 } from '../../scene/graphics/messagePlacement.ts'
 import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
-import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../store/player/stepAnimation.ts'
+import type { StepAnimation } from '../../store/player/stepAnimation.ts'
 import { useView } from '../../store/view.ts'
+import { useStepAnimation } from '../hooks/useStepAnimation.ts'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './AnimatedMessages.module.css'
 
@@ -17,7 +18,7 @@ interface AnimatedMessagesProps {
   messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
   /** Called when the user opens a message's menu. */
-  onOpen(id: MessageId, at: { x: number; y: number }): void
+  onOpen(id: MessageId, at: Point): void
 }
 
 /**
@@ -40,15 +41,6 @@ export function AnimatedMessages({ messages, zoom, onOpen }: AnimatedMessagesPro
   )
 }
 
-/** Calls `write` with the message's position along its curve, immediately and whenever the message moves. */
-function useMessagePosition(message: DrawnMessage<TravelPath>, write: (t: number) => void): void {
-  useLayoutEffect(() => {
-    const update = (motion: StepAnimation) => write(positionOf(message, motion))
-    update(currentStepAnimation())
-    return onStepAnimation(update)
-  }, [message, write])
-}
-
 /**
  * The stroke width of a message's path, in pixels before zoom. `told` is the message that the narration describes, and
  * `next` is the one that arrives next.
@@ -65,16 +57,11 @@ function MessagePath({ message, zoom }: { message: DrawnMessage<TravelPath>; zoo
   const tail = useRef<SVGPathElement>(null)
   const ahead = useRef<SVGPathElement>(null)
   const { curve, tone, small, isData, lostAtReceiver } = message
-  useMessagePosition(
-    message,
-    useCallback(
-      (t) => {
-        tail.current?.setAttribute('d', travelPathToSvg(curve, 0, lostAtReceiver ? 1 : t))
-        ahead.current?.setAttribute('d', travelPathToSvg(curve, t, 1))
-      },
-      [curve, lostAtReceiver],
-    ),
-  )
+  useStepAnimation((animation) => {
+    const t = positionOf(message, animation)
+    tail.current?.setAttribute('d', travelPathToSvg(curve, 0, lostAtReceiver ? 1 : t))
+    ahead.current?.setAttribute('d', travelPathToSvg(curve, t, 1))
+  })
   const width = PATH_WIDTH[tone] * zoom * (isData ? DATA_WIDTH_FACTOR : 1)
   const head = tone === 'waiting' ? 'head-waiting' : 'head-message'
   return (
@@ -93,10 +80,8 @@ function MessagePath({ message, zoom }: { message: DrawnMessage<TravelPath>; zoo
   )
 }
 
-interface MessageCapsuleProps {
+interface MessageCapsuleProps extends Omit<AnimatedMessagesProps, 'messages'> {
   message: DrawnMessage<TravelPath>
-  zoom: number
-  onOpen(id: MessageId, at: { x: number; y: number }): void
 }
 
 function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
@@ -105,17 +90,12 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
   const hoverMessage = useView((view) => view.hoverMessage)
   const { curve, tone, small } = message
   const label = showsLostIconBeforeLabel(message) ? `✕ ${message.label}` : message.label
-  useMessagePosition(
-    message,
-    useCallback(
-      (t) => {
-        const { x, y } = pointOnTravelPath(curve, t)
-        capsule.current?.setAttribute('transform', `translate(${x} ${y})`)
-      },
-      [curve],
-    ),
-  )
-  const { width, height } = messageRect(message, zoom, 0, ORIGIN_POINT)
+  useStepAnimation((animation) => {
+    const center = pointOnTravelPath(curve, positionOf(message, animation))
+    capsule.current?.setAttribute('transform', `translate(${center.x} ${center.y})`)
+  })
+  const box = messageRect(message, zoom, 0, ORIGIN_POINT)
+  const { x, y, width, height } = box
   const open = (event: MouseEvent) => {
     event.preventDefault()
     event.stopPropagation()
@@ -136,7 +116,7 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
     >
       <rect
         className={styles.target}
-        x={-width / 2 - 6}
+        x={x - 6}
         y={small ? -12 : -22}
         width={width + 12}
         height={small ? 24 : 44}
@@ -145,7 +125,7 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
       {message.isData && !small ? (
         <path className={styles.capsule} d={sheetPath(width, height)} />
       ) : (
-        <rect className={styles.capsule} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
+        <rect className={styles.capsule} {...box} rx={height / 2} />
       )}
       {small ? (
         <title>{label}</title>
@@ -154,7 +134,7 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
           {label}
         </text>
       )}
-      <FeatureSlot name="MessageBadge" message={message.id} x={-width / 2 - 8 * zoom} y={-height / 2} zoom={zoom} />
+      <FeatureSlot name="MessageBadge" message={message.id} x={x - 8 * zoom} y={y} zoom={zoom} />
     </g>
   )
 }

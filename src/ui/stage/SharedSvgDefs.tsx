@@ -1,4 +1,5 @@
-import { patternTileAttributes } from '../dom/patternTile.ts'
+import { Fragment } from 'react'
+import { FillPattern, StripePattern } from './FillPattern.tsx'
 
 /** The arrowheads and fill patterns of all figures. The page renders them once, and figures refer to them by id. */
 export function SharedSvgDefs() {
@@ -17,46 +18,26 @@ export function SharedSvgDefs() {
         <ArrowHead id="head-recomputed" color="var(--join)" size={10} />
         <ArrowHead id="head-changed" color="var(--chg-line)" size={14} />
         <ArrowHead id="head-new" color="var(--chg-line)" isOpen />
-        {[1, 2, 3, 4, 5].map((color) => (
-          <ColorPatterns key={color} colour={`cat-${color}`} />
+        {['cat-1', 'cat-2', 'cat-3', 'cat-4', 'cat-5'].map((color) => (
+          <Fragment key={color}>
+            <StripePattern id={`stripes-${color}`} color={color} stripeWidth={3} />
+            <FillPattern id={`dots-${color}`} color={color}>
+              <circle cx="3" cy="3" r="1.9" fill={`var(--${color})`} />
+            </FillPattern>
+          </Fragment>
         ))}
         <pattern id="pattern-cat-2" href="#stripes-cat-2" />
         <pattern id="pattern-cat-3" href="#dots-cat-3" />
-        <pattern id="pattern-cat-4" {...patternTileAttributes(6)}>
-          <rect width="6" height="6" fill="var(--cat-4-tint)" />
+        <FillPattern id="pattern-cat-4" color="cat-4">
           <path d="M0 3H6M3 0V6" stroke="var(--cat-4)" strokeWidth="1.6" />
-        </pattern>
-        <pattern id="pattern-cat-5" {...patternTileAttributes(6)}>
-          <rect width="6" height="6" fill="var(--cat-5-tint)" />
+        </FillPattern>
+        <FillPattern id="pattern-cat-5" color="cat-5">
           <rect width="6" height="3" fill="var(--cat-5)" />
-        </pattern>
-        <pattern id="hatch-moving" {...patternTileAttributes(5)} patternTransform="rotate(45)">
-          <rect width="5" height="5" fill="var(--chg-tint)" />
-          <rect width="2.2" height="5" fill="var(--chg)" />
-        </pattern>
-        <pattern id="hatch-fail" {...patternTileAttributes(6)} patternTransform="rotate(45)">
-          <rect width="6" height="6" fill="var(--fail-tint)" />
-          <rect width="2" height="6" fill="var(--fail)" opacity=".55" />
-        </pattern>
+        </FillPattern>
+        <StripePattern id="hatch-moving" color="chg" size={5} stripeWidth={2.2} />
+        <StripePattern id="hatch-fail" color="fail" stripeWidth={2} opacity=".55" />
       </defs>
     </svg>
-  )
-}
-
-/** The striped and the dotted fill pattern of one color. */
-function ColorPatterns({ colour }: { colour: string }) {
-  const background = <rect width="6" height="6" fill={`var(--${colour}-tint)`} />
-  return (
-    <>
-      <pattern id={`stripes-${colour}`} {...patternTileAttributes(6)} patternTransform="rotate(45)">
-        {background}
-        <rect width="3" height="6" fill={`var(--${colour})`} />
-      </pattern>
-      <pattern id={`dots-${colour}`} {...patternTileAttributes(6)}>
-        {background}
-        <circle cx="3" cy="3" r="1.9" fill={`var(--${colour})`} />
-      </pattern>
-    </>
   )
 }
 

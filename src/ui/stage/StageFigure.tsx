@@ -5,12 +5,12 @@ import {
   type ReactNode,
   type TouchEvent,
   use,
-  useCallback,
   useRef,
   useState,
 } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
+import type { Point } from '../../scene/graphics/geometry.ts'
 import type { DrawnMessage } from '../../scene/graphics/messagePlacement.ts'
 import type { TravelPath } from '../../scene/graphics/travelPath.ts'
 import { isEmbedded } from '../../store/embedded.ts'
@@ -30,20 +30,19 @@ import { ViewMenu } from './ViewMenu.tsx'
 
 const LONG_PRESS_ms = 500
 
-interface ScreenPoint {
-  readonly x: number
-  readonly y: number
-}
-
 type PointerInfo = Pick<globalThis.MouseEvent, 'target' | 'clientX' | 'clientY'>
 
-type OpenMenu = { readonly at: ScreenPoint; readonly instruction?: string } & (
+const pointOf = ({ clientX, clientY }: PointerInfo): Point => ({ x: clientX, y: clientY })
+const isOnMessage = (target: EventTarget | null): boolean => (target as Element).closest('[data-message]') !== null
+
+type OpenMenu = { readonly at: Point; readonly instruction?: string } & (
   | { readonly node: Address }
   | { readonly message: MessageId }
 )
 
 /**
- * The stage of every lab. It draws two SVG layers, the static figure and the moving messages, or else the table view.
+ * The stage of every lab. It draws the static figure and the moving messages as two SVG elements, or else shows the
+ * table view.
  * It also provides the View menu and the node and message menus.
  *
  * An element with `data-node` is a node. A click selects the node, and a click on the background clears the selection.
@@ -82,22 +81,22 @@ export function StageFigure({
   /** The SVG content that does not move during a step. */
   staticShapes: ReactNode
   messages: readonly DrawnMessage<TravelPath>[] | undefined
-  /** The scale of the messages. By default, the scale that the page asks for. */
-  zoom?: number | undefined
+  /** The scale of the messages. Defaults to the stage's zoom. */
+  zoom?: number
   /** The table that replaces the figure while the table view is on. */
   tableView: ReactNode
   /** The text to show when there is nothing to draw. */
-  emptyText?: string | undefined
+  emptyText?: string
   /** The action buttons below the figure. */
   actions: ReactNode
   /** Keeps the action buttons on the stage on a phone, in a scrollable row. The figure must leave space for them. */
   showActionsOnPhone?: boolean
   /** An extra CSS class for the container element. */
-  figureClass?: string | undefined
-  /** HTML content that is rendered behind the SVG layers. */
+  figureClass?: string
+  /** HTML content that is rendered behind the figure. */
   background?: ReactNode
   /** Returns the node at a point. Needed when nodes are painted on a canvas and have no DOM elements. */
-  nodeUnder?: ((at: ScreenPoint) => Address | undefined) | undefined
+  nodeUnder?: (at: Point) => Address | undefined
   /** Called with the node under the pointer, or undefined. Only needed when nodes are painted on a canvas. */
   onHover?: (id: Address | undefined) => void
   /** Defines how items other than messages are dragged. */
@@ -111,19 +110,17 @@ export function StageFigure({
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
-  const openNode = useCallback(
-    (node: Address, at: ScreenPoint) => {
-      select(node)
-      if (!isEmbedded && layer?.menuOf(node).length !== 0) setMenu({ node, at })
-    },
-    [select, layer],
-  )
-  const openMessage = useCallback((message: MessageId, at: ScreenPoint) => {
+  const openNode = (node: Address, at: Point) => {
+    select(node)
+    if (!isEmbedded && layer?.menuOf(node).length !== 0) setMenu({ node, at })
+  }
+  const openMessage = (message: MessageId, at: Point) => {
     if (!isEmbedded) setMenu({ message, at })
-  }, [])
+  }
+  const closeMenu = () => setMenu(undefined)
   const nodeAt = ({ target, clientX, clientY }: PointerInfo) => {
     if (nodeUnder !== undefined && box.current !== null) {
-      if ((target as Element).closest('[data-message]') !== null) return undefined
+      if (isOnMessage(target)) return undefined
       return nodeUnder(getPointerPosition({ currentTarget: box.current, clientX, clientY }))
     }
     const text = (target as Element).closest<SVGElement>('[data-node]')?.dataset.node
@@ -157,15 +154,15 @@ export function StageFigure({
           const node = nodeAt(event)
           // A click on the selected node opens its menu. A click on the background clears the selection.
           if (node === undefined) {
-            if ((event.target as Element).closest('[data-message]') === null) select(undefined)
-          } else if (node === chosen) openNode(node, { x: event.clientX, y: event.clientY })
+            if (!isOnMessage(event.target)) select(undefined)
+          } else if (node === chosen) openNode(node, pointOf(event))
           else select(node)
         }}
         onContextMenu={(event: MouseEvent) => {
           const node = nodeAt(event)
           if (node === undefined) return
           event.preventDefault()
-          openNode(node, { x: event.clientX, y: event.clientY })
+          openNode(node, pointOf(event))
         }}
         onPointerDownCapture={() => setClicked(true)}
         onBlur={() => setClicked(false)}
@@ -191,7 +188,7 @@ export function StageFigure({
         {toggles.table && tableView}
         {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
       </div>
-      {/* The projected table is so large that a lab's cards and panels would cover it. */}
+      {/* In presenter mode, the table view fills the stage, so hide the lab's cards, which would cover it. */}
       {!(presenting && toggles.table) && children}
       {!isEmbedded && (
         <DragSurface
@@ -200,7 +197,7 @@ export function StageFigure({
           zoom={zoom}
           getDragBehavior={layer ? undefined : getDragBehavior}
           nodeAt={nodeAt}
-          onDragStart={() => setMenu(undefined)}
+          onDragStart={closeMenu}
         />
       )}
       {!presenting && (
@@ -217,14 +214,14 @@ export function StageFigure({
           title={menuTitle(menu.node)}
           instruction={menu.instruction}
           items={layer?.menuOf(menu.node) ?? menuOf(menu.node)}
-          onClose={() => setMenu(undefined)}
+          onClose={closeMenu}
         />
       )}
       {menu && 'message' in menu && (
         <MessageMenu
           {...menu}
           followableWords={messages.find(({ id }) => id === menu.message)?.words}
-          onClose={() => setMenu(undefined)}
+          onClose={closeMenu}
         />
       )}
     </div>
@@ -236,7 +233,7 @@ function handleSelectionKey(
   ids: readonly Address[],
   selected: Address | undefined,
   select: (id: Address) => void,
-  openMenu: (id: Address, at: ScreenPoint) => void,
+  openMenu: (id: Address, at: Point) => void,
 ): void {
   const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
   if (move !== 0 && ids.length > 0) {
@@ -253,17 +250,14 @@ function handleSelectionKey(
  * Returns where a menu opens: the bottom right corner of the node or message, or the center of the figure if it is not
  * drawn.
  */
-function getMenuPosition(figure: HTMLElement, kind: 'node' | 'message', id: Address): ScreenPoint {
+function getMenuPosition(figure: HTMLElement, kind: 'node' | 'message', id: Address): Point {
   const shape = figure.querySelector(`[data-${kind}="${CSS.escape(String(id))}"]`)
   const { left, top, right, bottom } = getViewportRect(shape ?? figure)
   return shape ? { x: right, y: bottom } : { x: (left + right) / 2, y: (top + bottom) / 2 }
 }
 
 /** Opens a node's menu on a long press, for browsers that fire no context menu event on touch. */
-function useLongPress(
-  nodeAt: (event: PointerInfo) => Address | undefined,
-  open: (id: Address, at: ScreenPoint) => void,
-) {
+function useLongPress(nodeAt: (event: PointerInfo) => Address | undefined, open: (id: Address, at: Point) => void) {
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   const opened = useRef(false)
   const stop = () => clearTimeout(timer.current)
@@ -271,7 +265,7 @@ function useLongPress(
     onPointerDown(event: PointerEvent<HTMLElement>) {
       if (event.pointerType !== 'touch') return
       const node = nodeAt(event)
-      const at = { x: event.clientX, y: event.clientY }
+      const at = pointOf(event)
       opened.current = false
       if (node === undefined) return
       timer.current = setTimeout(() => {

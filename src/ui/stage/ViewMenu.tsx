@@ -1,6 +1,7 @@
 import { ChevronDown } from 'lucide-react'
 import { useView } from '../../store/view.ts'
 import { Button } from '../controls/Button.tsx'
+import { LabeledCheckbox } from '../controls/LabeledCheckbox.tsx'
 import { Popup } from '../menus/Popup.tsx'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './ViewMenu.module.css'
@@ -9,35 +10,31 @@ import styles from './ViewMenu.module.css'
 export interface FigureToggle<Name extends string = string> {
   readonly name: Name
   readonly label: string
-  /** Whether the layer is visible by default. */
+  /** Whether the toggle is on by default. */
   readonly on: boolean
 }
 
 /** Every View menu ends with this entry, which replaces the figure with tables. */
 export const TABLE_VIEW_TOGGLE: FigureToggle = { name: 'table', label: 'Table view', on: false }
 
-/** The View menu in the corner of a figure. */
-export function ViewMenu({ toggles }: { toggles: readonly FigureToggle[] }) {
-  return <ViewMenuPopup toggles={toggles} className={styles.corner} />
-}
-
-/** The View menu among a lab's actions. It appears only on a phone, whose figure has no free corner. */
-export function PhoneViewMenu({ toggles }: { toggles: readonly FigureToggle[] }) {
-  return <ViewMenuPopup toggles={toggles} className={styles.amongActions} />
-}
-
-interface ViewMenuPopupProps {
+interface ViewMenuProps {
   toggles: readonly FigureToggle[]
-  className: string | undefined
+  className?: string
 }
 
-function ViewMenuPopup({ toggles, className }: ViewMenuPopupProps) {
+/** The View menu among a lab's action buttons. It appears only on a phone, whose figure has no free corner. */
+export function PhoneViewMenu({ toggles }: ViewMenuProps) {
+  return <ViewMenu toggles={toggles} className={styles.amongActions} />
+}
+
+/** The menu that shows or hides parts of a figure. By default, its button is in the figure's corner. */
+export function ViewMenu({ toggles, className = styles.corner }: ViewMenuProps) {
   return (
     <Popup
       trigger={
         <Button weight="quiet" className={className} data-view-menu>
           View
-          <ChevronDown size={15} aria-hidden="true" />
+          <ChevronDown size={15} />
         </Button>
       }
       align="end"
@@ -47,20 +44,18 @@ function ViewMenuPopup({ toggles, className }: ViewMenuPopupProps) {
   )
 }
 
-function ToggleCheckboxes({ toggles }: { toggles: readonly FigureToggle[] }) {
+function ToggleCheckboxes({ toggles }: ViewMenuProps) {
   const switches = useView((view) => view.toggles)
   const setToggle = useView((view) => view.setToggle)
   return (
     <fieldset className={styles.switches} aria-label="Show in the figure">
       {[...toggles, TABLE_VIEW_TOGGLE].map(({ name, label, on }) => (
-        <label key={name}>
-          <input
-            type="checkbox"
-            checked={switches[name] ?? on}
-            onChange={(event) => setToggle(name, event.target.checked)}
-          />
-          {label}
-        </label>
+        <LabeledCheckbox
+          key={name}
+          label={label}
+          checked={switches[name] ?? on}
+          onChange={(isOn) => setToggle(name, isOn)}
+        />
       ))}
       <FeatureSlot name="ViewMenuItem" />
     </fieldset>

@@ -13,34 +13,22 @@ export function useCanvasRepaintKey(): number {
     const changed = () => setRepaintKey((old) => old + 1)
     const theme = new MutationObserver(changed)
     theme.observe(document.documentElement, { attributeFilter: ['data-theme', 'data-mode'] })
-    const queries = THEME_QUERIES.map((query) => matchMedia(query))
-    for (const query of queries) query.addEventListener('change', changed)
-    const stopDensity = onPixelRatioChange(changed)
+    const controller = new AbortController()
+    const { signal } = controller
+    for (const query of THEME_QUERIES) matchMedia(query).addEventListener('change', changed, { signal })
+    // A media query can watch only one specific pixel ratio, so a new query is created after each change.
+    const watchPixelRatio = () => {
+      const query = matchMedia(`(resolution: ${window.devicePixelRatio}dppx)`)
+      for (const listener of [changed, watchPixelRatio])
+        query.addEventListener('change', listener, { once: true, signal })
+    }
+    watchPixelRatio()
     return () => {
       theme.disconnect()
-      for (const query of queries) query.removeEventListener('change', changed)
-      stopDensity()
+      controller.abort()
     }
   }, [])
   return repaintKey
-}
-
-/**
- * Calls `changed` whenever the device pixel ratio changes. A media query can watch only one specific ratio, so a new
- * query is created after each change.
- */
-function onPixelRatioChange(changed: () => void): () => void {
-  let query: MediaQueryList
-  const subscribe = () => {
-    query = matchMedia(`(resolution: ${window.devicePixelRatio}dppx)`)
-    query.addEventListener('change', handleChange, { once: true })
-  }
-  const handleChange = () => {
-    changed()
-    subscribe()
-  }
-  subscribe()
-  return () => query.removeEventListener('change', handleChange)
 }
 
 /** Returns the current values of CSS color tokens. In forced-colors mode, returns system colors instead. */

@@ -21,7 +21,7 @@ interface ZoomLimits extends ElementSize {
 
 interface StageConditions extends ElementSize {
   readonly presenting: boolean
-  /** The scale that the page asks for. */
+  /** The zoom of the whole page: 1 normally, and more in presenter mode. */
   readonly pageZoom: number
   readonly isPhone: boolean
   /** The default left and right margin at this width. */
@@ -36,10 +36,10 @@ export type FigureSizingRule = (stage: StageConditions) => {
   readonly normal: ZoomLimits
   readonly presenter: ZoomLimits
   readonly left?: number
-  /** By default, the same as `left`. */
+  /** The right margin. By default, it equals the left margin. */
   readonly right?: number
   readonly top?: number
-  /** By default, the space for the action bar. */
+  /** The bottom margin. By default, it leaves space for the action bar. */
   readonly bottom?: number
   readonly minWidth?: number
   readonly minHeight: number

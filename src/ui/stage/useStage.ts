@@ -1,18 +1,18 @@
 import { type RefObject, useMemo, useRef } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
-import { useView } from '../../store/view.ts'
+import { useIsPresenting, useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from './ViewMenu.tsx'
 import { useFigureZoom } from './zoom/figureZoom.ts'
 
-/** Everything that a lab needs to know about the stage to lay out its figure. */
+/** Everything that a lab needs to know about the stage (the area that holds the figure) to lay out its figure. */
 export interface StageState<ToggleName extends string = never> {
   /** Ref to the figure's container element. */
   readonly box: RefObject<HTMLDivElement | null>
   /** The size of the container, or undefined before the first layout. */
   readonly size: ElementSize | undefined
-  /** The scale that the page asks for: 1 normally, and more in presenter mode. */
+  /** The factor by which the figure is enlarged: 1 normally, and more in presenter mode. */
   readonly zoom: number
   readonly presenting: boolean
   /** The node that the user has selected. */
@@ -21,7 +21,7 @@ export interface StageState<ToggleName extends string = never> {
   readonly selected: Address | undefined
   /** The lab's entries in the View menu. */
   readonly toggleOptions: readonly FigureToggle[]
-  /** Whether each layer is visible: the user's setting, or else the layer's default. */
+  /** Whether each toggle of the View menu is on: the user's setting, or else the toggle's default. */
   readonly toggles: Readonly<Record<ToggleName | 'table', boolean>>
 }
 
@@ -39,7 +39,7 @@ export function useStage<ToggleName extends string>(
     box,
     size: useElementSize(box),
     zoom: useFigureZoom(),
-    presenting: useView((view) => view.presenting),
+    presenting: useIsPresenting(),
     chosen: useView((view) => view.selected),
     selected: useSelectedNode(),
     toggleOptions,

@@ -48,7 +48,7 @@ export function RecordingProgress({ opened }: { opened: LoadedRun }) {
   )
 }
 
-/** Whether `subject` has stayed the same for `SHOW_DELAY_ms`. */
+/** Whether `subject` is defined and has been the same object for at least `SHOW_DELAY_ms`. */
 function useHasLasted(subject: object | undefined): boolean {
   const [lasting, setLasting] = useState<object>()
   useEffect(() => {

@@ -2,12 +2,13 @@ import { GitBranch, Undo2 } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
 import { firstPlaybackStop, nextPlaybackStop } from '../../store/player/stops.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { useLoadedRun, useSession } from '../../store/session/session.ts'
 import { entryToUndo } from '../../store/session/undoHistory.ts'
 import menu from '../menus/ContextMenu.module.css'
+import { MenuContent } from '../menus/ContextMenu.tsx'
 import { BranchMenuItems, describeBranch } from './controls/BranchMenuItems.tsx'
 import { PlaybackControls } from './controls/PlaybackControls.tsx'
 import picker from './controls/pickers.module.css'
@@ -22,10 +23,10 @@ import { formatInFlightCount, formatShortSimulatedTime } from './timelineText.ts
 /** If the step counter's text has more characters than this, it gets a smaller font. */
 const MAX_CHARACTERS = 17
 
-/** "Key step 6 of 8", "Step 8 of 16" or "End of run", and the simulated time. */
+/** Shows the position in the run, such as "Key step 6 of 8" or "Step 8 of 16", and the simulated time. */
 function StepCounter({ opened }: { opened: LoadedRun }) {
   const { cursor, frame } = opened
-  const mode = usePlayer((player) => player.steppingMode)
+  const mode = useSteppingMode()
   const targetKeyStep = usePlayer((player) => player.targetKeyStep)
   const { position, total = '' } = getStepCounterText(opened, mode, targetKeyStep ?? cursor)
   return (
@@ -53,8 +54,8 @@ function StepCounter({ opened }: { opened: LoadedRun }) {
  * @param hidesDiagram Set while the stage shows a space-time diagram of its own.
  */
 export function Timeline({ lab, hidesDiagram = false }: { lab: TimelineLaneProvider; hidesDiagram?: boolean }) {
-  const opened = useSession((session) => session.opened)
-  const mode = usePlayer((player) => player.steppingMode)
+  const opened = useLoadedRun()
+  const mode = useSteppingMode()
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />
   return (
     <section
@@ -98,7 +99,7 @@ function UndoButton() {
       title={`Undo: ${describeUndoEntry(entry)} (Ctrl+Z)`}
       onClick={undoLastAction}
     >
-      <Undo2 size={15} aria-hidden="true" />
+      <Undo2 size={15} />
     </button>
   )
 }
@@ -117,27 +118,17 @@ function BranchPicker({ opened }: { opened: LoadedRun }) {
         title={`Branch ${branch + 1}: ${description}`}
         aria-label={`Branch ${branch + 1} of ${branches.length}: ${description}`}
       >
-        <GitBranch size={15} aria-hidden="true" />
+        <GitBranch size={15} />
         {branch + 1} of {branches.length}
       </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        {/* Keys pressed in the open menu must not also trigger the page's step shortcuts. */}
-        <DropdownMenu.Content
-          className={menu.menu}
-          side="top"
-          align="start"
-          sideOffset={6}
-          collisionPadding={8}
-          aria-label="Branches"
-          onKeyDown={(event) => event.stopPropagation()}
-        >
-          <BranchMenuItems opened={opened} chosen={branch} onChoose={switchTo} />
-          <DropdownMenu.Separator className={menu.separator} />
-          <DropdownMenu.Item className={menu.item} onSelect={() => openComparisonPage(protocol.lab)}>
-            Compare branches (D)
-          </DropdownMenu.Item>
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
+      {/* Keys pressed in the open menu must not also trigger the page's step shortcuts. */}
+      <MenuContent side="top" aria-label="Branches" onKeyDown={(event) => event.stopPropagation()}>
+        <BranchMenuItems opened={opened} chosen={branch} onChoose={switchTo} />
+        <DropdownMenu.Separator className={menu.separator} />
+        <DropdownMenu.Item className={menu.item} onSelect={() => openComparisonPage(protocol.lab)}>
+          Compare branches (D)
+        </DropdownMenu.Item>
+      </MenuContent>
     </DropdownMenu.Root>
   )
 }

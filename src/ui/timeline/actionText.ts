@@ -1,6 +1,7 @@
 import type { NarrationLabels } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { splitCamelCase } from '../../scene/fieldNames.ts'
 
 /** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
 export function describeUserAction(
@@ -33,11 +34,6 @@ export function getActionParts(action: ScenarioAction): readonly string[] {
     part('', action.seconds, ' s'),
   ]
   return parts.filter((part) => part !== '')
-}
-
-/** `fixFingers` → `fix fingers`. */
-function splitCamelCase(verb: string): string {
-  return verb.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 }
 
 /** Formats an argument as the user would type it. */

@@ -9,7 +9,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { measureTextWidth } from '../dom/measureText.ts'
 import { describeStepEvent } from './timelineText.ts'
 
-/** A labeled point on the track. */
+/** A labeled point on the timeline's slider. */
 interface TimelineSliderMarker {
   readonly step: number
   readonly label: string
@@ -17,14 +17,19 @@ interface TimelineSliderMarker {
 
 const MAX_LABEL_LENGTH = 22
 
-/** The step that shows the summary. A challenge has none, and neither has a run that is still being recorded. */
+/**
+ * Returns the last step, at which the run's summary appears. Returns undefined for a challenge or an incomplete run.
+ */
 function getStepShowingSummary({ recording, length, scenario }: LoadedRun): number | undefined {
   return recording.complete && length > 0 && scenario.goal === undefined ? length : undefined
 }
 
 type RecordedRun = Pick<LoadedRun, 'recording' | 'protocol'>
 
-/** Takes only values that do not change with the cursor, so that a caller can memoize the markers. */
+/**
+ * Returns a timeline marker for each key step and for the summary. No parameter depends on the current step, so the
+ * caller can memoize the result.
+ */
 function buildKeyStepMarkers(
   run: RecordedRun,
   keySteps: readonly LocatedKeyStep[],
@@ -47,7 +52,8 @@ function labelOf({ recording, protocol }: RecordedRun, { step, definition }: Loc
 }
 
 /**
- * The font used to measure the timeline's labels. It is that of the current label, which is the widest. It must match
+ * The font used to measure the timeline's labels. It is the bold font of the current step's label, which needs the most
+ * space. It must match
  * TimelineSlider.module.css.
  */
 const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
@@ -55,7 +61,8 @@ const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
 export const DEFAULT_PLOT_SIZE = { width: 1064, height: 176 }
 
 /**
- * Returns the axis for a window of steps. It has space for one more step if messages are still in flight at the end of
+ * Returns the timeline's axis for a range of steps. It has space for one more step if messages are still in flight at
+ * the end of
  * the run.
  */
 export function useStepAxis(opened: LoadedRun, { first, last }: VisibleStepRange, width: number): StepAxis {
@@ -99,15 +106,9 @@ export function useTimelineMarkers(
       : milestonesInStepRange(recording.milestones, { first: axis.first, last: recorded })
     // In All messages mode, a track without labels shows only the milestones, not the key steps.
     const keyStepMarkers =
-      keyStepsOnly || labels
-        ? sliceByKeyRange(
-            buildKeyStepMarkers({ recording, protocol }, keySteps, summaryAt),
-            axis.first,
-            recorded,
-            ({ step }) => step,
-          )
-        : []
-    const markers = [...new Map([...milestones, ...keyStepMarkers].map((mark) => [mark.step, mark])).values()]
+      keyStepsOnly || labels ? buildKeyStepMarkers({ recording, protocol }, keySteps, summaryAt) : []
+    const visibleMarkers = sliceByKeyRange(keyStepMarkers, axis.first, recorded, ({ step }) => step)
+    const markers = [...new Map([...milestones, ...visibleMarkers].map((mark) => [mark.step, mark])).values()]
     markers.sort((a, b) => a.step - b.step)
     const place = (maxWidth: number) =>
       placeMilestones(markers, axis, {
@@ -115,10 +116,9 @@ export function useTimelineMarkers(
         right: axis.width + 34,
         gap: LABEL_GAP,
         dotGap,
-        width: (text) =>
-          labels ? Math.min(maxWidth, measureTextWidth(text, LABEL_FONT, fonts) + 2) : Number.POSITIVE_INFINITY,
+        width: (text) => (labels ? Math.min(maxWidth, measureTextWidth(text, LABEL_FONT, fonts) + 2) : Infinity),
       })
-    const placed = place(Number.POSITIVE_INFINITY)
+    const placed = place(Infinity)
     const maxWidth = (axis.keyStepInterval ?? 0) - LABEL_GAP
     const allFit = placed.every(({ labelX }) => labelX !== undefined)
     return allFit || maxWidth < MIN_LABEL_WIDTH ? placed : place(maxWidth)

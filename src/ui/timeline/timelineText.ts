@@ -3,6 +3,7 @@ import { describeMessageLoss, type NarrationLabels } from '../../engine/record/n
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Branch } from '../../store/session/branchTree.ts'
@@ -15,24 +16,25 @@ export function formatNumberWithSeparators(value: number): string {
   return NUMBER.format(value)
 }
 
+const inReadableUnit = (time_us: Microseconds): [value: number, unit: string] =>
+  time_us >= 1_000_000 ? [time_us / 1_000_000, 's'] : [time_us / 1_000, 'ms']
+
 /** Formats a simulated time in milliseconds or seconds: `90 ms`, `1.25 s`. */
 export function formatSimulatedTime(time_us: Microseconds): string {
-  return time_us >= 1_000_000
-    ? `${formatNumberWithSeparators(time_us / 1_000_000)} s`
-    : `${formatNumberWithSeparators(time_us / 1_000)} ms`
+  const [value, unit] = inReadableUnit(time_us)
+  return `${formatNumberWithSeparators(value)} ${unit}`
 }
 
 /** Formats a simulated time with four significant digits, for use where space is limited. */
 export function formatShortSimulatedTime(time_us: Microseconds): string {
-  const [value, unit] = time_us >= 1_000_000 ? [time_us / 1_000_000, 's'] : [time_us / 1_000, 'ms']
+  const [value, unit] = inReadableUnit(time_us)
   return `${value >= 1000 ? formatNumberWithSeparators(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
 }
 
 const FOUR_DIGITS = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
 
 export function formatInFlightCount(inFlight: number): string {
-  if (inFlight === 0) return 'Nothing in flight'
-  return inFlight === 1 ? '1 message in flight' : `${formatNumberWithSeparators(inFlight)} messages in flight`
+  return inFlight === 0 ? 'Nothing in flight' : `${formatCountWithSeparators(inFlight, 'message')} in flight`
 }
 
 /** Describes the kind of event in a step and the node at which it happens. */
@@ -84,8 +86,8 @@ const COMMAND_PHRASES: Readonly<Record<string, string>> = {
 }
 
 /**
- * Describes a command from the node's point of view: `starts lookup 42`. The arguments are in the command itself or in
- * its `asked` field.
+ * Describes a command from the node's point of view: `starts lookup 42`. Some labs wrap the user's action in the
+ * command's `asked` field, so the arguments are also read from there.
  */
 function describeCommand(command: ScenarioAction): string {
   const [verb, ...rest] = getActionParts({ ...command, ...(command.asked as ScenarioAction | undefined) })

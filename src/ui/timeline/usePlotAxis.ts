@@ -1,9 +1,11 @@
 import { useMemo } from 'react'
+import { isSameData } from '../../engine/record/difference.ts'
 import { createAxisOfKeySteps } from '../../scene/timeline/keyStepAxis.ts'
 import { MAX_VISIBLE_STEPS, type StepAxis, type VisibleStepRange } from '../../scene/timeline/stepAxis.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { useSteppingMode } from '../../store/player/player.ts'
 import { playbackStopsInKeyStepMode } from '../../store/player/stops.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useStableValue } from '../hooks/useStableValue.ts'
 import { useStepAxis } from './axisHooks.ts'
 import { countPlaybackStops, useVisibleStepRange } from './useVisibleStepRange.ts'
 
@@ -18,21 +20,21 @@ interface PlotAxis {
   readonly isPartial: boolean
 }
 
-/** The axis of the timeline: the whole run in Key steps mode, a window of evenly spaced steps in All messages mode. */
+/**
+ * Returns the timeline's axis. In Key steps mode, it shows the whole run. In All messages mode, it shows the steps
+ * around the current step, evenly spaced.
+ */
 export function usePlotAxis(opened: LoadedRun, width: number, dragging: boolean): PlotAxis {
   const { recording, isRecording, cursor } = opened
-  const byKeySteps = usePlayer((player) => player.steppingMode === 'keySteps') && !isRecording
+  const byKeySteps = useSteppingMode() === 'keySteps' && !isRecording
   const nearCursor = useVisibleStepRange(opened, dragging)
   const evenAxis = useStepAxis(opened, nearCursor, width)
   const stops = byKeySteps ? playbackStopsInKeyStepMode(opened) : []
   if (cursor < (stops[0] ?? 0)) stops.unshift(0)
-  // The steps are joined into a string, because `useMemo` compares strings by value. An array would rebuild the axis on
-  // every render.
-  const stopList = stops.length > 1 ? stops.join() : undefined
+  const stableStops = useStableValue(stops, isSameData)
   const axis = useMemo(
-    () =>
-      stopList === undefined ? undefined : createAxisOfKeySteps(stopList.split(',').map(Number), width, recording),
-    [stopList, width, recording],
+    () => (stableStops.length > 1 ? createAxisOfKeySteps(stableStops, width, recording) : undefined),
+    [stableStops, width, recording],
   )
   return useMemo(() => {
     if (axis === undefined) {

@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
+import { useEffect, useEffectEvent, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isSameData } from '../../../engine/record/difference.ts'
 import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
@@ -7,8 +7,10 @@ import { getVisibleRun } from '../../../store/activeLayer.ts'
 import { cancelDrag, type DraggableItem, useDragStore } from '../../../store/dragStore.ts'
 import { validateChallengeActions } from '../../../store/session/allowedMoves.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { useLoadedRun } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
+import { listenToWindow } from '../../dom/listenToWindow.ts'
+import type { HtmlElementRef } from '../../hooks/useElementSize.ts'
 import { useStableValue } from '../../hooks/useStableValue.ts'
 import styles from './DragSurface.module.css'
 import type { DragBehavior, DragBehaviorFactory, DropPreview } from './dragBehavior.ts'
@@ -33,15 +35,11 @@ function useDragKeys(move: (side: -1 | 1) => void, drop: () => void): void {
     event.preventDefault()
     event.stopPropagation()
   })
-  useEffect(() => {
-    const listener = (event: KeyboardEvent) => handleKeyDown(event)
-    window.addEventListener('keydown', listener, true)
-    return () => window.removeEventListener('keydown', listener, true)
-  }, [])
+  useEffect(() => listenToWindow({ keydown: (event) => handleKeyDown(event) }, { capture: true }), [])
 }
 
 interface DragSurfaceProps {
-  box: RefObject<HTMLElement | null>
+  box: HtmlElementRef
   messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
   getDragBehavior: DragBehaviorFactory | undefined
@@ -89,9 +87,9 @@ function commitDrop(preview: DropPreview | undefined): void {
   if (preview !== undefined && preview.actions.length > 0) performAction(preview.actions)
 }
 
-function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: RefObject<HTMLElement | null> }) {
+function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: HtmlElementRef }) {
   const pull = useDragStore((drag) => drag.gesture)
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const say = useView((view) => view.overrideNarration)
   const [target, setTarget] = useState(behavior.start)
   const preview = behavior.preview(pull ? behavior.targetAt(pull) : target, pull?.to)

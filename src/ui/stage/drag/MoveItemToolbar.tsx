@@ -1,12 +1,13 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react'
-import { type RefObject, useEffect, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import { cancelDrag } from '../../../store/dragStore.ts'
 import { Button } from '../../controls/Button.tsx'
+import type { HtmlElementRef } from '../../hooks/useElementSize.ts'
 import styles from './DragSurface.module.css'
 
 interface MoveItemToolbarProps {
   title: string
-  box: RefObject<HTMLElement | null>
+  box: HtmlElementRef
   onMove(side: -1 | 1): void
   onApply(): void
 }
@@ -36,10 +37,10 @@ export function MoveItemToolbar({ title, box, onMove, onApply }: MoveItemToolbar
       }}
     >
       <Button aria-label="Move back" onClick={() => onMove(-1)}>
-        <ArrowLeft size={16} aria-hidden="true" />
+        <ArrowLeft size={16} />
       </Button>
       <Button aria-label="Move forward" onClick={() => onMove(1)}>
-        <ArrowRight size={16} aria-hidden="true" />
+        <ArrowRight size={16} />
       </Button>
       <Button onClick={onApply}>
         Apply <kbd>Enter</kbd>

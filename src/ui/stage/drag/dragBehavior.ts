@@ -15,7 +15,7 @@ export interface DropPreview {
 
 /**
  * Defines how one item is dragged. `targetAt` finds the drop target for the pointer, and `adjacentTarget` finds it for
- * the arrow keys. Both must reach the same targets.
+ * the arrow keys. Every target that the pointer can reach must also be reachable with the keys.
  */
 export interface DragBehavior<Place = unknown> {
   /** Describes the operation, such as "Move 32 along the ring". */

@@ -9,22 +9,21 @@ import {
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { validateChallengeActions } from '../../../store/session/allowedMoves.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { compareMessageArrival } from '../../../store/session/userEdits.ts'
 import type { DropPreview } from './dragBehavior.ts'
 
 /**
- * Where a dragged message is released. `now` delivers it immediately, and `lost` loses it. The id of another message
- * swaps the arrival order of the two. Its own id changes nothing.
+ * Where a dragged message is released. `now` delivers the message immediately, and `lost` drops it. Another message's
+ * id swaps the arrival order of the two messages. The dragged message's own id changes nothing.
  */
 export type MessageDragDestination = 'now' | 'lost' | MessageId
-
-const byArrival = (a: MessageRecord, b: MessageRecord) => (a.dueAt_us ?? 0) - (b.dueAt_us ?? 0) || a.id - b.id
 
 /**
  * Returns the drop targets, from earliest delivery to loss. In Predict mode the messages are not sorted, because that
  * would reveal their arrival order.
  */
 export function listMessageDragDestinations({ frame }: LoadedRun): MessageDragDestination[] {
-  const inFlight = frame.revealsFuture ? frame.inFlight.toSorted(byArrival) : frame.inFlight
+  const inFlight = frame.revealsFuture ? frame.inFlight.toSorted(compareMessageArrival) : frame.inFlight
   return ['now', ...inFlight.map(({ id }) => id), 'lost']
 }
 
@@ -55,7 +54,7 @@ export function previewMessageDrag(
     }
   }
   if (!frame.revealsFuture) return deliverNow(dragged, other)
-  const [early, late] = byArrival(dragged, other) < 0 ? [dragged, other] : [other, dragged]
+  const [early, late] = compareMessageArrival(dragged, other) < 0 ? [dragged, other] : [other, dragged]
   const ms = Math.floor(((late.dueAt_us ?? 0) - (early.dueAt_us ?? 0)) / 1000) + 1
   const actions = [{ do: 'delay', message: early.id, ms }]
   // A challenge may forbid the delay but allow an immediate delivery, which gives the same order.

@@ -1,7 +1,8 @@
-import { type RefObject, useEffect, useEffectEvent } from 'react'
+import { useEffect, useEffectEvent } from 'react'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
 import { cancelDrag, type DragGesture, type DraggableItem, startDrag, useDragStore } from '../../../store/dragStore.ts'
 import { getPointerPosition } from '../../dom/pointerPosition.ts'
+import type { HtmlElementRef } from '../../hooks/useElementSize.ts'
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
 const DRAG_THRESHOLD = 8
@@ -16,10 +17,11 @@ interface Press {
  * Handles dragging the items of a figure with mouse, pen or touch. It ignores a press that does not move (a click) and
  * a press on the background (which pans the figure).
  *
- * It uses native listeners, because React's listeners would run after those for panning, and cannot prevent scrolling.
+ * It adds DOM listeners directly. React's listeners would run after the figure had already started to pan, and they
+ * cannot stop a touch from scrolling the page.
  */
 export function useFigureDrag(
-  box: RefObject<HTMLElement | null>,
+  box: HtmlElementRef,
   findItem: (event: PointerEvent) => DraggableItem | undefined,
   onDrop: (item: DraggableItem, pull: DragGesture) => void,
 ): void {

@@ -1,5 +1,6 @@
 import { LocateFixed, Maximize, Minus, Plus } from 'lucide-react'
 import { useCamera, ZOOM_STEP_FACTOR } from '../../../store/cameraStore.ts'
+import { IconButton } from '../../controls/IconButton.tsx'
 import styles from './ZoomButtons.module.css'
 
 /** The zoom controls of a figure. Renders nothing if the figure cannot be zoomed. */
@@ -9,44 +10,35 @@ export function ZoomButtons() {
   return (
     <div className={styles.buttons} role="group" aria-label="Zoom" data-zoom={camera.k} data-control>
       <div>
-        <button
-          type="button"
-          aria-label="Zoom in"
-          title="Zoom in (+)"
+        <IconButton
+          label="Zoom in"
+          shortcut="+"
           disabled={camera.k >= maxZoom}
           onClick={() => controls.zoomBy(ZOOM_STEP_FACTOR)}
         >
-          <Plus size={18} aria-hidden="true" />
-        </button>
-        <button
-          type="button"
-          aria-label="Zoom out"
-          title="Zoom out (−)"
+          <Plus size={18} />
+        </IconButton>
+        <IconButton
+          label="Zoom out"
+          shortcut="−"
           disabled={camera.k <= 1}
           onClick={() => controls.zoomBy(1 / ZOOM_STEP_FACTOR)}
         >
-          <Minus size={18} aria-hidden="true" />
-        </button>
+          <Minus size={18} />
+        </IconButton>
       </div>
       <div>
-        <button
-          type="button"
-          aria-label="Reset zoom"
-          title="Reset zoom (0)"
-          disabled={camera.k <= 1}
-          onClick={() => controls.resetZoom()}
-        >
-          <Maximize size={17} aria-hidden="true" />
-        </button>
-        <button
-          type="button"
-          aria-label="Follow the active node"
-          title="Follow the active node (V)"
+        <IconButton label="Reset zoom" shortcut="0" disabled={camera.k <= 1} onClick={() => controls.resetZoom()}>
+          <Maximize size={17} />
+        </IconButton>
+        <IconButton
+          label="Follow the active node"
+          shortcut="V"
           aria-pressed={following}
           onClick={() => follow(!following)}
         >
-          <LocateFixed size={18} aria-hidden="true" />
-        </button>
+          <LocateFixed size={18} />
+        </IconButton>
       </div>
     </div>
   )

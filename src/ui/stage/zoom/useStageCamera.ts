@@ -26,8 +26,8 @@ export interface StageCameraOptions<L> {
   /** Corrects a camera position so that some content stays in view. Needed if the drawing has large empty areas. */
   constrain?(camera: Camera, layout: L): Camera
   /**
-   * Returns the target of zooming with keys or buttons. If `point` (in the drawing) is visible, zooming in moves it to
-   * `place` (on the screen).
+   * Returns the point of the drawing that the zoom keys and buttons zoom in on. If `point` is visible, zooming in moves
+   * it to the screen position `place`.
    */
   anchor(): { readonly point: Point; readonly place: Point } | undefined
   /** Whether the element under the pointer handles double clicks itself. */
@@ -127,7 +127,7 @@ function createCameraControls(
   element: HTMLDivElement,
   behavior: StageZoomBehavior,
   size: ElementSize,
-  anchor: () => { readonly point: Point; readonly place: Point } | undefined,
+  anchor: StageCameraOptions<unknown>['anchor'],
 ): CameraControls {
   const target = select(element)
   const isVisible = ({ x, y }: Point, margin: number) => {

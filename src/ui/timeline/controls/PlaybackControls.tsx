@@ -1,6 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play, SkipBack } from 'lucide-react'
 import { memo } from 'react'
 import { usePlayer } from '../../../store/player/player.ts'
+import { IconButton } from '../../controls/IconButton.tsx'
 import styles from './PlaybackControls.module.css'
 import { PlaybackSpeedMenu } from './PlaybackSpeedMenu.tsx'
 
@@ -17,26 +18,18 @@ export const PlaybackControls = memo(function PlaybackControls({
   const { back, forward, toStart, toggle } = usePlayer.getState()
   return (
     <div className={styles.transport} role="group" aria-label="Playback">
-      <button
-        type="button"
+      <IconButton
         className={`${styles.button} ${styles.jump}`}
-        aria-label="Go to start"
-        title="Go to start (Home)"
+        label="Go to start"
+        shortcut="Home"
         disabled={atStart}
         onClick={toStart}
       >
-        <SkipBack size={15} fill="currentColor" aria-hidden="true" />
-      </button>
-      <button
-        type="button"
-        className={styles.button}
-        aria-label="Step back"
-        title="Step back (←)"
-        disabled={atStart}
-        onClick={back}
-      >
-        <ChevronLeft size={22} strokeWidth={2.4} aria-hidden="true" />
-      </button>
+        <SkipBack size={15} fill="currentColor" />
+      </IconButton>
+      <IconButton className={styles.button} label="Step back" shortcut="←" disabled={atStart} onClick={back}>
+        <ChevronLeft size={22} strokeWidth={2.4} />
+      </IconButton>
       <button
         type="button"
         className={`${styles.button} ${styles.play}`}
@@ -46,21 +39,14 @@ export const PlaybackControls = memo(function PlaybackControls({
         onClick={toggle}
       >
         {playing ? (
-          <Pause size={20} fill="currentColor" strokeWidth={1.4} aria-hidden="true" />
+          <Pause size={20} fill="currentColor" strokeWidth={1.4} />
         ) : (
-          <Play size={20} fill="currentColor" className={styles.triangle} aria-hidden="true" />
+          <Play size={20} fill="currentColor" className={styles.triangle} />
         )}
       </button>
-      <button
-        type="button"
-        className={styles.button}
-        aria-label="Step forward"
-        title="Step forward (→)"
-        disabled={atLastStop}
-        onClick={forward}
-      >
-        <ChevronRight size={22} strokeWidth={2.4} aria-hidden="true" />
-      </button>
+      <IconButton className={styles.button} label="Step forward" shortcut="→" disabled={atLastStop} onClick={forward}>
+        <ChevronRight size={22} strokeWidth={2.4} />
+      </IconButton>
       <PlaybackSpeedMenu />
     </div>
   )

@@ -2,6 +2,7 @@ import { Check, ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { PLAYBACK_SPEEDS, usePlayer } from '../../../store/player/player.ts'
 import menu from '../../menus/ContextMenu.module.css'
+import { MenuContent } from '../../menus/ContextMenu.tsx'
 import styles from './PlaybackControls.module.css'
 import picker from './pickers.module.css'
 
@@ -16,35 +17,30 @@ export function PlaybackSpeedMenu() {
         title="Playback speed"
       >
         {speed}×
-        <ChevronDown size={15} className={styles.chevron} aria-hidden="true" />
+        <ChevronDown size={15} className={styles.chevron} />
       </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        {/* Keys pressed in the open menu must not also trigger the page's step shortcuts. */}
-        <DropdownMenu.Content
-          className={`${menu.menu} ${picker.narrow}`}
-          side="top"
-          align="start"
-          sideOffset={6}
-          collisionPadding={8}
-          aria-label="Speed"
-          // If the focus returned to this button, Space would reopen the menu instead of starting playback.
-          onCloseAutoFocus={(event) => event.preventDefault()}
-          onKeyDown={(event) => event.stopPropagation()}
-        >
-          <DropdownMenu.RadioGroup value={String(speed)} onValueChange={(value) => setSpeed(Number(value))}>
-            {PLAYBACK_SPEEDS.map((speed) => (
-              <DropdownMenu.RadioItem key={speed} value={String(speed)} className={`${menu.item} ${picker.item}`}>
-                <span className={picker.mark}>
-                  <DropdownMenu.ItemIndicator>
-                    <Check size={16} aria-hidden="true" />
-                  </DropdownMenu.ItemIndicator>
-                </span>
-                {speed}×
-              </DropdownMenu.RadioItem>
-            ))}
-          </DropdownMenu.RadioGroup>
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
+      {/* Keys pressed in the open menu must not also trigger the page's step shortcuts. */}
+      <MenuContent
+        className={`${menu.menu} ${picker.narrow}`}
+        side="top"
+        aria-label="Speed"
+        // If the focus returned to this button, Space would reopen the menu instead of starting playback.
+        onCloseAutoFocus={(event) => event.preventDefault()}
+        onKeyDown={(event) => event.stopPropagation()}
+      >
+        <DropdownMenu.RadioGroup value={String(speed)} onValueChange={(value) => setSpeed(Number(value))}>
+          {PLAYBACK_SPEEDS.map((speed) => (
+            <DropdownMenu.RadioItem key={speed} value={String(speed)} className={`${menu.item} ${picker.item}`}>
+              <span className={picker.mark}>
+                <DropdownMenu.ItemIndicator>
+                  <Check size={16} />
+                </DropdownMenu.ItemIndicator>
+              </span>
+              {speed}×
+            </DropdownMenu.RadioItem>
+          ))}
+        </DropdownMenu.RadioGroup>
+      </MenuContent>
     </DropdownMenu.Root>
   )
 }

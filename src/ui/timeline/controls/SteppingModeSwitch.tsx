@@ -1,5 +1,5 @@
 import { hasKeySteps } from '../../../store/player/keySteps.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { usePlayer, useSteppingMode } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import styles from './SteppingModeSwitch.module.css'
 
@@ -10,7 +10,7 @@ const MODES = [
 
 /** Chooses whether → goes to the next key step or to the next message. Absent in a run without key steps. */
 export function SteppingModeSwitch({ opened }: { opened: LoadedRun }) {
-  const current = usePlayer((player) => player.steppingMode)
+  const current = useSteppingMode()
   if (!hasKeySteps(opened)) return null
   return (
     <div className={styles.switch} role="group" aria-label="Stepping mode">

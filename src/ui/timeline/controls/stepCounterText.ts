@@ -9,7 +9,7 @@ export interface StepCounterText {
   readonly total?: string
 }
 
-/** The position in All messages mode, such as "Step 8 of 16". */
+/** Formats the current position as All messages mode counts it, such as "Step 8 of 16". */
 export function formatStepPosition({ recording, cursor, length }: LoadedRun): string {
   return `Step ${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, length)}`
 }
@@ -20,8 +20,7 @@ export function getStepCounterText(opened: LoadedRun, mode: SteppingMode, step: 
   if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
   const keySteps = mode === 'keySteps' ? [...new Set(keyStepsOfRun(opened).map((keyStep) => keyStep.step))] : []
   const isWaiting = mode === 'keySteps' && opened.isRecording && hasKeySteps(opened)
-  if (isWaiting && keySteps.length === 0) return { position: 'Before key step 1' }
-  if (keySteps.length === 0) {
+  if (keySteps.length === 0 && !isWaiting) {
     return { position: `Step ${formatStepNumber(recording, step)}`, total: `of ${formatStepNumber(recording, length)}` }
   }
   const reached = keySteps.filter((keyStep) => keyStep <= step).length

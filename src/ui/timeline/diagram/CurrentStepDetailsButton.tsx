@@ -1,6 +1,8 @@
 import { type KeyboardEvent, useEffect, useState } from 'react'
+import { isSameData } from '../../../engine/record/difference.ts'
 import type { DiagramHoverTarget } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { useStableValue } from '../../hooks/useStableValue.ts'
 import styles from '../TimelinePlot.module.css'
 
 interface CurrentStepDetailsButtonProps {
@@ -23,18 +25,18 @@ export function CurrentStepDetailsButton({ opened, x, tipId, onTargetChange }: C
     ...(cursor > 0 ? [{ event: cursor }] : []),
     ...frame.inFlight.map(({ id }) => ({ message: id })),
   ]
-  const target = targets[Math.min(chosen, targets.length - 1)]
-  const key = target && JSON.stringify(target)
+  const target = useStableValue(targets[Math.min(chosen, targets.length - 1)], isSameData)
+  const cycle = (by: number) => setChosen((chosen + by + targets.length) % Math.max(1, targets.length))
   // Update the tooltip when the user steps with the page's shortcuts.
   useEffect(() => {
-    if (focused) onTargetChange(key === undefined ? undefined : (JSON.parse(key) as DiagramHoverTarget))
-  }, [focused, key, onTargetChange])
+    if (focused) onTargetChange(target)
+  }, [focused, target, onTargetChange])
   const onKeyDown = (event: KeyboardEvent) => {
     const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
     if (by === 0) return
     event.preventDefault()
     event.stopPropagation()
-    setChosen((chosen + by + targets.length) % Math.max(1, targets.length))
+    cycle(by)
   }
   return (
     <button
@@ -51,7 +53,7 @@ export function CurrentStepDetailsButton({ opened, x, tipId, onTargetChange }: C
         setFocused(false)
         onTargetChange(undefined)
       }}
-      onClick={() => setChosen((chosen + 1) % Math.max(1, targets.length))}
+      onClick={() => cycle(1)}
       onKeyDown={onKeyDown}
     />
   )

@@ -1,4 +1,5 @@
 import { narrateStepAsText } from '../../../engine/record/narrate.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { DiagramHoverTarget } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
@@ -33,7 +34,7 @@ export function DiagramTooltip({ id, opened, target, at, width }: Props) {
   const after = at.right + GAP
   const left = after + WIDTH <= width + 28 ? after : Math.max(-8, at.left - GAP - WIDTH)
   // Keep the tooltip inside the timeline, so that it never covers the stage above.
-  const top = Math.max(4, Math.min(at.y - 30, 62))
+  const top = clamp(at.y - 30, 4, 62)
   return (
     <div id={id} role="tooltip" className={styles.tip} style={{ left, top, width: WIDTH }}>
       <p className={styles.title}>

@@ -1,11 +1,11 @@
-import { type ReactNode, useId, useRef } from 'react'
+import { type ReactNode, useId } from 'react'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
 import type { PlayheadPosition } from '../scrubber/playhead.ts'
-import { usePlayheadAnimation } from '../scrubber/playhead.ts'
 import styles from './GanttBars.module.css'
+import { PlayheadClipPath } from './PlayheadClipPath.tsx'
 
-/** Narrower bars have no space for a label. In pixels. */
+/** A bar that is narrower than this many pixels has no space for a label. */
 const MIN_LABELED_WIDTH = 16
 const FONT_SIZE = 13
 
@@ -19,43 +19,32 @@ interface GanttBarsProps {
 /** Draws the work on each lane as bars: filled up to the playhead and pale after it. */
 export function GanttBars({ bars, playhead, children }: GanttBarsProps) {
   const clip = useId()
-  const covered = useRef<SVGRectElement>(null)
-  usePlayheadAnimation(playhead, (x) => covered.current?.setAttribute('width', String(Math.max(0, x + 400))))
+  const renderBars = (when: 'past' | 'future') =>
+    bars.map(({ x1, x2, y, height, tone, id, address }) => (
+      <rect
+        key={id}
+        className={`${styles.bar} ${styles[tone]} ${styles[when]}`}
+        data-bar={when === 'past' ? id : undefined}
+        data-lane-of={address}
+        data-tone={tone}
+        x={x1}
+        y={y}
+        width={x2 - x1}
+        height={height}
+        rx={Math.min(3, height / 3)}
+      />
+    ))
+
   return (
     <g>
-      <clipPath id={clip}>
-        <rect ref={covered} x={-400} y={-50} height={500} />
-      </clipPath>
-      {bars.map((bar) => (
-        <Bar key={bar.id} bar={bar} when="future" />
-      ))}
-      <g clipPath={`url(#${clip})`}>
-        {bars.map((bar) => (
-          <Bar key={bar.id} bar={bar} when="past" />
-        ))}
-      </g>
+      <PlayheadClipPath id={clip} playhead={playhead} height={500} />
+      {renderBars('future')}
+      <g clipPath={`url(#${clip})`}>{renderBars('past')}</g>
       {children}
       {bars.map((bar) => (
         <BarLabel key={bar.id} bar={bar} />
       ))}
     </g>
-  )
-}
-
-function Bar({ bar, when }: { bar: GanttBarShape; when: 'past' | 'future' }) {
-  const { x1, x2, y, height, tone, id } = bar
-  return (
-    <rect
-      className={`${styles.bar} ${styles[tone]} ${styles[when]}`}
-      data-bar={when === 'past' ? id : undefined}
-      data-lane-of={bar.address}
-      data-tone={tone}
-      x={x1}
-      y={y}
-      width={x2 - x1}
-      height={height}
-      rx={Math.min(3, height / 3)}
-    />
   )
 }
 

@@ -1,7 +1,8 @@
 import { memo, use, useId, useRef } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { crossPath } from '../../../scene/graphics/geometry.ts'
+import { isSameData } from '../../../engine/record/difference.ts'
+import { crossPath, ORIGIN_POINT } from '../../../scene/graphics/geometry.ts'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
 import type { VisibleLanes } from '../../../scene/timeline/laneFolding.ts'
 import type { EventMarker, MessageArrow, TimeRelativeToCursor } from '../../../scene/timeline/spaceTimeLayout.ts'
@@ -25,6 +26,7 @@ import { getPlaybackPosition, getSliderThumbPosition, usePlayheadAnimation } fro
 import { DiagramLaneNames, DiagramLanes } from './DiagramLanes.tsx'
 import { FollowedWordTrail } from './FollowedWordTrail.tsx'
 import { GanttBars } from './GanttBars.tsx'
+import { PlayheadClipPath } from './PlayheadClipPath.tsx'
 import styles from './SpaceTimeDiagram.module.css'
 import type { DiagramHover } from './useDiagramHover.ts'
 
@@ -66,7 +68,7 @@ const DiagramEvent = memo(function DiagramEvent({ event, scale, past, highlighte
       data-highlighted={highlighted || undefined}
     >
       {glyph === 'cross' ? (
-        <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, 4.5 * scale)} />
+        <path className={styles.cross} d={crossPath(ORIGIN_POINT, 4.5 * scale)} />
       ) : (
         <circle r={(glyph === 'dot' && !changed ? 3.4 : 5) * scale} />
       )}
@@ -99,21 +101,13 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   const clip = useId()
   const hoveredMessage = useView((view) => view.hoveredMessage)
   const marked = useView((view) => view.markedMessages)
-  const hoveredEvent = hover.target && 'event' in hover.target ? hover.target.event : undefined
+
   const inFlight = layout.messages.filter((message) => messageTimeRelativeToCursor(message, cursor) === 'now')
   const tones = new Map(visibleMessages(frame).map(({ record, look }) => [record.id, look.tone]))
   const playhead = { axis, ...getPlaybackPosition(opened) }
   const { top, bottom } = rows.lanes
   return (
-    // Pointer interaction is only a shortcut. The step input and the button at the playhead give the same information.
-    // biome-ignore lint/a11y/noStaticElementInteractions: the drawing is hidden from assistive technology
-    <g
-      data-diagram
-      onPointerMove={hover.onMove}
-      onPointerLeave={hover.onLeave}
-      onClick={hover.onClick}
-      className={hover.target ? styles.pointing : undefined}
-    >
+    <g data-diagram {...hover.handlers} className={hover.target ? styles.pointing : undefined}>
       <clipPath id={clip}>
         <rect x={-BLEED} y={-20} width={axis.width + 2 * BLEED} height={bottom + 60} />
       </clipPath>
@@ -166,7 +160,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
             event={event}
             scale={layout.scale}
             past={event.step <= cursor}
-            highlighted={event.step === hoveredEvent}
+            highlighted={isSameData(hover.target, { event: event.step })}
           />
         ))}
         <InFlightMessageLines messages={inFlight} tones={tones} playhead={playhead} />
@@ -179,7 +173,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
 function getActiveLanes({ frame }: LoadedRun, source: TimelineLaneProvider | undefined): ReadonlySet<Address | null> {
   const { last, next } = frame
   const found = new Set<Address | null>([laneOfNode(source, last?.node, last?.input)])
-  if (next?.messageId !== null && next?.messageId !== undefined)
+  if (next?.messageId != null)
     found.add(laneOfNode(source, next.node, next.input)).add(laneOfNode(source, next.from, next.input))
   return found
 }
@@ -194,35 +188,34 @@ interface InFlightMessageLinesProps {
 /** Draws each message in flight as a solid line up to the playhead, with a dot at its current position. */
 function InFlightMessageLines({ messages, tones, playhead }: InFlightMessageLinesProps) {
   const clip = useId()
-  const covered = useRef<SVGRectElement>(null)
-  const dots = useRef(new Map<MessageId, SVGCircleElement>())
-  usePlayheadAnimation(playhead, (x) => {
-    covered.current?.setAttribute('width', String(Math.max(0, x + 400)))
-    for (const message of messages) {
-      const at = pointOnMessageArrow(message, x)
-      const dot = dots.current.get(message.id)
-      dot?.setAttribute('cx', at.x.toFixed(1))
-      dot?.setAttribute('cy', at.y.toFixed(1))
-    }
-  })
+
   return (
     <g className={styles.flights}>
-      <clipPath id={clip}>
-        <rect ref={covered} x={-400} y={-50} height={400} />
-      </clipPath>
+      <PlayheadClipPath id={clip} playhead={playhead} height={400} />
       {messages.map((message) => (
         <g key={message.id} data-flight={message.id} data-tone={tones.get(message.id)}>
           <path className={styles.solid} d={message.line} clipPath={`url(#${clip})`} />
-          <circle
-            ref={(dot) => {
-              if (dot === null) dots.current.delete(message.id)
-              else dots.current.set(message.id, dot)
-            }}
-            className={styles.now}
-            r={tones.get(message.id) === 'told' ? 5.5 : 4.5}
-          />
+          <InFlightDot message={message} playhead={playhead} radius={tones.get(message.id) === 'told' ? 5.5 : 4.5} />
         </g>
       ))}
     </g>
   )
+}
+
+function InFlightDot({
+  message,
+  playhead,
+  radius,
+}: {
+  message: MessageArrow
+  playhead: PlayheadPosition
+  radius: number
+}) {
+  const dot = useRef<SVGCircleElement>(null)
+  usePlayheadAnimation(playhead, (playheadX) => {
+    const { x, y } = pointOnMessageArrow(message, playheadX)
+    dot.current?.setAttribute('cx', x.toFixed(1))
+    dot.current?.setAttribute('cy', y.toFixed(1))
+  })
+  return <circle ref={dot} className={styles.now} r={radius} />
 }

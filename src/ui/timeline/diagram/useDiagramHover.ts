@@ -1,4 +1,4 @@
-import { type MouseEvent, type RefObject, useCallback, useEffect, useState } from 'react'
+import { type MouseEvent, useCallback, useEffect, useState } from 'react'
 import { isSameData } from '../../../engine/record/difference.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import {
@@ -6,8 +6,9 @@ import {
   findDiagramHoverTarget,
   type SpaceTimeLayout,
 } from '../../../scene/timeline/spaceTimeLayout.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { jumpToStep } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
+import type { HtmlElementRef } from '../../hooks/useElementSize.ts'
 
 /** The pointer hits a shape within this many pixels, because lines are too thin to hit exactly. */
 const HIT_RADIUS = 9
@@ -16,11 +17,7 @@ const HIT_RADIUS = 9
 export type DiagramHover = ReturnType<typeof useDiagramHover>
 
 /** Tracks the pointer over the diagram. A hovered message is also highlighted on the stage. */
-export function useDiagramHover(
-  origin: RefObject<HTMLElement | null>,
-  layout: SpaceTimeLayout,
-  recording: Recording<unknown>,
-) {
+export function useDiagramHover(origin: HtmlElementRef, layout: SpaceTimeLayout, recording: Recording<unknown>) {
   const [target, setTarget] = useState<DiagramHoverTarget>()
   const hoverMessage = useView((view) => view.hoverMessage)
   const point = useCallback(
@@ -44,13 +41,15 @@ export function useDiagramHover(
   return {
     target,
     point,
-    onMove: (event: MouseEvent) => point(targetOf(event)),
-    onLeave: () => point(undefined),
-    onClick: (event: MouseEvent) => {
-      const clicked = targetOf(event)
-      if (clicked === undefined) return
-      const step = 'event' in clicked ? clicked.event : recording.message(clicked.message)?.sentStep
-      if (step !== undefined) usePlayer.getState().seek(step)
+    handlers: {
+      onPointerMove: (event: MouseEvent) => point(targetOf(event)),
+      onPointerLeave: () => point(undefined),
+      onClick: (event: MouseEvent) => {
+        const clicked = targetOf(event)
+        if (clicked === undefined) return
+        const step = 'event' in clicked ? clicked.event : recording.message(clicked.message)?.sentStep
+        if (step !== undefined) jumpToStep(step)
+      },
     },
   }
 }

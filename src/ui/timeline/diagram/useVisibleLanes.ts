@@ -5,15 +5,15 @@ import type { VisibleStepRange } from '../../../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 
 /**
- * The maximum number of lanes (one per node), because more would be too close together. In a long run, the overview
- * strip replaces one lane.
+ * The maximum number of lanes (one per node), because more would be too close together. A long run gets one lane fewer,
+ * to leave space for the overview of the whole run.
  */
 const MAX_LANES = 7
 const MAX_LANES_COMPACT = 5
 /** The minimum plot height, in pixels, that fits `MAX_LANES` lanes. */
 const FULL_HEIGHT = 145
 
-/** Returns the lanes to show for the window of steps. If there are too many, some are hidden. */
+/** Returns the lanes to show for the visible range of steps (`window`). If there are too many, some are hidden. */
 export function useVisibleLanes(
   opened: LoadedRun,
   window: VisibleStepRange,
@@ -25,7 +25,7 @@ export function useVisibleLanes(
   const { recording, isRecording, cursor, frame } = opened
   // In Predict mode, ignore later steps: a new lane would reveal where a message goes.
   const length = frame.revealsFuture ? opened.length : frame.next?.kind === 'message' ? frame.next.index : cursor
-  // While recording, new nodes may still appear after the window, so use only the nodes up to its end.
+  // While the run is being recorded, later steps keep adding nodes. Use only the nodes up to the last visible step.
   const known = isRecording ? Math.min(length, window.last) : length
   const lanes = useMemo(() => lab.lanes(recording, known), [lab, recording, known])
   // In a Gantt chart, only the lanes of nodes that run tasks or have crashed show anything. The other lanes are empty,

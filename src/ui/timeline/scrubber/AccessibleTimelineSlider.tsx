@@ -16,7 +16,7 @@ export function AccessibleTimelineSlider({ opened }: { opened: LoadedRun }) {
     ArrowLeft: back,
     ArrowDown: back,
     Home: toStart,
-    End: () => seek(Number.POSITIVE_INFINITY),
+    End: () => seek(Infinity),
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const action = keyActions[event.key]

@@ -3,7 +3,9 @@ import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import styles from './TimelineSlider.module.css'
 
-/** The minimum width of the window indicator, in pixels, so that it stays visible. */
+/**
+ * The box that marks the visible steps is at least this many pixels wide, so that it can be seen even in a long run.
+ */
 const MIN_WINDOW_WIDTH = 10
 
 /**
@@ -17,7 +19,7 @@ export function countStepsInTimelineOverview(run: Pick<LoadedRun, 'isRecording' 
   return isRecording ? batchSize * Math.ceil((length + 1) / batchSize) : Math.max(1, length)
 }
 
-/** A thin strip that represents the whole trace and marks the part that the axis shows. */
+/** A thin strip that represents the whole run and marks the part that the axis shows. */
 export function TimelineOverview({ opened, axis, y }: { opened: LoadedRun; axis: StepAxis; y: number }) {
   const total = countStepsInTimelineOverview(opened)
   const x = (step: number) => (step / total) * axis.width

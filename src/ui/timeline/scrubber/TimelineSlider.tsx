@@ -1,5 +1,5 @@
 import { GitBranch } from 'lucide-react'
-import { type ReactNode, type RefObject, useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { ForkPoint } from '../../../scene/timeline/forks.ts'
 import type { PlacedMilestone } from '../../../scene/timeline/milestoneLayout.ts'
@@ -8,6 +8,7 @@ import type { ViolationRange } from '../../../scene/timeline/violationRanges.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { currentStepAnimation } from '../../../store/player/stepAnimation.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
+import type { HtmlElementRef } from '../../hooks/useElementSize.ts'
 import { AccessibleTimelineSlider } from './AccessibleTimelineSlider.tsx'
 import { getFractionalStepOfPlayhead, getSliderThumbPosition, usePlayheadAnimation } from './playhead.ts'
 import styles from './TimelineSlider.module.css'
@@ -32,7 +33,7 @@ interface TimelineSliderProps {
   forks: readonly ForkPoint[]
   violations: readonly ViolationRange[]
   /** The element whose left edge is the start of the axis. */
-  origin: RefObject<HTMLElement | null>
+  origin: HtmlElementRef
   onDragging: (on: boolean) => void
   children?: ReactNode
   surface?: ReactNode
@@ -104,7 +105,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
           title={`Step ${numberOf(step)}: ${describeFork(branches)}`}
           onClick={() => seek(step)}
         >
-          <GitBranch size={12} strokeWidth={2.2} aria-hidden="true" />
+          <GitBranch size={12} strokeWidth={2.2} />
         </button>
       ))}
     </>

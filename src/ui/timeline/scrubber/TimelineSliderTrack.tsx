@@ -1,8 +1,9 @@
 import { memo, useId, useRef } from 'react'
+import { clamp, rectAround } from '../../../scene/graphics/geometry.ts'
 import type { PlacedMilestone } from '../../../scene/timeline/milestoneLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { ViolationRange } from '../../../scene/timeline/violationRanges.ts'
-import { patternTileAttributes } from '../../dom/patternTile.ts'
+import { StripePattern } from '../../stage/FillPattern.tsx'
 import type { PlayheadPosition } from './playhead.ts'
 import { usePlayheadAnimation } from './playhead.ts'
 import styles from './TimelineSlider.module.css'
@@ -29,14 +30,13 @@ interface Props {
 export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations, end, showTicks }: Props) {
   const { axis, cursor } = playhead
   const fill = useRef<SVGRectElement>(null)
-  usePlayheadAnimation(playhead, (x) =>
-    fill.current?.setAttribute('width', Math.max(0, Math.min(axis.width, x)).toFixed(1)),
-  )
+  usePlayheadAnimation(playhead, (x) => fill.current?.setAttribute('width', clamp(x, 0, axis.width).toFixed(1)))
   const top = y - sizes.height / 2
+  const bar = { y: top, height: sizes.height, rx: sizes.height / 2 }
   return (
     <g>
-      <rect className={styles.track} y={top} width={axis.width} height={sizes.height} rx={sizes.height / 2} />
-      <rect ref={fill} className={styles.filled} y={top} height={sizes.height} rx={sizes.height / 2} />
+      <rect className={styles.track} {...bar} width={axis.width} />
+      <rect ref={fill} className={styles.filled} {...bar} />
       <Violations axis={axis} y={top + sizes.height + 1.5} violations={violations} />
       {showTicks && <Ticks axis={axis} y={y + 6} />}
       {milestones.map(({ step, x }) => (
@@ -45,10 +45,7 @@ export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations
           className={styles.dot}
           data-tense={step <= cursor ? 'past' : 'future'}
           data-step={step}
-          x={x - sizes.dot}
-          y={y - sizes.dot}
-          width={2 * sizes.dot}
-          height={2 * sizes.dot}
+          {...rectAround({ x, y }, 2 * sizes.dot)}
           rx={step === end ? 2 : sizes.dot}
         />
       ))}
@@ -79,10 +76,7 @@ const Violations = memo(function Violations({ axis, y, violations }: ViolationsP
   if (violations.length === 0) return null
   return (
     <>
-      <pattern id={hatch} {...patternTileAttributes(5)} patternTransform="rotate(45)">
-        <rect width="5" height="5" fill="var(--fail-tint)" />
-        <rect width="2.4" height="5" fill="var(--fail)" />
-      </pattern>
+      <StripePattern id={hatch} color="fail" size={5} stripeWidth={2.4} />
       {violations.map(({ from, to }) => (
         // A violating state lasts until the next step, so its marker extends to that step.
         <rect

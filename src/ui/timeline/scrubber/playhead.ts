@@ -1,9 +1,8 @@
-import { useLayoutEffect } from 'react'
 import { easeInOut } from '../../../scene/graphics/geometry.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { StepAnimation } from '../../../store/player/stepAnimation.ts'
-import { currentStepAnimation, onStepAnimation } from '../../../store/player/stepAnimation.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { useStepAnimation } from '../../hooks/useStepAnimation.ts'
 
 /**
  * While messages are in flight, the playhead is drawn between the current step and the next one, at this fraction of
@@ -12,7 +11,7 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 const IN_FLIGHT_OFFSET = 0.5
 const AT_REST: StepAnimation = { phase: 'rest', progress: 1 }
 
-/** The inputs that determine the playhead's position, apart from the animation. */
+/** The values that determine where the playhead (the timeline's marker for "now") is drawn between animations. */
 export interface PlaybackPosition {
   readonly cursor: number
   /** The next step at which playback stops. */
@@ -60,9 +59,5 @@ export interface PlayheadPosition extends PlaybackPosition {
 
 /** Calls `write` with the playhead's x coordinate after every render and on every animation frame, outside React. */
 export function usePlayheadAnimation(at: PlayheadPosition, write: (x: number) => void): void {
-  useLayoutEffect(() => {
-    const update = (motion: StepAnimation) => write(at.axis.x(getFractionalStepOfPlayhead(at, motion)))
-    update(currentStepAnimation())
-    return onStepAnimation(update)
-  })
+  useStepAnimation((animation) => write(at.axis.x(getFractionalStepOfPlayhead(at, animation))))
 }
