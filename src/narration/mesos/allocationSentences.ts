@@ -6,6 +6,7 @@ import {
   type Sentence,
   say,
 } from '../../engine/kernel/role.ts'
+import { typedKeys } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import {
   ALLOCATION_MODULES,
@@ -14,17 +15,15 @@ import {
 } from '../../protocols/mesos/allocator/modules.ts'
 import type { RoleQuota } from '../../protocols/mesos/allocator/quota.ts'
 import type { SkippedFramework } from '../../protocols/mesos/allocator/round.ts'
+import type { RankingReason } from '../../protocols/mesos/allocator/sorter.ts'
 import type { MesosAllocationFact } from '../../protocols/mesos/facts.ts'
 import { formatAgentList, formatShortList } from '../../protocols/mesos/messages.ts'
 import {
-  formatResourceAmount,
+  formatResourceAmounts,
   formatResourceShare,
   formatResources,
-  RESOURCE_KINDS,
   RESOURCE_LABELS,
-  type Resources,
 } from '../../protocols/mesos/resources.ts'
-import type { AllocationOrderReason } from '../../protocols/mesos/state.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import {
   formatMesosTask,
@@ -122,7 +121,7 @@ export const mesosAllocationSentences: FactSentences<MesosAllocationFact> = {
     value: framework,
     says: say`${master(self)} ${changedValueInSentence('stops making offers')} to ${nodeInSentence(framework)}, because ${nodeInSentence(framework)} asked it to stop`,
   }),
-  // The narration has only two lines of space, which the sentence about the offer fills.
+  // If an offer follows in the same step, its sentence fills the two lines of the narration, so say nothing here.
   offersRevived: ({ framework, isOfferMade }) => ({
     line: 'revive.note',
     value: framework,
@@ -223,7 +222,7 @@ function describeAllocationEffect({
 }
 
 /** Explains why a framework ranks above the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
-function describePrecedence(module: AllocationModule, precedence: AllocationOrderReason | null): string {
+function describePrecedence(module: AllocationModule, precedence: RankingReason | null): string {
   if (precedence === null) return ', the only framework'
   const { by, first, second } = precedence
   const isWeighted = module !== ALLOCATION_MODULES.priority && (first.weight !== 1 || second.weight !== 1)
@@ -235,33 +234,25 @@ function describePrecedence(module: AllocationModule, precedence: AllocationOrde
 
 /** Explains why higher-ranked frameworks were skipped: ", because MPI does not want offers". */
 function describeSkipped(passed: readonly SkippedFramework[]): string {
-  const of = (because: SkippedFramework['because']) =>
-    passed.filter((item) => item.because === because).map(({ framework }) => framework)
-  const [suppressed, filtered, atLimit, blockedByQuota] = [of('suppressed'), of('filtered'), of('quota'), of('kept')]
-  const wants = suppressed.length === 1 ? 'does not want offers' : 'do not want offers'
-  const has = filtered.length === 1 ? 'has declined the free resources' : 'have declined the free resources'
-  const may = atLimit.length === 1 ? 'has reached its quota limit' : 'have reached their quota limits'
-  const reasons = [
-    suppressed.length > 0 && `${formatShortList(suppressed)} ${wants}`,
-    filtered.length > 0 && `${formatShortList(filtered)} ${has}`,
-    atLimit.length > 0 && `${formatShortList(atLimit)} ${may}`,
-    blockedByQuota.length > 0 &&
-      `the resources are reserved by a quota, so ${formatShortList(blockedByQuota)} cannot have them`,
-  ].filter((reason) => reason !== false)
+  const reasons = typedKeys(SKIP_EXPLANATIONS).flatMap((because) => {
+    const names = passed.filter((item) => item.because === because).map(({ framework }) => framework)
+    return names.length === 0 ? [] : SKIP_EXPLANATIONS[because](formatShortList(names), names.length === 1)
+  })
   return `, because ${reasons.join(' and ')}`
 }
 
+const SKIP_EXPLANATIONS: Record<SkippedFramework['because'], (names: string, isOne: boolean) => string> = {
+  suppressed: (names, isOne) => `${names} ${isOne ? 'does' : 'do'} not want offers`,
+  filtered: (names, isOne) => `${names} ${isOne ? 'has' : 'have'} declined the free resources`,
+  quota: (names, isOne) => `${names} ${isOne ? 'has reached its quota limit' : 'have reached their quota limits'}`,
+  kept: (names) => `the resources are reserved by a quota, so ${names} cannot have them`,
+}
+
 function formatQuota({ guarantee, limit }: RoleQuota): string {
-  const guaranteeText = formatPartialResources(guarantee)
-  const limitText = formatPartialResources(limit)
+  const guaranteeText = formatResourceAmounts(guarantee)
+  const limitText = formatResourceAmounts(limit)
   return [
     guaranteeText === '' ? 'no guarantee' : `a guarantee of ${guaranteeText}`,
     ...(limitText === '' ? [] : [`a limit of ${limitText}`]),
   ].join(' and ')
-}
-
-function formatPartialResources(some: Partial<Resources>): string {
-  return RESOURCE_KINDS.flatMap((kind) =>
-    some[kind] === undefined ? [] : [formatResourceAmount(kind, some[kind])],
-  ).join(', ')
 }

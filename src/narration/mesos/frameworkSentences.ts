@@ -7,7 +7,7 @@ import {
 } from '../../engine/kernel/role.ts'
 import type { MesosFrameworkFact } from '../../protocols/mesos/facts.ts'
 import { formatAgentList, formatShortList } from '../../protocols/mesos/messages.ts'
-import type { AgentResources } from '../../protocols/mesos/resources.ts'
+import type { OfferedResourceList } from '../../protocols/mesos/resources.ts'
 import { MAX_LAUNCH_ATTEMPTS } from '../../protocols/mesos/state.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import {
@@ -19,7 +19,7 @@ import {
 } from './phrases.ts'
 
 const subject = (self: Address) => say`Framework ${nodeInSentence(self)}`
-const replyWithDecline = (parts: readonly AgentResources[]) =>
+const replyWithDecline = (parts: OfferedResourceList) =>
   say`replies with ${messageInSentence(`decline(${formatAgentList(parts)})`)}`
 const putsBack = (tasks: readonly string[]) =>
   changedValueInSentence(`puts ${formatShortList(tasks)} back in its queue`)
@@ -153,19 +153,15 @@ export const mesosFrameworkSentences: FactSentences<MesosFrameworkFact> = {
     return hasMissedOffers ? [resent, missed] : resent
   },
 
-  statusRecorded: ({ update: { task, state }, agent, job }, self) =>
-    state === 'running'
-      ? {
-          line: 'update.state',
-          value: state,
-          says: say`${subject(self)} learns that ${changedValueInSentence(`${formatMesosTask(task)} has started`)} on agent ${nodeInSentence(agent)}`,
-        }
-      : {
-          line: 'update.state',
-          value: state,
-          says: say`${subject(self)} learns that ${formatTaskWithJob(formatMesosTask(task), job)} on agent ${nodeInSentence(agent)} ${state === 'finished' ? 'has' : 'was'} ${changedValueInSentence(state)}`,
-          sends: say`acknowledges the status update`,
-        },
+  statusRecorded: ({ update: { task, state }, agent, job }, self) => ({
+    line: 'update.state',
+    value: state,
+    says:
+      state === 'running'
+        ? say`${subject(self)} learns that ${changedValueInSentence(`${formatMesosTask(task)} has started`)} on agent ${nodeInSentence(agent)}`
+        : say`${subject(self)} learns that ${formatTaskWithJob(formatMesosTask(task), job)} on agent ${nodeInSentence(agent)} ${state === 'finished' ? 'has' : 'was'} ${changedValueInSentence(state)}`,
+    ...(state !== 'running' && { sends: say`acknowledges the status update` }),
+  }),
   oldStatusIgnored: ({ update: { task, state }, agent }, self) => ({
     says: say`${subject(self)} ignores a duplicate or outdated status update for ${formatMesosTask(task)} on agent ${nodeInSentence(agent)} (${state})`,
   }),

@@ -61,7 +61,7 @@ export const mesosMarks: FactMarks<MesosFact> = {
   tasksQueuedGlobally: ({ count }) => routineIf(count === 0),
   registryReceived: ({ wasLeader }) => routineIf(!wasLeader),
   agentAdmitted: ({ agentCount }) => routineIf(agentCount > MAX_NARRATED_AGENTS),
-  // A repeated update shows that a message was lost, which is worth seeing.
+  // Playback stops at a repeated status update, because the repetition shows that a message was lost.
   statusForwarded: ({ isRepeated }) => routineIf(!isRepeated),
   agentsChecked: ({ silent }) => routineIf(silent.length === 0),
   agentRegistering: ({ wasDropped }) => routineIf(!wasDropped),

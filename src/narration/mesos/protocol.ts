@@ -1,11 +1,10 @@
 import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
-import type { World } from '../../engine/kernel/world.ts'
 import type { MesosFact } from '../../protocols/mesos/facts.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
 import { MAX_UNANSWERED_HEARTBEATS } from '../../protocols/mesos/master/frameworks.ts'
 import { isMesosMaintenance, mesosProtocol } from '../../protocols/mesos/protocol.ts'
-import type { MesosNodeState } from '../../protocols/mesos/state.ts'
+import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
 import { mesosAgentSentences } from './agentSentences.ts'
 import { mesosAllocationSentences } from './allocationSentences.ts'
@@ -29,7 +28,7 @@ export const narratedMesosProtocol = withNarration(mesosProtocol, {
 })
 
 /** Returns a sentence that says which node crashes, which node will detect the crash, and when. */
-function describeMesosCrash(name: string, world: World<MesosNodeState>): Sentence {
+function describeMesosCrash(name: string, world: MesosWorld): Sentence {
   const crashes = say`${nodeInSentence(name)} crashes`
   const leader = mesosLeaderOf(world)
   const seconds = (missing: number) => ((missing + 1) * leadingMasterState(world).report_us) / 1e6

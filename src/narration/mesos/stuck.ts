@@ -1,39 +1,39 @@
 import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
-import type { World } from '../../engine/kernel/world.ts'
-import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from '../../protocols/mesos/allocator/quota.ts'
 import { planTaskLaunches } from '../../protocols/mesos/framework/placement.ts'
-import { leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
+import {
+  isMesosLeaderUp,
+  isPartitionedFromMesosLeader,
+  leadingMasterState,
+  mesosLeaderOf,
+} from '../../protocols/mesos/leader.ts'
 import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
-import { activeAgents } from '../../protocols/mesos/master/allocationState.ts'
+import { activeAgents, openOffersTo } from '../../protocols/mesos/master/allocationState.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { mesosHasPendingWork, unfinishedMesosTasks } from '../../protocols/mesos/progress.ts'
 import {
-  addResources,
   formatResourceAmount,
-  NO_RESOURCES,
   RESOURCE_KINDS,
+  type Resources,
   resourceAmount,
   resourcesFit,
   subtractResources,
   sumResources,
 } from '../../protocols/mesos/resources.ts'
+import { mesosOperationsOf } from '../../protocols/mesos/result.ts'
 import {
   FIRST_MESOS_MASTER,
-  type FrameworkState,
   type FrameworkTask,
-  isSameAttempt,
-  type MesosNodeState,
-  type MesosTaskAttempt,
+  findTaskAttempt,
+  isWithinMesosRole,
 } from '../../protocols/mesos/state.ts'
-
-type Cluster = World<MesosNodeState>
+import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../protocols/mesos/world.ts'
 
 /**
- * What an explanation of stuck work claims about a framework's tasks. The claim is stored as data, so that it can be
- * compared with what really happened in the run.
+ * The statement that an explanation makes about a framework's unfinished tasks, such as "task 1 is waiting". It is
+ * stored as data, so that tests can compare it with the run.
  */
 type StuckTaskClaim =
   | { readonly kind: 'tasksWait'; readonly framework: string }
@@ -47,39 +47,40 @@ export interface StuckMesosWork extends StuckWork {
  * Explains, for each framework, why its tasks are unfinished and which actions would help. Returns an empty list while
  * the simulation can still make progress.
  */
-export function findStuckMesosWork(world: Cluster): StuckMesosWork[] {
+export function findStuckMesosWork(world: MesosWorld): StuckMesosWork[] {
   if (mesosHasPendingWork(world)) return []
-  const waiting = world.addresses.map(String).filter((name) => {
-    const state = world.state(name)
-    return state?.role === 'framework' && world.status(name) !== 'stopped' && unfinishedMesosTasks(state).length > 0
-  })
+  const waiting = mesosNodesWithRole(world, 'framework')
+    .filter(([name, state]) => world.status(name) !== 'stopped' && unfinishedMesosTasks(state).length > 0)
+    .map(([name]) => name)
   const [first] = waiting
   if (first === undefined) return []
-  if (world.status(mesosLeaderOf(world)) === 'up') return waiting.map((name) => diagnoseFramework(name, world))
+  if (isMesosLeaderUp(world)) return waiting.map((name) => diagnoseFramework(name, world))
   const kept = waiting.find((name) => findUnreportedFinish(name, world) === undefined)
   const claim = kept === undefined ? claimAbout(first, world) : undefined
   const what = claim === undefined ? say`Tasks are waiting` : formatClaim(claim)
   const leader = mesosLeaderOf(world)
-  return [{ ...suggestRecovery(leader, say`${what}, because the leading master is down`), claim }]
+  const label = leader === FIRST_MESOS_MASTER ? 'Recover the master' : `Recover ${leader}`
+  const says = say`${what}, because the leading master is down`
+  return [{ ...withRemedy(says, label, { do: 'recover', node: leader }), claim }]
 }
 
 /**
  * Returns a task that has finished on its agent, although its framework does not know that yet. Returns undefined
  * unless this is true of all the framework's unfinished tasks.
  */
-function findUnreportedFinish(framework: string, world: Cluster): string | undefined {
-  const finished = world.operations
+function findUnreportedFinish(framework: string, world: MesosWorld): string | undefined {
+  const finished = mesosOperationsOf(world, 'task')
     .filter(({ result }) => (result as { state?: string } | undefined)?.state === 'finished')
-    .map(({ description }) => description as MesosTaskAttempt)
-  const tasks = unfinishedMesosTasks(world.state(framework) as FrameworkState)
+    .map(({ description }) => description)
+  const tasks = unfinishedMesosTasks(frameworkStateOf(world, framework))
   // A waiting task does not count as finished. Its last attempt may have finished after it was reported lost, but the
   // framework will run it again anyway.
   const hasFinished = ([task, { state, attempt }]: [string, FrameworkTask]) =>
-    state !== 'waiting' && finished.some((item) => isSameAttempt(item, { framework, task, attempt }))
+    state !== 'waiting' && findTaskAttempt(finished, { framework, task, attempt })
   return tasks.every(hasFinished) ? tasks[0]?.[0] : undefined
 }
 
-function claimAbout(framework: string, world: Cluster): StuckTaskClaim {
+function claimAbout(framework: string, world: MesosWorld): StuckTaskClaim {
   const task = findUnreportedFinish(framework, world)
   return task === undefined ? { kind: 'tasksWait', framework } : { kind: 'finishedUnnoticed', framework, task }
 }
@@ -96,41 +97,35 @@ function formatClaim(claim: StuckTaskClaim): Sentence {
  */
 function diagnoseUnreachable(
   name: string,
-  world: Cluster,
-): { why: string; label: string; action: ScenarioAction } | undefined {
+  world: MesosWorld,
+): { why: string; remedy: NonNullable<StuckWork['remedy']> } | undefined {
   if (world.status(name) === 'crashed')
-    return { why: 'is down', label: `Recover ${name}`, action: { do: 'recover', node: name } }
-  return areSeparatedByPartition(world.networkPartition, name, mesosLeaderOf(world))
-    ? { why: 'cannot reach the master', label: 'Heal the network', action: { do: 'heal' } }
+    return { why: 'is down', remedy: { label: `Recover ${name}`, actions: [{ do: 'recover', node: name }] } }
+  return isPartitionedFromMesosLeader(world, name)
+    ? { why: 'cannot reach the master', remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }
     : undefined
 }
 
-function diagnoseFramework(name: string, world: Cluster): StuckMesosWork {
-  const f = world.state(name) as FrameworkState
+function diagnoseFramework(name: string, world: MesosWorld): StuckMesosWork {
+  const f = frameworkStateOf(world, name)
   const master = leadingMasterState(world)
   const unreachable = diagnoseUnreachable(name, world)
   if (unreachable !== undefined) {
     const claim = claimAbout(name, world)
-    return {
-      ...withRemedy(
-        say`${formatClaim(claim)}, because ${nodeInSentence(name)} ${unreachable.why}`,
-        unreachable.label,
-        unreachable.action,
-      ),
-      claim,
-    }
+    const { why, remedy } = unreachable
+    return { says: say`${formatClaim(claim)}, because ${nodeInSentence(name)} ${why}`, remedy, claim }
   }
   const [task, needs] = unfinishedMesosTasks(f)[0] as [string, FrameworkTask]
   const { state, agent } = needs
   const claim: StuckTaskClaim = { kind: 'taskWaits', framework: name, task }
   const quota = state === 'waiting' ? diagnoseQuota(name, task, world) : undefined
   if (quota !== undefined) return { ...quota, claim }
-  const offer = master.offers.find(({ framework }) => framework === name) ?? master.offers[0]
+  const offer = openOffersTo(master, name)[0] ?? master.offers[0]
   if (offer !== undefined) return diagnoseOpenOffer(offer.framework, offer.id, world)
   if (state !== 'waiting') {
     const says = say`${nodeInSentence(name)} has received no status update for ${task} on agent ${nodeInSentence(agent ?? '')}`
     const host = diagnoseUnreachable(agent ?? '', world)
-    if (host !== undefined) return withRemedy(say`${says}, which ${host.why}`, host.label, host.action)
+    if (host !== undefined) return { says: say`${says}, which ${host.why}`, remedy: host.remedy }
     // Wait long enough for the agent to report or to be marked dead. Either outcome tells the master the task's status.
     const seconds = ((MAX_MISSED_AGENT_REPORTS + 2) * master.report_us) / 1e6
     return withRemedy(says, 'Wait, then request offers', { do: 'advance', seconds }, { do: 'revive', framework: name })
@@ -138,7 +133,7 @@ function diagnoseFramework(name: string, world: Cluster): StuckMesosWork {
   if (!f.registered || f.suppressed || master.frameworks[name]?.suppressed !== false) return suggestRevive(name)
   const agents = activeAgents(master)
   if (!agents.some(([, { total }]) => resourcesFit(needs, total)))
-    return { ...diagnoseOversizedTask(name, task, world), claim }
+    return { ...diagnoseOversizedTask(name, task, needs, world), claim }
   if (agents.some(([, { free }]) => resourcesFit(needs, free))) return diagnoseStarvation(name, world)
   const endless = agents.flatMap(([, { tasks }]) => tasks).find(({ duration_us }) => duration_us === null)
   if (endless === undefined) return suggestRevive(name)
@@ -154,29 +149,26 @@ function diagnoseFramework(name: string, world: Cluster): StuckMesosWork {
 /**
  * Diagnoses a task that fits on an agent but is blocked by its role's quota limit or by the guarantees of other roles.
  */
-function diagnoseQuota(name: string, task: string, world: Cluster): StuckWork | undefined {
+function diagnoseQuota(name: string, task: string, world: MesosWorld): StuckWork | undefined {
   const master = leadingMasterState(world)
-  const { group, tasks } = world.state(name) as FrameworkState
+  const { group, tasks } = frameworkStateOf(world, name)
   const needs = tasks[task] as FrameworkTask
   const left = activeAgents(master).map(([, { total, allocated }]) => subtractResources(total, allocated))
   if (master.scheduler !== undefined || !left.some((available) => resourcesFit(needs, available))) return undefined
-  const isIn = (one: string, role: string) => `${one}/`.startsWith(`${role}/`)
+
   const quotas = Object.entries(master.registry.quotas).map(([role, quota]) => {
-    const members = Object.values(master.frameworks).filter((item) => isIn(item.group, role))
+    const members = Object.values(master.frameworks).filter((item) => isWithinMesosRole(item.group, role))
     const held = sumResources(members.map(({ allocated }) => allocated))
     return { role, quota, held, missing: resourcesMissingForGuarantee(quota, held) }
   })
-  const own = quotas.find(({ role }) => isIn(group, role))
+  const own = quotas.find(({ role }) => isWithinMesosRole(group, role))
   if (own !== undefined && !resourcesFit(needs, resourcesLeftUnderQuotaLimit(own.quota, own.held))) {
     const says = say`${nodeInSentence(name)}’s ${task} would exceed the quota limit of role ${own.role}`
     const { role, quota } = own
     return withRemedy(says, `Remove the limit for ${role}`, { do: 'setQuota', role, ...quota.guarantee })
   }
   const others = quotas.filter((quota) => quota !== own)
-  const spare = subtractResources(
-    sumResources(left),
-    others.map(({ missing }) => missing).reduce(addResources, NO_RESOURCES),
-  )
+  const spare = subtractResources(sumResources(left), sumResources(others.map(({ missing }) => missing)))
   const short = RESOURCE_KINDS.filter((kind) => resourceAmount(needs, kind) > resourceAmount(spare, kind))
   const reservingRoles = others.filter(({ missing }) => short.some((kind) => missing[kind] > 0))
   if (reservingRoles.length === 0) return undefined
@@ -192,15 +184,14 @@ function diagnoseQuota(name: string, task: string, world: Cluster): StuckWork | 
 }
 
 /** Diagnoses an unanswered offer, whose resources no other framework can use. */
-function diagnoseOpenOffer(framework: string, id: number, world: Cluster): StuckWork {
+function diagnoseOpenOffer(framework: string, id: number, world: MesosWorld): StuckWork {
   const unreachable = diagnoseUnreachable(framework, world)
   if (unreachable !== undefined)
-    return withRemedy(
-      say`${nodeInSentence(framework)} ${unreachable.why}, so the resources offered to it stay locked`,
-      unreachable.label,
-      unreachable.action,
-    )
-  const f = world.state(framework) as FrameworkState
+    return {
+      says: say`${nodeInSentence(framework)} ${unreachable.why}, so the resources offered to it stay locked`,
+      remedy: unreachable.remedy,
+    }
+  const f = frameworkStateOf(world, framework)
   const held = f.offers.find((offer) => offer.id === id)
   if (held === undefined) {
     const says = say`An offer to ${nodeInSentence(framework)}, or the reply to it, was lost`
@@ -214,19 +205,17 @@ function diagnoseOpenOffer(framework: string, id: number, world: Cluster): Stuck
     : withRemedy(says, 'Decline the offer', { do: 'decline', framework })
 }
 
-function diagnoseOversizedTask(name: string, task: string, world: Cluster): StuckWork {
-  const needs = (world.state(name) as FrameworkState).tasks[task] as FrameworkTask
-  const unreachable = world.addresses.map(String).find((address) => {
-    const state = world.state(address)
-    const isActive = leadingMasterState(world).agents[address]?.state === 'active'
-    return state?.role === 'agent' && !isActive && resourcesFit(needs, state.total)
-  })
+function diagnoseOversizedTask(name: string, task: string, needs: Resources, world: MesosWorld): StuckWork {
+  const { agents } = leadingMasterState(world)
+  const unreachable = mesosNodesWithRole(world, 'agent').find(
+    ([agent, { total }]) => agents[agent]?.state !== 'active' && resourcesFit(needs, total),
+  )?.[0]
   if (unreachable === undefined || world.status(unreachable) === 'stopped')
     return { says: say`${nodeInSentence(name)}’s ${task} is too large for every available agent` }
   const waits = say`${nodeInSentence(name)}’s ${task} is waiting for agent ${nodeInSentence(unreachable)}, which`
   const why = diagnoseUnreachable(unreachable, world)
   if (world.status(unreachable) === 'crashed' && why !== undefined)
-    return withRemedy(say`${waits} ${why.why}`, why.label, why.action)
+    return { says: say`${waits} ${why.why}`, remedy: why.remedy }
   // An agent stops trying to register after too many unanswered attempts, so it must be restarted.
   const restart = [
     { do: 'crash', node: unreachable },
@@ -234,14 +223,19 @@ function diagnoseOversizedTask(name: string, task: string, world: Cluster): Stuc
   ]
   return why === undefined
     ? withRemedy(say`${waits} the master has marked dead`, `Restart ${unreachable}`, ...restart)
-    : withRemedy(say`${waits} ${why.why}`, `${why.label} and restart ${unreachable}`, why.action, ...restart)
+    : withRemedy(
+        say`${waits} ${why.why}`,
+        `${why.remedy.label} and restart ${unreachable}`,
+        ...why.remedy.actions,
+        ...restart,
+      )
 }
 
 /**
  * Diagnoses a framework that starves because higher-ranked frameworks keep declining the offers. The remedy suppresses
  * their offers.
  */
-function diagnoseStarvation(name: string, world: Cluster): StuckWork {
+function diagnoseStarvation(name: string, world: MesosWorld): StuckWork {
   const { frameworks } = leadingMasterState(world)
   const others = Object.keys(frameworks).filter(
     (other) => other !== name && frameworks[other]?.suppressed === false && world.status(other) === 'up',
@@ -255,11 +249,6 @@ function diagnoseStarvation(name: string, world: Cluster): StuckWork {
 function suggestRevive(framework: string): StuckWork {
   const says = say`${nodeInSentence(framework)} has waiting tasks but receives no offers`
   return withRemedy(says, 'Request offers again', { do: 'revive', framework })
-}
-
-function suggestRecovery(address: string, says: Sentence): StuckWork {
-  const label = address === FIRST_MESOS_MASTER ? 'Recover the master' : `Recover ${address}`
-  return withRemedy(says, label, { do: 'recover', node: address })
 }
 
 function withRemedy(says: Sentence, label: string, ...actions: ScenarioAction[]): StuckWork {

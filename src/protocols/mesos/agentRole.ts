@@ -1,9 +1,12 @@
-import type { MesosContext, MesosRole } from './facts.ts'
+import { mapRecordValues } from '../mapRecordValues.ts'
+import { cancelTimerIfSet, type MesosContext, type MesosRole } from './facts.ts'
 import type { MesosMessageOf, TaskStatusUpdate } from './messages.ts'
 import { copyResources } from './resources.ts'
 import {
   type AgentState,
   type AgentTask,
+  findAgentTask,
+  findTaskAttempt,
   isSameAttempt,
   MAX_AGENT_SESSIONS,
   MAX_MESOS_SEND_ATTEMPTS,
@@ -18,12 +21,8 @@ import {
  */
 export const mesosAgentRole: MesosRole<AgentState> = {
   onCommand(a, command, ctx) {
-    if (command.do === 'start') {
-      beginSession(a, ctx)
-    } else if (command.do === 'finish') {
-      const task = a.tasks.find((task) => task.framework === command.framework && task.task === command.task)
-      if (task !== undefined) finishTask(a, task, ctx)
-    }
+    if (command.do === 'start') beginSession(a, ctx)
+    if (command.do === 'finish') finishTask(a, findAgentTask(a, command), ctx)
   },
 
   onMessage(a, message, from, ctx) {
@@ -48,9 +47,7 @@ export const mesosAgentRole: MesosRole<AgentState> = {
       a.reporting = false
       return a.registered ? sendReport(a, ctx) : register(a, ctx)
     }
-    if (timer.kind !== 'taskEnds') return
-    const task = a.tasks.find((task) => isSameAttempt(task, timer))
-    if (task !== undefined) finishTask(a, task, ctx)
+    if (timer.kind === 'taskEnds') finishTask(a, findTaskAttempt(a.tasks, timer), ctx)
   },
 
   /** After a restart, the agent's tasks are gone. The master infers this from the new session number. */
@@ -60,10 +57,14 @@ export const mesosAgentRole: MesosRole<AgentState> = {
   },
 }
 
-/** Starts a new session: drops all tasks and executors, then registers with the master. */
+/**
+ * Drops all tasks and executors, then registers with the master under a new session number.
+ *
+ * @param wasDropped Whether the agent starts again because the master has marked it dead.
+ */
 function beginSession(a: AgentState, ctx: MesosContext, wasDropped = false): void {
   for (const task of a.tasks) {
-    if (task.timer !== null) ctx.cancelTimer(task.timer)
+    cancelTimerIfSet(task.timer, ctx)
     ctx.reply(task.operation, { state: 'lost' })
   }
   a.session++
@@ -85,7 +86,7 @@ function register(a: AgentState, ctx: MesosContext, wasDropped = false): void {
     total: { ...a.total },
     rack: a.rack,
     tasks: a.tasks.map((task) => toTaskLaunch(task, String(ctx.self))),
-    executors: Object.fromEntries(Object.entries(a.executors).map(([name, info]) => [name, { ...info }])),
+    executors: mapRecordValues(a.executors, (info) => ({ ...info })),
   })
   ctx.note?.({ kind: 'agentRegistering', total: { ...a.total }, taskCount: a.tasks.length, wasDropped })
 }
@@ -128,8 +129,8 @@ function sendReport(a: AgentState, ctx: MesosContext): void {
 }
 
 /**
- * `agent.runTask(task)`: runs a task in its framework's executor. The framework's first task starts the executor (slide
- * 49).
+ * `agent.runTask(task)`: runs a task in its framework's executor. The framework's first task starts the executor (CS162
+ * slide 49).
  */
 function runTask(a: AgentState, { launch, session, info }: MesosMessageOf<'runTask'>, ctx: MesosContext): void {
   const { framework, task, job, attempt, duration_us } = launch
@@ -161,13 +162,14 @@ function runTask(a: AgentState, { launch, session, info }: MesosMessageOf<'runTa
  * Finishes a task. The agent frees the task's resources immediately. The master frees them only when it receives the
  * status update.
  */
-function finishTask(a: AgentState, task: AgentTask, ctx: MesosContext): void {
+function finishTask(a: AgentState, task: AgentTask | undefined, ctx: MesosContext): void {
+  if (task === undefined) return
   endTask(a, task, 'finished', ctx)
   ctx.note?.({ kind: 'taskFinished', launch: toTaskLaunch(task, String(ctx.self)) })
 }
 
 function endTask(a: AgentState, task: AgentTask, state: TerminalTaskState, ctx: MesosContext): void {
-  if (task.timer !== null) ctx.cancelTimer(task.timer)
+  cancelTimerIfSet(task.timer, ctx)
   ctx.reply(task.operation, { state })
   const attempt = attemptOf(task)
   a.tasks = a.tasks.filter((task) => !isSameAttempt(task, attempt))

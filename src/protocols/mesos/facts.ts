@@ -1,19 +1,19 @@
 import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
-import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
+import type { HandlerContext, Role, TimerId } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { FrameworkShare } from './allocator/modules.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import type { MesosCommand, MesosMessage, MesosTimer, TaskStatusUpdate } from './messages.ts'
-import type { AgentResources, Resources } from './resources.ts'
+import type { OfferedResourceList, Resources } from './resources.ts'
 import type { AllocatorName } from './scenario/config.ts'
 import type { AllocationDecision, FrameworkState, MesosTaskPlacement, TaskLaunch } from './state.ts'
 
 type Names = readonly string[]
-type Parts = readonly AgentResources[]
-/** Undefined means Mesos resource offers. */
+
+/** The scheduler architecture of the run. Undefined stands for the default architecture, Mesos with resource offers. */
 type Architecture = FrameworkState['scheduler']
 
-/** The master's facts about offers and the replies to them. */
+/** The events that the master reports to the narration about offers and the frameworks' replies. */
 export type MesosAllocationFact = FactOf<{
   offerMade: { decision: AllocationDecision; allocator: AllocatorName; isFirstInRound: boolean }
   /** `holders` are the frameworks that have not answered their offers. */
@@ -30,34 +30,34 @@ export type MesosAllocationFact = FactOf<{
     framework: string
     launched: readonly TaskLaunch[]
     hasConflicts: boolean
-    unused: Parts
+    unused: OfferedResourceList
     scheduler: Architecture
     equalShares: readonly [own: FrameworkShare, other: FrameworkShare] | undefined
     exceedsFairShare: boolean
   }
   lateAcceptRejected: { framework: string }
   launchesRefused: { framework: string; launches: readonly TaskLaunch[] }
-  offerDeclined: { framework: string; parts: Parts; refuse_us: Microseconds }
+  offerDeclined: { framework: string; parts: OfferedResourceList; refuse_us: Microseconds }
   offerRescinded: { framework: string }
   offerTimedOut: { framework: string }
-  /** `agents` have no other filter of this framework. */
+  /** `agents` lists the agents that the master may offer to the framework again, because their last filter expired. */
   filterExpired: { framework: string; agents: Names; wantsOffers: boolean }
   offersSuppressed: { framework: string }
-  /** Only the whole-stack lab sets `isOfferMade`: an offer follows in the same step. */
+  /** `isOfferMade` is true if the master makes an offer in the same step. Only the whole-stack lab sets this field. */
   offersRevived: { framework: string; isOfferMade?: boolean }
   weightSet: { role: string; weight: number }
   quotaSet: { role: string; quota: RoleQuota }
   quotaRejected: { role: string; held: Resources }
 
-  partitionOffered: { framework: string; parts: Parts }
+  partitionOffered: { framework: string; parts: OfferedResourceList }
   tasksQueuedGlobally: { framework: string; count: number }
   jobPlanned: { tasks: Names }
   tasksAssigned: { framework: string; tasks: readonly MesosTaskPlacement[] }
-  stateShared: { frameworks: Names; copies: readonly Parts[] }
+  stateShared: { frameworks: Names; copies: readonly OfferedResourceList[] }
   conflictsFound: { framework: string; launches: readonly TaskLaunch[] }
 }>
 
-/** The master's facts about the agents, frameworks and other masters of the cluster. */
+/** The events that the master reports to the narration about agents, frameworks and other masters. */
 export type MesosMembershipFact = FactOf<{
   masterStarted: { isLeader: boolean }
   leaderElected: { awaitedAgentCount: number }
@@ -114,7 +114,7 @@ export type MesosMembershipFact = FactOf<{
   teardownConfirmed: { framework: string }
 }>
 
-/** The facts that agents and frameworks have in common. */
+/** The events that both agents and frameworks report to the narration. */
 export type MesosFollowerFact = FactOf<{
   registrationConfirmed: { role: 'agent' | 'framework' }
   otherMasterIgnored: { role: 'agent' | 'framework'; leader: string }
@@ -139,19 +139,19 @@ export type MesosFrameworkFact = FactOf<{
   schedulerStopped: NoFields
 
   duplicateOfferIgnored: NoFields
-  offerLeftToUser: { parts: Parts }
-  decisionStarted: { parts: Parts; think_us: Microseconds }
+  offerLeftToUser: { parts: OfferedResourceList }
+  decisionStarted: { parts: OfferedResourceList; think_us: Microseconds }
   /** `willSuppress` means that the framework suppresses offers later in the same step. */
   tasksPlaced: { launches: readonly TaskLaunch[]; willSuppress?: boolean; scheduler?: Architecture }
-  declinedForLocality: { parts: Parts; task: string; prefers: Names }
-  declinedAsUnusable: { parts: Parts; hasWaitingTasks: boolean }
+  declinedForLocality: { parts: OfferedResourceList; task: string; prefers: Names }
+  declinedAsUnusable: { parts: OfferedResourceList; hasWaitingTasks: boolean }
   /** `agents` is null if the user declined the whole offer. */
   declinedByUser: { agents: Names | null }
   noTasksChosen: NoFields
   noOfferToAnswer: NoFields
   offerDiscarded: { requeued: Names; abandoned: Names }
   conflictReceived: { requeued: Names }
-  /** `tasks` may now run on any agent. */
+  /** A job stops waiting for data locality. `tasks` lists its waiting tasks, which may now run on any agent. */
   localityWaitEnded: { tasks: Names; wait_us: Microseconds }
 
   offersToggledByUser: { wantsOffers: boolean }
@@ -173,4 +173,17 @@ export type MesosFact =
   | MesosFrameworkFact
 
 export type MesosContext = HandlerContext<MesosMessage, MesosTimer, MesosFact>
+/** Reports to the narration that the master has ignored a message from the node `from`. */
+export function noteIgnoredMessage(
+  from: string,
+  reason: Extract<MesosFact, { kind: 'ignoredByMaster' }>['reason'],
+  ctx: MesosContext,
+): void {
+  ctx.note?.({ kind: 'ignoredByMaster', from, reason })
+}
+
+export function cancelTimerIfSet(timer: TimerId | null | undefined, ctx: MesosContext): void {
+  if (timer !== null && timer !== undefined) ctx.cancelTimer(timer)
+}
+
 export type MesosRole<S> = Role<S, MesosMessage, MesosTimer, MesosCommand, MesosFact>

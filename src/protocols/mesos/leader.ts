@@ -1,12 +1,13 @@
-import type { World } from '../../engine/kernel/world.ts'
-import { FIRST_MESOS_MASTER, MAX_MASTER_EPOCH, type MesosMasterState, type MesosNodeState } from './state.ts'
+import { areSeparatedByPartition } from '../../engine/network/partition.ts'
+import { FIRST_MESOS_MASTER, MAX_MASTER_EPOCH, type MesosMasterState } from './state.ts'
+import type { MesosWorld } from './world.ts'
 
 /**
  * Returns the name of the most recently elected master, even if it has crashed. If several masters believe that they
  * are the leader, the one with the highest epoch is chosen.
  */
-export function mesosLeaderOf(world: World<MesosNodeState>): string {
-  const { masters } = world.state(FIRST_MESOS_MASTER) as MesosMasterState
+export function mesosLeaderOf(world: MesosWorld): string {
+  const { masters } = firstMasterState(world)
   const epochOf = (name: string) => {
     const { leading, epoch } = world.state(name) as MesosMasterState
     return leading ? epoch : 0
@@ -14,15 +15,24 @@ export function mesosLeaderOf(world: World<MesosNodeState>): string {
   return masters.reduce((latest, name) => (epochOf(name) > epochOf(latest) ? name : latest), FIRST_MESOS_MASTER)
 }
 
+/** Returns the state of the master that leads at the start of a run. In most scenarios, it is the only master. */
+export const firstMasterState = (world: MesosWorld): MesosMasterState =>
+  world.state(FIRST_MESOS_MASTER) as MesosMasterState
+
+/** Returns whether a network partition separates a node from the leading master. */
+export const isPartitionedFromMesosLeader = (world: MesosWorld, name: string): boolean =>
+  areSeparatedByPartition(world.networkPartition, name, mesosLeaderOf(world))
+
+export const isMesosLeaderUp = (world: MesosWorld): boolean => world.status(mesosLeaderOf(world)) === 'up'
+
 /** Returns the state of the leading master, which holds the allocation state of the cluster. */
-export function leadingMasterState(world: World<MesosNodeState>): MesosMasterState {
+export function leadingMasterState(world: MesosWorld): MesosMasterState {
   return world.state(mesosLeaderOf(world)) as MesosMasterState
 }
 
 /** Returns whether a live standby master can take over when the leader fails. */
-export function hasStandbyMaster(world: World<MesosNodeState>): boolean {
-  const { masters } = world.state(FIRST_MESOS_MASTER) as MesosMasterState
-  return masters.some((name) => {
+export function hasStandbyMaster(world: MesosWorld): boolean {
+  return firstMasterState(world).masters.some((name) => {
     const { leading, epoch } = world.state(name) as MesosMasterState
     return world.status(name) === 'up' && !leading && epoch < MAX_MASTER_EPOCH
   })

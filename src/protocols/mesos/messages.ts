@@ -1,17 +1,19 @@
+import type { NoFields } from '../../engine/kernel/fact.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { RoleQuota } from './allocator/quota.ts'
-import { type AgentResources, formatResources, type Resources } from './resources.ts'
+import { formatResources, type OfferedResourceList, type Resources } from './resources.ts'
 import type { AgentSpec, FrameworkSpec, MesosTaskSpec } from './scenario/specs.ts'
 import type { SchedulerState } from './schedulers/state.ts'
-import type {
-  FrameworkInfo,
-  MasterRegistry,
-  MesosTaskAttempt,
-  MesosTaskPlacement,
-  OfferReply,
-  TaskLaunch,
-  TerminalTaskState,
+import {
+  copyEach,
+  type FrameworkInfo,
+  type MasterRegistry,
+  type MesosTaskAttempt,
+  type MesosTaskPlacement,
+  type OfferReply,
+  type TaskLaunch,
+  type TerminalTaskState,
 } from './state.ts'
 
 /** A task launch that the user requests. The resource amounts are optional if the task is already queued. */
@@ -40,7 +42,7 @@ export interface TaskAssumedActive extends MesosTaskAttempt {
 /** The contents of an offer, as sent in an `offer` message and repeated in heartbeats. */
 export interface OfferPayload {
   readonly offer: number
-  readonly parts: readonly AgentResources[]
+  readonly parts: OfferedResourceList
   /** The tasks to launch on these resources. Set only by a global scheduler. */
   readonly tasks?: readonly MesosTaskPlacement[] | undefined
   /**
@@ -50,141 +52,146 @@ export interface OfferPayload {
   readonly again: boolean
 }
 
-export type MesosMessage =
-  // Messages between agents and the master
-  | {
-      readonly kind: 'registerAgent'
-      readonly session: number
-      readonly total: Resources
-      readonly rack: string | null
-      /** The tasks running on the agent. A new master has no other source for this information. */
-      readonly tasks: readonly TaskLaunch[]
-      /** The frameworks that have an executor on the agent. A new master needs these too. */
-      readonly executors: Readonly<Record<string, FrameworkInfo>>
-    }
-  | { readonly kind: 'agentRegistered'; readonly session: number }
+/** Returns a deep copy, because a message must not share objects with a node's state. */
+export const copyOfferPayload = ({ offer, parts, tasks, again }: OfferPayload): OfferPayload => ({
+  offer,
+  again,
+  parts: copyEach(parts),
+  tasks: tasks && copyEach(tasks),
+})
+
+/** Turns a table of variants into a union of read-only objects, whose field `Tag` holds the name of the variant. */
+type TaggedUnion<Tag extends string, Variants> = {
+  [Name in keyof Variants]: Readonly<Record<Tag, Name> & Variants[Name]>
+}[keyof Variants]
+
+interface AgentMessages {
+  registerAgent: {
+    session: number
+    total: Resources
+    rack: string | null
+    /** The tasks running on the agent. A new master has no other source for this information. */
+    tasks: readonly TaskLaunch[]
+    /** The frameworks that have an executor on the agent, so that a new master learns about them. */
+    executors: Readonly<Record<string, FrameworkInfo>>
+  }
+  agentRegistered: { session: number }
   /** An agent's periodic report: its running tasks and its unacknowledged status updates. */
-  | {
-      readonly kind: 'report'
-      readonly session: number
-      readonly tasks: readonly MesosTaskAttempt[]
-      readonly updates: readonly TaskStatusUpdate[]
-    }
-  | { readonly kind: 'runTask'; readonly session: number; readonly launch: TaskLaunch; readonly info: FrameworkInfo }
+  report: { session: number; tasks: readonly MesosTaskAttempt[]; updates: readonly TaskStatusUpdate[] }
+  runTask: { session: number; launch: TaskLaunch; info: FrameworkInfo }
   /**
    * Sent by an agent to the master, which forwards it to the framework. `session` is null if the master created the
    * update.
    */
-  | {
-      readonly kind: 'statusUpdate'
-      readonly session: number | null
-      readonly agent: string
-      readonly update: TaskStatusUpdate
-    }
-  /** Sent by a framework to the master, which forwards it to the agent. */
-  | {
-      readonly kind: 'acknowledge'
-      readonly session: number
-      readonly agent: string
-      readonly update: TaskStatusUpdate
-    }
-  | { readonly kind: 'shutdownFramework'; readonly framework: string }
+  statusUpdate: { session: number | null; agent: string; update: TaskStatusUpdate }
+  /** Confirms a status update. A framework sends it to the master, which forwards it to the agent. */
+  acknowledge: { session: number; agent: string; update: TaskStatusUpdate }
+  shutdownFramework: { framework: string }
   /** The master has dropped the agent. The agent kills its tasks and registers again, unless `stop` is set. */
-  | { readonly kind: 'shutdownAgent'; readonly session: number; readonly stop: boolean }
-  // Messages between frameworks and the master
-  | {
-      readonly kind: 'registerFramework'
-      readonly info: FrameworkInfo
-      readonly suppressed: boolean
-      readonly wishes: number
-      /** Whether the scheduler has restarted after a crash, which invalidates its earlier offers. */
-      readonly failover: boolean
-    }
+  shutdownAgent: { session: number; stop: boolean }
+}
+
+/** The messages between frameworks and the master. `wishes` numbers a framework's suppress and revive requests. */
+interface FrameworkMessages {
+  /** `failover` is true if the scheduler has restarted after a crash, which invalidates its earlier offers. */
+  registerFramework: { info: FrameworkInfo; suppressed: boolean; wishes: number; failover: boolean }
   /** `scheduler` is set only if the scheduler architecture is not Mesos. */
-  | { readonly kind: 'frameworkRegistered'; readonly scheduler?: SchedulerState['kind'] | undefined }
+  frameworkRegistered: { scheduler?: SchedulerState['kind'] }
   /** Sends all of a framework's waiting tasks to the global scheduler. */
-  | { readonly kind: 'handOver'; readonly tasks: readonly MesosTaskSpec[] }
+  handOver: { tasks: readonly MesosTaskSpec[] }
   /**
    * The master's liveness check. It lists the framework's unanswered offers; `latest` is the highest offer ID so far.
    */
-  | { readonly kind: 'heartbeat'; readonly offers: readonly OfferPayload[]; readonly latest: number }
+  heartbeat: { offers: readonly OfferPayload[]; latest: number }
   /** The reply to a heartbeat. It says whether the framework wants offers and which tasks it expects to be running. */
-  | {
-      readonly kind: 'alive'
-      readonly suppressed: boolean
-      readonly instructed: boolean
-      readonly wishes: number
-      readonly tasks: readonly TaskAssumedActive[]
-    }
-  | ({ readonly kind: 'offer' } & OfferPayload)
-  | OfferReply
-  | { readonly kind: 'rescind'; readonly offer: number; readonly again: boolean }
+  alive: { suppressed: boolean; instructed: boolean; wishes: number; tasks: readonly TaskAssumedActive[] }
+  offer: OfferPayload
+  rescind: { offer: number; again: boolean }
   /**
    * Sent only in the shared-state architecture: another framework has already taken the resources that were chosen for
    * these tasks.
    */
-  | { readonly kind: 'conflict'; readonly offer: number; readonly tasks: readonly string[] }
-  | { readonly kind: 'suppress'; readonly wishes: number }
-  | { readonly kind: 'revive'; readonly wishes: number }
+  conflict: { offer: number; tasks: readonly string[] }
+  suppress: { wishes: number }
+  revive: { wishes: number }
   /** Tells the scheduler of a removed framework to stop. The master repeats it until the framework answers. */
-  | { readonly kind: 'teardown'; readonly epoch: number; readonly again: boolean }
-  | { readonly kind: 'stopped' }
-  // Messages about leadership
+  teardown: { epoch: number; again: boolean }
+  stopped: NoFields
+}
+
+interface LeadershipMessages {
   /** Announces a new leader, with which all nodes must register. It models the notification from ZooKeeper. */
-  | { readonly kind: 'newMaster'; readonly epoch: number; readonly again: boolean }
+  newMaster: { epoch: number; again: boolean }
   /** The leader's heartbeat to the standby masters. It carries the registry, which every master stores. */
-  | { readonly kind: 'registry'; readonly epoch: number; readonly registry: MasterRegistry }
+  registry: { epoch: number; registry: MasterRegistry }
+}
+
+export type MesosMessage = TaggedUnion<'kind', AgentMessages & FrameworkMessages & LeadershipMessages> | OfferReply
+
+/** The periodic messages that show that a node is alive. */
+export const MESOS_HEARTBEAT_KINDS: ReadonlySet<MesosMessage['kind']> = new Set([
+  'report',
+  'heartbeat',
+  'alive',
+  'registry',
+])
 
 export type MesosMessageOf<Kind extends MesosMessage['kind']> = Extract<MesosMessage, { kind: Kind }>
 
-export type MesosTimer =
-  /** `epoch` lets a master ignore timers left over from an earlier period as the leader. */
-  | { readonly kind: 'allocate' | 'watch' | 'registrationTimeout'; readonly epoch: number }
-  /**
-   * Starts an allocation round immediately, because resources or demand have changed. Only the scheduler architectures
-   * other than Mesos use it.
-   */
-  | { readonly kind: 'allocateNow' }
-  /** The global scheduler has finished planning a job. */
-  | { readonly kind: 'decided'; readonly tasks: readonly string[] }
-  | { readonly kind: 'session' }
-  | { readonly kind: 'failoverEnds'; readonly framework: string }
-  | { readonly kind: 'offerTimeout'; readonly offer: number }
-  | { readonly kind: 'filterEnds'; readonly framework: string; readonly filter: number }
-  | { readonly kind: 'report' }
-  | ({ readonly kind: 'taskEnds' } & MesosTaskAttempt)
-  | { readonly kind: 'register' }
-  | { readonly kind: 'patience'; readonly job: string }
-  /** A framework's decision time for an offer has elapsed. */
-  | { readonly kind: 'thought'; readonly offer: number }
+/** A master ignores a timer whose `epoch` shows that it was set during an earlier period as the leader. */
+export type MesosTimer = TaggedUnion<
+  'kind',
+  {
+    allocate: { epoch: number }
+    /** Starts the master's periodic failure detection. */
+    watch: { epoch: number }
+    registrationTimeout: { epoch: number }
+    /**
+     * Starts an allocation round immediately, because resources or demand have changed. Only the scheduler
+     * architectures other than Mesos use it.
+     */
+    allocateNow: NoFields
+    /** The global scheduler has finished planning a job. */
+    decided: { tasks: readonly string[] }
+    /** The leader sends its next heartbeat, or a standby checks whether the leader has failed. */
+    session: NoFields
+    failoverEnds: { framework: string }
+    offerTimeout: { offer: number }
+    filterEnds: { framework: string; filter: number }
+    report: NoFields
+    taskEnds: MesosTaskAttempt
+    register: NoFields
+    /** A job has waited long enough for an agent that stores its input. */
+    patience: { job: string }
+    /** A framework's decision time for an offer has elapsed. */
+    thought: { offer: number }
+  }
+>
 
-export type MesosCommand =
-  /** Starts the node. If `agent` or `framework` is given, the node is created from that description. */
-  | {
-      readonly do: 'start'
-      readonly agent?: AgentSpec
-      readonly framework?: FrameworkSpec
-      readonly report_us?: Microseconds
-    }
-  // Commands for the master
-  | { readonly do: 'allocate' }
-  | { readonly do: 'setWeight'; readonly role: string; readonly weight: number }
-  | { readonly do: 'setQuota'; readonly role: string; readonly quota: RoleQuota }
-  | { readonly do: 'removeAgent'; readonly agent: string }
-  | { readonly do: 'removeFramework'; readonly framework: string }
-  // Commands for a framework
-  | { readonly do: 'submit'; readonly tasks: readonly MesosTaskSpec[] }
-  | {
-      readonly do: 'accept'
-      readonly launches: readonly UserRequestedTaskLaunch[]
-      readonly refuse_us: Microseconds | null
-    }
-  | { readonly do: 'decline'; readonly agents: readonly string[] | null; readonly refuse_us: Microseconds | null }
-  | { readonly do: 'revive' }
-  | { readonly do: 'suppress' }
-  | { readonly do: 'configure'; readonly refuse_us: Microseconds | null; readonly suppresses: boolean | null }
-  // Commands for an agent
-  | { readonly do: 'finish'; readonly framework: string; readonly task: string }
+export type MesosCommand = TaggedUnion<
+  'do',
+  {
+    /** Starts the node. If `agent` or `framework` is given, the node is created from that description. */
+    start: { agent?: AgentSpec; framework?: FrameworkSpec; report_us?: Microseconds }
+    // Commands for the master
+    allocate: NoFields
+    setWeight: { role: string; weight: number }
+    setQuota: { role: string; quota: RoleQuota }
+    removeAgent: { agent: string }
+    removeFramework: { framework: string }
+    // Commands for a framework
+    submit: { tasks: readonly MesosTaskSpec[] }
+    accept: { launches: readonly UserRequestedTaskLaunch[]; refuse_us: Microseconds | null }
+    decline: { agents: readonly string[] | null; refuse_us: Microseconds | null }
+    revive: NoFields
+    suppress: NoFields
+    configure: { refuse_us: Microseconds | null; suppresses: boolean | null }
+    // Commands for an agent
+    finish: { framework: string; task: string }
+  }
+>
+
+export type MesosCommandOf<Verb extends MesosCommand['do']> = Extract<MesosCommand, { do: Verb }>
 
 /** Returns the short label that the figure shows on a message. */
 export function formatMesosMessage(message: MesosMessage): string {
@@ -206,8 +213,7 @@ export function formatMesosMessage(message: MesosMessage): string {
       return `accept(${formatShortList(message.launches.map(({ task, agent }) => `${task} on ${agent}`))})`
     case 'decline':
       return message.agents === null ? 'decline' : `decline(${formatShortList(message.agents)})`
-    case 'rescind':
-      return 'rescind'
+
     case 'handOver':
       return `jobs: ${formatCount(message.tasks.length, 'task')}`
     case 'conflict':
@@ -222,19 +228,13 @@ export function formatMesosMessage(message: MesosMessage): string {
       return `shutdown(${message.framework})`
     case 'shutdownAgent':
       return message.stop ? 'shutdown' : 'register again'
-    case 'heartbeat':
-    case 'alive':
-    case 'registry':
-    case 'suppress':
-    case 'revive':
-    case 'teardown':
-    case 'stopped':
+    default:
       return message.kind
   }
 }
 
 /** Lists the agents of an offer, up to three: "S1, S2, S3 and 2 more". */
-export function formatAgentList(parts: readonly AgentResources[]): string {
+export function formatAgentList(parts: OfferedResourceList): string {
   return formatShortList(parts.map(({ agent }) => agent))
 }
 

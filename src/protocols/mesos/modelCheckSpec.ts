@@ -1,19 +1,19 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { mapRecordValues } from '../mapRecordValues.ts'
 import { mesosProperties } from './invariants/properties.ts'
-import type { MesosMessage, MesosTimer } from './messages.ts'
+import { MESOS_HEARTBEAT_KINDS, type MesosMessage, type MesosTimer } from './messages.ts'
 import { chooseMesosAmpleSet } from './model-check/ampleSet.ts'
 import { findMesosLivenessLimit } from './model-check/livenessLimits.ts'
 import { keyOfSteadyCluster, keyWithoutCounters, MAX_ALLOCATION_LEAD } from './model-check/stateKeys.ts'
 import { isClusterSteady, isFaultlessMesosScenario } from './model-check/steadyCluster.ts'
 import type { MesosConfig } from './scenario/config.ts'
-import type {
-  AgentState,
-  AgentTrackedByMaster,
-  FrameworkState,
-  FrameworkTask,
-  MesosMasterState,
-  MesosNodeState,
+import {
+  type AgentState,
+  type FrameworkState,
+  isTaskActive,
+  type MesosMasterState,
+  type MesosNodeState,
 } from './state.ts'
 
 const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
@@ -32,8 +32,6 @@ const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
   watch: 'watch',
   session: 'watch',
 }
-
-const HEARTBEAT_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
 
 const ALLOCATION_LEAD_ASSUMPTION = `and that a framework’s lead in offers received matters only up to ${MAX_ALLOCATION_LEAD} offers`
 const ALLOCATION_LEAD_RULE = `If two shares are equal, the framework that has had fewer offers goes first. The search does not distinguish a lead of ${MAX_ALLOCATION_LEAD} offered agents from a larger lead.`
@@ -67,7 +65,7 @@ export function mesosModelCheckSpec(
     }),
     ignoresOperations: true,
     classifyTimer: ({ kind }) => TIMINGS[kind],
-    isHeartbeat: ({ kind }) => HEARTBEAT_KINDS.has(kind),
+    isHeartbeat: ({ kind }) => MESOS_HEARTBEAT_KINDS.has(kind),
     canonicalState: (state) => canonicalState(state, isReliable, frameworkCount),
     arrivesImmediately: (message) => isReliable && isConfirmation(message),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'agent',
@@ -82,7 +80,7 @@ export function mesosModelCheckSpec(
 const isLiveness = (property: string | undefined): boolean =>
   mesosProperties.properties.some(({ name, kind }) => name === property && kind === 'eventually')
 
-/** `keyWithoutCounters` covers neither the counters of the other scheduler architectures nor those of several roles. */
+/** Whether `keyWithoutCounters` removes all growing counters. This needs the Mesos architecture and a single role. */
 function hasFinitelyManyKeys({ config }: Scenario): boolean {
   const { scheduler, frameworks } = config as MesosConfig
   return scheduler === 'mesos' && new Set(frameworks.map(({ role }) => role)).size <= 1
@@ -122,17 +120,14 @@ function canonicalState(state: MesosNodeState, isReliable: boolean, frameworkCou
 
 /** Clears the fields that the master keeps only for narration and for deciding when a run ends. */
 function canonicalMaster(m: MesosMasterState, isReliable: boolean, frameworkCount: number): MesosMasterState {
-  const agents = Object.entries(m.agents).map(([name, entry], index): [string, AgentTrackedByMaster] => [
-    name,
-    // The order in which agents registered affects the master's behavior. Store it in `operation`, so that states with
-    // different orders are not treated as equal.
-    {
-      ...entry,
-      operation: index,
-      executors: entry.executors.toSorted(),
-      silent: entry.state === 'active' ? entry.silent : 0,
-    },
-  ])
+  // The order in which agents registered affects the master's behavior. Store it in `operation`, so that states with
+  // different orders are not treated as equal.
+  const agents = mapRecordValues(m.agents, (entry, index) => ({
+    ...entry,
+    operation: index,
+    executors: entry.executors.toSorted(),
+    silent: entry.state === 'active' ? entry.silent : 0,
+  }))
   const entries = Object.values(m.frameworks)
   // If two shares are equal, the framework with fewer allocations goes first. With only one role, the counts (5, 7)
   // therefore behave like (0, 2), so the smallest count is subtracted. A framework that has yet to register
@@ -140,18 +135,15 @@ function canonicalMaster(m: MesosMasterState, isReliable: boolean, frameworkCoun
   const isOneRole = new Set(entries.map(({ group }) => group)).size === 1
   const least =
     isOneRole && entries.length >= frameworkCount ? Math.min(...entries.map(({ allocations }) => allocations)) : 0
-  const frameworks = Object.entries(m.frameworks).map(([name, entry]) => [
-    name,
-    {
-      ...entry,
-      allocations: entry.allocations - least,
-      silent: entry.state === 'active' && entry.connected ? entry.silent : 0,
-    },
-  ])
+  const frameworks = mapRecordValues(m.frameworks, (entry) => ({
+    ...entry,
+    allocations: entry.allocations - least,
+    silent: entry.state === 'active' && entry.connected ? entry.silent : 0,
+  }))
   return {
     ...m,
-    agents: Object.fromEntries(agents),
-    frameworks: Object.fromEntries(frameworks),
+    agents,
+    frameworks,
     ledger: [],
     fruitless: 0,
     accepted: isReliable ? [] : m.accepted.toSorted((a, b) => a - b),
@@ -165,14 +157,10 @@ function canonicalAgent(a: AgentState): AgentState {
 
 /** Clears the record of answered offers, which a framework needs only if messages can be lost or duplicated. */
 function canonicalFramework(f: FrameworkState, isReliable: boolean): FrameworkState {
-  const tasks = Object.entries(f.tasks).map(([name, task]): [string, FrameworkTask] => [
-    name,
-    task.state === 'staging' || task.state === 'running' ? task : { ...task, agent: null, offer: null },
-  ])
   return {
     ...f,
     tries: 0,
-    tasks: Object.fromEntries(tasks),
+    tasks: mapRecordValues(f.tasks, (task) => (isTaskActive(task) ? task : { ...task, agent: null, offer: null })),
     ...(isReliable && f.offers.length === 0 ? { seen: [], answers: [] } : { seen: f.seen.toSorted((a, b) => a - b) }),
   }
 }

@@ -13,17 +13,20 @@ export const mesosMutations: readonly CodeMutation[] = [
 
 /**
  * One flag for each pseudocode line that a scenario can disable or replace. The message handlers read the flags to
- * decide how to behave.
+ * decide whether to run the original line.
  */
-export interface MesosMutationFlags {
-  readonly countsTwice: boolean
-  readonly recordsAllocations: boolean
-  readonly freesDeclined: boolean
-  readonly endsFilters: boolean
-  readonly freesEndedTasks: boolean
-  readonly requeuesLostTasks: boolean
-  readonly rescindsOffers: boolean
-}
+export type MesosMutationFlags = Readonly<
+  Record<
+    | 'countsTwice'
+    | 'recordsAllocations'
+    | 'freesDeclined'
+    | 'endsFilters'
+    | 'freesEndedTasks'
+    | 'requeuesLostTasks'
+    | 'rescindsOffers',
+    boolean
+  >
+>
 
 export const mesosMutationFlagsOf = (code: CodeVariant): MesosMutationFlags => ({
   countsTwice: code.formOf('register.agent') === 'twice',

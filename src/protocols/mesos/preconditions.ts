@@ -1,7 +1,6 @@
-import type { World } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
-import { mesosLeaderOf } from './leader.ts'
+import { isMesosLeaderUp } from './leader.ts'
 import {
   addResources,
   formatResources,
@@ -9,31 +8,29 @@ import {
   type Resources,
   resourcesFit,
   resourcesNeededForLaunch,
+  resourcesOfOffers,
 } from './resources.ts'
 import type { MesosAction } from './scenario/config.ts'
 import { parseMesosAction } from './scenario/parseAction.ts'
 import { toMesosTaskSpecs } from './scenario/specs.ts'
-import type { FrameworkState, MesosNodeState } from './state.ts'
+import { type FrameworkState, findAgentTask, type MesosNodeState } from './state.ts'
+import { anyLiveMesosNode, type MesosWorld } from './world.ts'
 
 const preconditionError = (text: string): ValidationError[] => [{ path: '', text }]
+const errorUnless = (condition: boolean, text: string) => (condition ? [] : preconditionError(text))
 
 /** Returns the reasons why a user action cannot be performed in the current state of the cluster. */
-export function checkMesosPreconditions(action: ScenarioAction, world: World<MesosNodeState>): ValidationError[] {
-  if (action.do === 'recover') {
-    return world.status(String(action.node)) === 'crashed'
-      ? []
-      : preconditionError(`${action.node} cannot recover, because it has not crashed.`)
-  }
-  if (action.do === 'crash' || action.do === 'fail') {
-    return world.status(String(action.node)) === 'up'
-      ? []
-      : preconditionError(`${action.node} is not running at this step.`)
-  }
+export function checkMesosPreconditions(action: ScenarioAction, world: MesosWorld): ValidationError[] {
+  const status = world.status(String(action.node))
+  if (action.do === 'recover')
+    return errorUnless(status === 'crashed', `${action.node} cannot recover, because it has not crashed.`)
+  if (action.do === 'crash' || action.do === 'fail')
+    return errorUnless(status === 'up', `${action.node} is not running at this step.`)
   const mesosAction = parseMesosAction(action)
   return mesosAction === undefined ? [] : checkMesosAction(mesosAction, world)
 }
 
-function checkMesosAction(action: MesosAction, world: World<MesosNodeState>): ValidationError[] {
+function checkMesosAction(action: MesosAction, world: MesosWorld): ValidationError[] {
   switch (action.do) {
     case 'addAgent':
       return requireUnusedName(action.agent.name, world)
@@ -55,32 +52,27 @@ function checkMesosAction(action: MesosAction, world: World<MesosNodeState>): Va
     case 'suppress':
     case 'configure':
       return checkFrameworkAction(action, world)
-    case 'finish': {
-      const runs = world.addresses.some((address) => {
-        const state = world.state(address)
-        const found = state?.role === 'agent' && world.status(address) === 'up' ? state.tasks : []
-        return found.some(({ framework, task }) => framework === action.framework && task === action.task)
-      })
-      return runs ? [] : preconditionError(`${action.framework}’s ${action.task} is not running at this step.`)
-    }
+    case 'finish':
+      return errorUnless(
+        anyLiveMesosNode(world, 'agent', (agent) => findAgentTask(agent, action) !== undefined),
+        `${action.framework}’s ${action.task} is not running at this step.`,
+      )
     default:
       return []
   }
 }
 
-function requireUnusedName(name: string, world: World<MesosNodeState>): ValidationError[] {
-  return world.status(name) === undefined
-    ? []
-    : preconditionError(`The name ${name} is already in use. Choose another name.`)
+function requireUnusedName(name: string, world: MesosWorld): ValidationError[] {
+  return errorUnless(world.status(name) === undefined, `The name ${name} is already in use. Choose another name.`)
 }
 
-function requireMaster(world: World<MesosNodeState>): ValidationError[] {
-  return world.status(mesosLeaderOf(world)) === 'up' ? [] : preconditionError('The master is down at this step.')
+function requireMaster(world: MesosWorld): ValidationError[] {
+  return errorUnless(isMesosLeaderUp(world), 'The master is down at this step.')
 }
 
-function requireNode(role: MesosNodeState['role'], name: string, world: World<MesosNodeState>): ValidationError[] {
+function requireNode(role: MesosNodeState['role'], name: string, world: MesosWorld): ValidationError[] {
   const isPresent = world.state(name)?.role === role && world.status(name) !== 'stopped'
-  return isPresent ? [] : preconditionError(`There is no ${role} named ${name} at this step.`)
+  return errorUnless(isPresent, `There is no ${role} named ${name} at this step.`)
 }
 
 export type MesosFrameworkAction = Extract<
@@ -88,7 +80,7 @@ export type MesosFrameworkAction = Extract<
   { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }
 >
 
-function checkFrameworkAction(action: MesosFrameworkAction, world: World<MesosNodeState>): ValidationError[] {
+function checkFrameworkAction(action: MesosFrameworkAction, world: MesosWorld): ValidationError[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework' || world.status(action.framework) !== 'up') {
     return preconditionError(`No framework named ${action.framework} is running at this step.`)
@@ -96,16 +88,17 @@ function checkFrameworkAction(action: MesosFrameworkAction, world: World<MesosNo
   if (action.do === 'submit') {
     const names = toMesosTaskSpecs([action.task], Object.keys(state.tasks).length).map(({ name }) => name)
     const duplicate = names.find((name) => state.tasks[name] !== undefined)
-    return duplicate === undefined
-      ? []
-      : preconditionError(`${action.framework} already has a task named “${duplicate}”. Choose another name.`)
+    return errorUnless(
+      duplicate === undefined,
+      `${action.framework} already has a task named “${duplicate}”. Choose another name.`,
+    )
   }
   if (action.do !== 'accept' && action.do !== 'decline') return []
   if (state.offers.length === 0) return preconditionError(`${action.framework} has no open offer at this step.`)
   if (action.do === 'accept') return checkLaunches(action, state)
-  const offered = new Set(state.offers.flatMap(({ parts }) => parts.map(({ agent }) => agent)))
+  const offered = resourcesOfOffers(state.offers)
   const notOffered = action.agents?.find((agent) => !offered.has(agent))
-  return notOffered === undefined ? [] : preconditionError(`Agent ${notOffered} is not included in any open offer.`)
+  return errorUnless(notOffered === undefined, `Agent ${notOffered} is not included in any open offer.`)
 }
 
 /**
@@ -116,10 +109,7 @@ function checkLaunches(
   { framework, launches }: Extract<MesosAction, { do: 'accept' }>,
   state: FrameworkState,
 ): ValidationError[] {
-  const left = new Map<string, Resources>()
-  for (const { agent, ...part } of state.offers.flatMap(({ parts }) => parts)) {
-    left.set(agent, addResources(left.get(agent) ?? NO_RESOURCES, part))
-  }
+  const left = resourcesOfOffers(state.offers)
   const demands = new Map<string, Resources>()
   const named = new Set<string>()
   for (const { task, agent, ...given } of launches) {

@@ -1,9 +1,7 @@
-import type { World } from '../../engine/kernel/world.ts'
-import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import { isWaitingForLocality } from './framework/delayScheduling.ts'
 import { tasksAssumedActive } from './framework/heartbeat.ts'
-import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from './leader.ts'
-import { activeAgents, frameworksWantingOffers, isFrameworkRemoved } from './master/allocationState.ts'
+import { hasStandbyMaster, isMesosLeaderUp, isPartitionedFromMesosLeader, leadingMasterState } from './leader.ts'
+import { activeAgents, frameworksWantingOffers, isFrameworkRemoved, openOffersTo } from './master/allocationState.ts'
 import { didFrameworkMissTaskStart, isTaskPossiblyRunning } from './master/frameworks.ts'
 import { wereTooManyOffersUnused } from './master/offers.ts'
 import { isLargeEnoughToOffer } from './resources.ts'
@@ -17,6 +15,7 @@ import {
   type MesosMasterState,
   type MesosNodeState,
 } from './state.ts'
+import { anyLiveMesosNode, frameworkStateOf, type MesosWorld } from './world.ts'
 
 /** Number of unanswered heartbeats or missed reports after which the run stops waiting for a node. */
 const MAX_SILENT_ROUNDS = 2 * MAX_MESOS_SEND_ATTEMPTS
@@ -25,57 +24,43 @@ const MAX_SILENT_ROUNDS = 2 * MAX_MESOS_SEND_ATTEMPTS
  * Returns whether the simulation must continue although only periodic timers and heartbeats are left. It must if a task
  * will still end or be placed, a failure will be detected, or a lost message will be resent.
  *
- * The result cannot stay true forever, because only a limited number of retries and unused offers is waited for.
+ * Every run ends, because the simulation waits for only a limited number of retries and unused offers.
  */
-export function mesosHasPendingWork(world: World<MesosNodeState>): boolean {
+export function mesosHasPendingWork(world: MesosWorld): boolean {
   const master = leadingMasterState(world)
-  const hasLeader = master.leading && world.status(mesosLeaderOf(world)) === 'up'
-  const isWaiting = hasWaitingTasks(world)
-  // These two tests come first, because the test of a framework below reads all its tasks.
-  if (hasTaskThatWillEnd(world)) return true
+  const hasLeader = master.leading && isMesosLeaderUp(world)
+  const isWaiting = anyLiveMesosNode(world, 'framework', ({ queue }) => queue.length > 0)
+  // These two tests come first because they are fast. The loop below reads every task of every framework.
+  if (anyLiveMesosNode(world, 'agent', ({ tasks }) => tasks.some(({ timer }) => timer !== null))) return true
   if (hasLeader && isWaiting && offersMayHelp(world, master) && mayOfferAgain(master)) return true
-  for (const address of world.addresses) {
-    const state = world.state(address) as MesosNodeState
-    const isUp = world.status(address) === 'up'
-    // A node that still follows an earlier leader will learn about the current leader.
-    if (hasLeader && isUp && state.role !== 'master' && willLearnOfLeader(state, String(address), world)) return true
-    if (state.role === 'agent') {
-      if (hasLeader && agentIsUnsettled(String(address), state, isUp, isWaiting, world, master)) return true
-    } else if (state.role === 'framework' && hasLeader) {
-      if (frameworkIsUnsettled(String(address), state, isUp, isWaiting, world, master)) return true
-    }
-  }
-  // A standby master will take over, and frameworks will then learn the status of their tasks.
-  return !hasLeader && hasStandbyMaster(world) && hasUnfinishedTasks(world)
-}
-
-function hasTaskThatWillEnd(world: World<MesosNodeState>): boolean {
+  // Without a leader, the run continues only if a standby master will take over and has unfinished tasks to handle.
+  if (!hasLeader) return hasStandbyMaster(world) && hasUnfinishedTasks(world)
   return world.addresses.some((address) => {
-    const state = world.state(address)
-    return state?.role === 'agent' && world.status(address) === 'up' && state.tasks.some(({ timer }) => timer !== null)
+    const state = world.state(address) as MesosNodeState
+    if (state.role === 'master') return false
+    const node = { name: String(address), isUp: world.status(address) === 'up', isWaiting, world, master }
+    if (node.isUp && willLearnOfLeader(state, node)) return true
+    return state.role === 'agent' ? agentIsUnsettled(state, node) : frameworkIsUnsettled(state, node)
   })
 }
 
+/** An agent or framework, with the cluster around it. */
+interface NodeInCluster {
+  readonly name: string
+  readonly isUp: boolean
+  /** Whether any live framework has tasks that are waiting for resources. */
+  readonly isWaiting: boolean
+  readonly world: MesosWorld
+  readonly master: MesosMasterState
+}
+
 /** Returns whether a node still follows an earlier leader and will be notified of the current one. */
-function willLearnOfLeader(
-  { epoch }: AgentState | FrameworkState,
-  name: string,
-  world: World<MesosNodeState>,
-): boolean {
-  const master = leadingMasterState(world)
-  const isPartitioned = areSeparatedByPartition(world.networkPartition, name, mesosLeaderOf(world))
-  return epoch < master.epoch && master.calls < MAX_SILENT_ROUNDS && !isPartitioned
+function willLearnOfLeader({ epoch }: AgentState | FrameworkState, { name, world, master }: NodeInCluster): boolean {
+  return epoch < master.epoch && master.calls < MAX_SILENT_ROUNDS && !isPartitionedFromMesosLeader(world, name)
 }
 
 /** Returns whether the master and this agent still have state to reconcile. */
-function agentIsUnsettled(
-  name: string,
-  state: AgentState,
-  isUp: boolean,
-  isWaiting: boolean,
-  world: World<MesosNodeState>,
-  master: MesosMasterState,
-): boolean {
+function agentIsUnsettled(state: AgentState, { name, isUp, isWaiting, world, master }: NodeInCluster): boolean {
   const entry = master.agents[name]
   // If an agent does not re-register, the new master marks it dead after a timeout. The simulation must wait for that,
   // because only then can the agent's tasks run elsewhere.
@@ -94,20 +79,11 @@ function agentIsUnsettled(
  * Returns whether the master and this framework still have state to reconcile: offers, suppress and revive requests,
  * tasks, or the framework's removal.
  */
-function frameworkIsUnsettled(
-  name: string,
-  state: FrameworkState,
-  isUp: boolean,
-  isWaiting: boolean,
-  world: World<MesosNodeState>,
-  master: MesosMasterState,
-): boolean {
+function frameworkIsUnsettled(state: FrameworkState, { name, isUp, isWaiting, world, master }: NodeInCluster): boolean {
   const entry = master.frameworks[name]
-  if (isFrameworkRemoved(master, name)) {
-    const isPartitioned = areSeparatedByPartition(world.networkPartition, name, mesosLeaderOf(world))
-    return isUp && !isPartitioned && (entry?.silent ?? master.calls) < MAX_SILENT_ROUNDS
-  }
-  const open = master.offers.filter(({ framework }) => framework === name)
+  if (isFrameworkRemoved(master, name))
+    return isUp && !isPartitionedFromMesosLeader(world, name) && (entry?.silent ?? master.calls) < MAX_SILENT_ROUNDS
+  const open = openOffersTo(master, name)
   if (!isUp) {
     if (entry === undefined) return false
     return entry.connected ? open.length > 0 && isWaiting : entry.failover_us !== null
@@ -127,16 +103,9 @@ function frameworkIsUnsettled(
   )
 }
 
-/** Returns whether a live framework has tasks that are waiting for resources. */
-function hasWaitingTasks(world: World<MesosNodeState>): boolean {
-  return world.addresses.some((address) => {
-    const state = world.state(address)
-    return state?.role === 'framework' && state.queue.length > 0 && world.status(address) === 'up'
-  })
-}
-
 /**
- * Returns the tasks that the framework still expects to start or to end. Running tasks without a duration are excluded.
+ * Returns the tasks that the framework still expects to start or to end. A running task without a duration is left out,
+ * because it never ends by itself.
  */
 export function unfinishedMesosTasks({ tasks }: FrameworkState): [string, FrameworkTask][] {
   return Object.entries(tasks).filter(
@@ -146,20 +115,18 @@ export function unfinishedMesosTasks({ tasks }: FrameworkState): [string, Framew
 }
 
 /** Returns whether a live framework has unfinished tasks. If `agent` is given, only tasks on that agent count. */
-function hasUnfinishedTasks(world: World<MesosNodeState>, agent?: string): boolean {
-  return world.addresses.some((address) => {
-    const state = world.state(address)
-    if (state?.role !== 'framework' || world.status(address) !== 'up') return false
-    return unfinishedMesosTasks(state).some(([, task]) => agent === undefined || task.agent === agent)
-  })
+function hasUnfinishedTasks(world: MesosWorld, agent?: string): boolean {
+  return anyLiveMesosNode(world, 'framework', (state) =>
+    unfinishedMesosTasks(state).some(([, task]) => agent === undefined || task.agent === agent),
+  )
 }
 
 /**
  * Returns whether more offers could still launch a task. This is assumed until too many offers in a row have gone
  * unused. It is assumed again when the user sends a command to a framework.
  */
-function offersMayHelp(world: World<MesosNodeState>, master: MesosMasterState): boolean {
-  const isInstructed = (name: string) => (world.state(name) as FrameworkState).instructed
+function offersMayHelp(world: MesosWorld, master: MesosMasterState): boolean {
+  const isInstructed = (name: string) => frameworkStateOf(world, name).instructed
   return !wereTooManyOffersUnused(master) || frameworksWantingOffers(master).some(isInstructed)
 }
 

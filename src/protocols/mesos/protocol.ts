@@ -1,6 +1,5 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
-import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -15,12 +14,18 @@ import { mesosProperties } from './invariants/properties.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from './leader.ts'
 import { mesosListing } from './listing.ts'
 import { createMesosMasterRole } from './master/role.ts'
-import { formatMesosMessage, type MesosCommand, type MesosMessage, type MesosTimer } from './messages.ts'
+import {
+  formatMesosMessage,
+  MESOS_HEARTBEAT_KINDS,
+  type MesosCommand,
+  type MesosMessage,
+  type MesosTimer,
+} from './messages.ts'
 import { mesosModelCheckSpec } from './modelCheckSpec.ts'
 import { mesosMutationFlagsOf } from './mutations.ts'
 import { checkMesosPreconditions, type MesosFrameworkAction } from './preconditions.ts'
 import { mesosHasPendingWork } from './progress.ts'
-import { formatResources } from './resources.ts'
+import { formatResources, resourcesOfOffers } from './resources.ts'
 import { buildMesosResult } from './result.ts'
 import type { MesosAction, MesosConfig } from './scenario/config.ts'
 import { mesosScenarioFormat } from './scenario/format.ts'
@@ -29,13 +34,15 @@ import { parseMesosAction } from './scenario/parseAction.ts'
 import {
   createAgentState,
   createFrameworkState,
+  fromOptionalSeconds,
   toAgentSpec,
   toAgentSpecs,
   toFrameworkSpec,
   toMesosTaskSpecs,
   toRoleQuota,
 } from './scenario/specs.ts'
-import type { MesosNodeState } from './state.ts'
+import { findAgentTask, type MesosNodeState } from './state.ts'
+import { type MesosWorld, mesosNodesWithRole } from './world.ts'
 
 const POLICIES = {
   greedy: 'scheduling greedily',
@@ -64,8 +71,7 @@ function describeMesosParameters({ config }: Scenario): Record<string, string> {
 }
 
 export type MesosProtocol = LabProtocol<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
-/** Periodic messages. The run does not wait for them, because they never stop. */
-const MAINTENANCE_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
+
 const MAX_DELAY_us = fromSeconds(60)
 
 type MesosInstruction = KernelInstruction<MesosCommand>
@@ -77,10 +83,10 @@ type MesosInstruction = KernelInstruction<MesosCommand>
 function createDispatchingRole(scenario: Scenario): MesosRole<MesosNodeState> {
   const flags = mesosMutationFlagsOf(codeVariantOf(scenario))
   const roles = {
-    master: createMesosMasterRole(flags) as MesosRole<MesosNodeState>,
-    agent: mesosAgentRole as MesosRole<MesosNodeState>,
-    framework: createFrameworkRole(flags) as MesosRole<MesosNodeState>,
-  } as const
+    master: createMesosMasterRole(flags),
+    agent: mesosAgentRole,
+    framework: createFrameworkRole(flags),
+  } as Record<MesosNodeState['role'], MesosRole<MesosNodeState>>
   return {
     onMessage: (state, message, from, ctx) => roles[state.role].onMessage(state, message, from, ctx),
     onTimer: (state, timer, ctx) => roles[state.role].onTimer(state, timer, ctx),
@@ -124,17 +130,20 @@ export const mesosProtocol: MesosProtocol = {
   tableFields: ['tasks', 'started'],
 }
 
+/**
+ * Returns whether a message is periodic or repeated. A run does not wait for such messages, because they never stop.
+ */
 export function isMesosMaintenance(message: MesosMessage): boolean {
-  return MAINTENANCE_KINDS.has(message.kind) || ('again' in message && message.again)
+  return MESOS_HEARTBEAT_KINDS.has(message.kind) || ('again' in message && message.again)
 }
 
-function spawn(_: unknown, { ...given }: MesosCommand): MesosNodeState | undefined {
+function spawn(_: unknown, given: MesosCommand): MesosNodeState | undefined {
   if (given.do !== 'start') return undefined
   if (given.agent !== undefined) return createAgentState(given.agent, given.report_us as number)
   return given.framework && createFrameworkState(given.framework)
 }
 
-function instructions(action: MesosAction, world: World<MesosNodeState>, config: MesosConfig): MesosInstruction[] {
+function instructions(action: MesosAction, world: MesosWorld, config: MesosConfig): MesosInstruction[] {
   const toLeader = (command: MesosCommand) => [createCommandInstruction(mesosLeaderOf(world), command)]
   switch (action.do) {
     case 'addAgent': {
@@ -170,7 +179,7 @@ function instructions(action: MesosAction, world: World<MesosNodeState>, config:
 }
 
 /** Starts a new node. Does nothing if a node with that name already exists. */
-function startNewNode(name: string, start: MesosCommand, world: World<MesosNodeState>): MesosInstruction[] {
+function startNewNode(name: string, start: MesosCommand, world: MesosWorld): MesosInstruction[] {
   return world.status(name) === undefined ? [createCommandInstruction(name, start)] : []
 }
 
@@ -178,22 +187,20 @@ function startNewNode(name: string, start: MesosCommand, world: World<MesosNodeS
  * Tells the agent that runs the task to finish it. If several agents run the task, picks the agent with the latest
  * attempt.
  */
-function finishTask(framework: string, task: string, world: World<MesosNodeState>): MesosInstruction[] {
-  const runs = world.addresses.flatMap((address) => {
-    const state = world.state(address)
-    if (state?.role !== 'agent' || world.status(address) !== 'up') return []
-    const run = state.tasks.find((candidate) => candidate.framework === framework && candidate.task === task)
-    return run === undefined ? [] : [{ agent: String(address), attempt: run.attempt }]
+function finishTask(framework: string, task: string, world: MesosWorld): MesosInstruction[] {
+  const runs = mesosNodesWithRole(world, 'agent').flatMap(([agent, state]) => {
+    const run = findAgentTask(state, { framework, task })
+    return run && world.status(agent) === 'up' ? [{ agent, attempt: run.attempt }] : []
   })
   const [last] = runs.sort((a, b) => b.attempt - a.attempt)
   return last === undefined ? [] : [createCommandInstruction(last.agent, { do: 'finish', framework, task })]
 }
 
-function frameworkInstructions(action: MesosFrameworkAction, world: World<MesosNodeState>): MesosInstruction[] {
+function frameworkInstructions(action: MesosFrameworkAction, world: MesosWorld): MesosInstruction[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework') return []
   const toFramework = (command: MesosCommand) => [createCommandInstruction(action.framework, command)]
-  const refuse_us = 'refuse_s' in action && action.refuse_s !== undefined ? fromSeconds(action.refuse_s) : null
+  const refuse_us = 'refuse_s' in action ? fromOptionalSeconds(action.refuse_s) : null
   switch (action.do) {
     case 'submit': {
       const tasks = toMesosTaskSpecs([action.task], Object.keys(state.tasks).length)
@@ -202,7 +209,7 @@ function frameworkInstructions(action: MesosFrameworkAction, world: World<MesosN
     case 'accept': {
       const launches = action.launches.map(({ duration_s, ...launch }) => ({
         ...launch,
-        duration_us: duration_s === undefined ? null : fromSeconds(duration_s),
+        duration_us: fromOptionalSeconds(duration_s),
       }))
       return toFramework({ do: 'accept', launches, refuse_us })
     }
@@ -219,12 +226,12 @@ function frameworkInstructions(action: MesosFrameworkAction, world: World<MesosN
  * Skips an accept or decline without an open offer, and the removal of a node that is not registered. See
  * `Protocol.script.skipsAction`.
  */
-function shouldSkipMesosAction(action: ScenarioAction, world: World<MesosNodeState>): true | undefined {
+function shouldSkipMesosAction(action: ScenarioAction, world: MesosWorld): true | undefined {
   const mesosAction = parseMesosAction(action)
   return mesosAction === undefined || hasTarget(mesosAction, world) ? undefined : true
 }
 
-function hasTarget(action: MesosAction, world: World<MesosNodeState>): boolean {
+function hasTarget(action: MesosAction, world: MesosWorld): boolean {
   const isRegistered = (entry: { readonly state: string } | undefined) =>
     entry !== undefined && entry.state !== 'removed'
   switch (action.do) {
@@ -241,7 +248,7 @@ function hasTarget(action: MesosAction, world: World<MesosNodeState>): boolean {
   }
 }
 
-function offeredAgents(framework: string, world: World<MesosNodeState>): string[] {
+function offeredAgents(framework: string, world: MesosWorld): string[] {
   const state = world.state(framework)
-  return state?.role === 'framework' ? state.offers.flatMap(({ parts }) => parts.map(({ agent }) => agent)) : []
+  return state?.role === 'framework' ? [...resourcesOfOffers(state.offers).keys()] : []
 }

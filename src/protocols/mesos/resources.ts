@@ -17,6 +17,9 @@ export interface AgentResources extends Resources {
   readonly agent: string
 }
 
+/** The contents of an offer: the offered resources of each agent. */
+export type OfferedResourceList = readonly AgentResources[]
+
 /** The resource kinds in display order: CPU and memory first, then the optional kinds. */
 export const RESOURCE_KINDS = ['cpus', 'mem_gb', 'gpus', 'net_mbps'] as const
 export type ResourceKind = (typeof RESOURCE_KINDS)[number]
@@ -30,32 +33,36 @@ export const RESOURCE_LABELS: Readonly<Record<ResourceKind, string>> = {
 
 export const NO_RESOURCES: Resources = { cpus: 0, mem_gb: 0 }
 
-const roundToThousandths = (amount: number) => Math.round(amount * 1000) / 1000
+export const roundToThousandths = (amount: number) => Math.round(amount * 1000) / 1000
 
 export const resourceAmount = (resources: Partial<Resources>, kind: ResourceKind): number => resources[kind] ?? 0
 
-/** Returns the kinds that are present. CPU and memory always are. */
-export const resourceKindsOf = (resources: Resources): ResourceKind[] =>
+/** Returns the resource kinds for which an amount is given, even if that amount is 0. */
+export const resourceKindsOf = (resources: Partial<Resources>): ResourceKind[] =>
   RESOURCE_KINDS.filter((kind) => resources[kind] !== undefined)
+
+/** Returns the resource kinds whose amount is greater than 0. */
+export const nonzeroResourceKinds = (resources: Resources): ResourceKind[] =>
+  RESOURCE_KINDS.filter((kind) => resourceAmount(resources, kind) > 0)
+
+/** Returns a new object with only those resource amounts that the argument specifies. */
+export const specifiedResources = (some: Partial<Resources>): Partial<Resources> =>
+  Object.fromEntries(resourceKindsOf(some).map((kind) => [kind, some[kind]]))
 
 const hasOptionalKinds = ({ gpus, net_mbps }: Resources) => gpus !== undefined || net_mbps !== undefined
 
-/** Combines the amounts of each optional kind that `a` or `b` has. */
-function combineOptionalKinds(
-  a: Resources,
-  b: Resources,
-  combine: (x: number, y: number) => number,
-): Partial<Resources> {
+/** Adds or subtracts the amounts of each optional kind that `a` or `b` has. */
+function combineOptionalKinds(a: Resources, b: Resources, sign: 1 | -1): Partial<Resources> {
   const kinds = OPTIONAL_KINDS.filter((kind) => a[kind] !== undefined || b[kind] !== undefined)
   return Object.fromEntries(
-    kinds.map((kind) => [kind, roundToThousandths(combine(resourceAmount(a, kind), resourceAmount(b, kind)))]),
+    kinds.map((kind) => [kind, roundToThousandths(resourceAmount(a, kind) + sign * resourceAmount(b, kind))]),
   )
 }
 
 /** Returns a new object with only the resource amounts of the argument. */
 export function copyResources(of: Resources): Resources {
   const { cpus, mem_gb } = of
-  return hasOptionalKinds(of) ? { cpus, mem_gb, ...combineOptionalKinds(of, NO_RESOURCES, (x) => x) } : { cpus, mem_gb }
+  return hasOptionalKinds(of) ? { cpus, mem_gb, ...combineOptionalKinds(of, NO_RESOURCES, 1) } : { cpus, mem_gb }
 }
 
 /**
@@ -66,28 +73,40 @@ export function resourcesNeededForLaunch(
   given: Partial<Resources>,
   task: Resources | undefined,
 ): Resources | undefined {
-  const specified = RESOURCE_KINDS.filter((kind) => given[kind] !== undefined).map((kind) => [kind, given[kind]])
-  const demand: Partial<Resources> = { ...(task && copyResources(task)), ...Object.fromEntries(specified) }
+  const demand = { ...(task && copyResources(task)), ...specifiedResources(given) }
   return demand.cpus === undefined || demand.mem_gb === undefined ? undefined : (demand as Resources)
 }
 
-export function addResources(a: Resources, b: Resources): Resources {
-  const common = { cpus: roundToThousandths(a.cpus + b.cpus), mem_gb: roundToThousandths(a.mem_gb + b.mem_gb) }
+function addOrSubtract(a: Resources, b: Resources, sign: 1 | -1): Resources {
+  const cpus = roundToThousandths(a.cpus + sign * b.cpus)
+  const mem_gb = roundToThousandths(a.mem_gb + sign * b.mem_gb)
   return hasOptionalKinds(a) || hasOptionalKinds(b)
-    ? { ...common, ...combineOptionalKinds(a, b, (x, y) => x + y) }
-    : common
+    ? { cpus, mem_gb, ...combineOptionalKinds(a, b, sign) }
+    : { cpus, mem_gb }
 }
 
-export function subtractResources(a: Resources, b: Resources): Resources {
-  const common = { cpus: roundToThousandths(a.cpus - b.cpus), mem_gb: roundToThousandths(a.mem_gb - b.mem_gb) }
-  return hasOptionalKinds(a) || hasOptionalKinds(b)
-    ? { ...common, ...combineOptionalKinds(a, b, (x, y) => x - y) }
-    : common
-}
+export const addResources = (a: Resources, b: Resources): Resources => addOrSubtract(a, b, 1)
+export const subtractResources = (a: Resources, b: Resources): Resources => addOrSubtract(a, b, -1)
 
 export function sumResources(all: readonly Resources[]): Resources {
   return all.reduce(addResources, NO_RESOURCES)
 }
+
+/** Adds up the resources of each agent in a list that may name an agent several times. */
+export function sumResourcesByAgent(parts: readonly AgentResources[]): Map<string, Resources> {
+  const sums = new Map<string, Resources>()
+  for (const part of parts) sums.set(part.agent, addResources(sums.get(part.agent) ?? NO_RESOURCES, part))
+  return sums
+}
+
+/** Converts a map from agent names to resources into a list with one entry for each agent. */
+export const toAgentResources = (byAgent: ReadonlyMap<string, Resources>): AgentResources[] =>
+  [...byAgent].map(([agent, resources]) => ({ agent, ...resources }))
+
+/** Returns the total resources that the offers contain on each agent. */
+export const resourcesOfOffers = (
+  offers: readonly { readonly parts: readonly AgentResources[] }[],
+): Map<string, Resources> => sumResourcesByAgent(offers.flatMap(({ parts }) => parts))
 
 /** Returns whether `demand` is at most `supply` for every resource kind. */
 export function resourcesFit(demand: Resources, supply: Resources): boolean {
@@ -105,15 +124,15 @@ export function resourcesEqual(a: Resources, b: Resources): boolean {
 
 /**
  * Returns whether the resources are large enough to be offered: at least 0.01 CPU and at least 32 MB. Today's Mesos
- * requires only one of the two minimums. The first version required both, and the lecture's example depends on that (M8
- * in docs/lectures.md).
+ * requires only one of the two minimums. The first version required both, and the lecture's example depends on that
+ * (see row M8 of docs/lectures.md).
  */
 export function isLargeEnoughToOffer({ cpus, mem_gb }: Resources): boolean {
   return cpus >= 0.01 && mem_gb >= 0.032
 }
 
 /** Formats resources as "6 CPU, 4 GB", for labels that have no space for the brackets. */
-export function formatResourceAmounts(resources: Resources): string {
+export function formatResourceAmounts(resources: Partial<Resources>): string {
   return resourceKindsOf(resources)
     .map((kind) => formatResourceAmount(kind, resourceAmount(resources, kind)))
     .join(', ')

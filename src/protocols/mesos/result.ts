@@ -1,5 +1,6 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import type { UserOperation } from '../../engine/kernel/world.ts'
+import { mapRecordValues } from '../mapRecordValues.ts'
 import { dominantShare } from './allocator/modules.ts'
 import { leadingMasterState } from './leader.ts'
 import { totalClusterResources } from './master/allocationState.ts'
@@ -13,7 +14,8 @@ import {
   resourceKindsOf,
   sumResources,
 } from './resources.ts'
-import type { MesosMasterState, MesosNodeState, MesosTaskAttempt } from './state.ts'
+import type { MesosMasterState, MesosTaskAttempt } from './state.ts'
+import { type MesosWorld, mesosNodesWithRole } from './world.ts'
 
 // The nodes' handlers cannot read the simulation clock. All times in the result therefore come from operations, whose
 // start and end the simulator records. There is one operation for each offer, for each task attempt, and for each
@@ -25,25 +27,28 @@ export type MesosOperationDescription =
   | ({ readonly of: 'task'; readonly agent: string; readonly session: number } & MesosTaskAttempt & Resources)
   | { readonly of: 'agent'; readonly agent: string; readonly session: number; readonly total: Resources }
 
-type OperationWith<D> = Omit<UserOperation, 'description'> & { readonly description: D }
+type MesosOperation<Subject> = UserOperation & {
+  readonly description: Extract<MesosOperationDescription, { of: Subject }>
+}
 
-function operationsOf<K extends MesosOperationDescription['of']>(
-  world: World<MesosNodeState>,
-  of: K,
-): OperationWith<Extract<MesosOperationDescription, { of: K }>>[] {
-  const all = world.operations as readonly OperationWith<MesosOperationDescription>[]
-  return all.filter((operation) => operation.description.of === of) as OperationWith<
-    Extract<MesosOperationDescription, { of: K }>
-  >[]
+/** Returns the operations about offers, task attempts or agents, in the order in which they began. */
+export function mesosOperationsOf<Subject extends MesosOperationDescription['of']>(
+  { operations }: MesosWorld,
+  subject: Subject,
+): MesosOperation<Subject>[] {
+  return operations.filter(
+    (operation): operation is MesosOperation<Subject> =>
+      (operation.description as MesosOperationDescription).of === subject,
+  )
 }
 
 /** Returns the result that the command line prints. The fields are documented in docs/mesos.md. */
-export function buildMesosResult(world: World<MesosNodeState>): Record<string, unknown> {
+export function buildMesosResult(world: MesosWorld): Record<string, unknown> {
   const master = leadingMasterState(world)
   // Only the current leader's offers are open. Unanswered offers of earlier leaders count as rescinded.
   const open = new Set(master.offers.map(({ operation }) => operation))
   return {
-    offers: operationsOf(world, 'offer').map(({ id, description, invoked_us, result: answer }) => ({
+    offers: mesosOperationsOf(world, 'offer').map(({ id, description, invoked_us, result: answer }) => ({
       time_us: invoked_us,
       framework: description.framework,
       resources: description.resources,
@@ -56,15 +61,11 @@ export function buildMesosResult(world: World<MesosNodeState>): Record<string, u
   }
 }
 
-function taskRows(world: World<MesosNodeState>) {
-  const runs = new Map<string, OperationWith<Extract<MesosOperationDescription, { of: 'task' }>>>()
+function taskRows(world: MesosWorld) {
   const key = ({ framework, task, attempt }: MesosTaskAttempt) => JSON.stringify([framework, task, attempt])
-  for (const operation of operationsOf(world, 'task')) runs.set(key(operation.description), operation)
-  return world.addresses.flatMap((address) => {
-    const state = world.state(address)
-    if (state?.role !== 'framework') return []
-    const framework = String(address)
-    return Object.entries(state.tasks).map(([task, { job, agent, prefers, attempt, ...one }]) => {
+  const runs = new Map(mesosOperationsOf(world, 'task').map((operation) => [key(operation.description), operation]))
+  return mesosNodesWithRole(world, 'framework').flatMap(([framework, { tasks }]) => {
+    return Object.entries(tasks).map(([task, { job, agent, prefers, attempt, ...one }]) => {
       const run = runs.get(key({ framework, task, attempt }))
       return {
         framework,
@@ -82,37 +83,29 @@ function taskRows(world: World<MesosNodeState>) {
   })
 }
 
-function agentRows(world: World<MesosNodeState>, master: MesosMasterState) {
-  return world.addresses.flatMap((address) => {
-    const state = world.state(address)
-    if (state?.role !== 'agent') return []
-    const name = String(address)
+function agentRows(world: MesosWorld, master: MesosMasterState) {
+  return mesosNodesWithRole(world, 'agent').map(([name, { total, executors }]) => {
     const entry = master.agents[name]
-    const { allocated, offered, free } = entry ?? { allocated: NO_RESOURCES, offered: NO_RESOURCES, free: NO_RESOURCES }
-    const status = world.status(address) === 'up' ? (entry?.state ?? 'unregistered') : 'down'
-    return [
-      { name, total: state.total, allocated, offered, free, state: status, executors: Object.keys(state.executors) },
-    ]
+    const { allocated = NO_RESOURCES, offered = NO_RESOURCES, free = NO_RESOURCES } = entry ?? {}
+    const state = world.status(name) === 'up' ? (entry?.state ?? 'unregistered') : 'down'
+    return { name, total, allocated, offered, free, state, executors: Object.keys(executors) }
   })
 }
 
 /**
- * Returns each framework's dominant share, computed from the resources allocated to its tasks (NSDI 2011, DRF, section
- * 4.1).
+ * Returns each framework's dominant share, computed from the resources allocated to its tasks (DRF paper, section 4.1).
  */
-function dominantSharesOf(master: MesosMasterState): Record<string, { dominant: number; resource: ResourceKind }> {
+function dominantSharesOf(master: MesosMasterState): Record<string, ReturnType<typeof dominantShare>> {
   const total = totalClusterResources(master)
-  return Object.fromEntries(
-    Object.entries(master.frameworks).map(([name, { allocated }]) => [name, dominantShare(allocated, total)]),
-  )
+  return mapRecordValues(master.frameworks, ({ allocated }) => dominantShare(allocated, total))
 }
 
 /**
  * Returns the fraction of each resource that tasks used, averaged over the run. For CPUs, this is the CPU-seconds used
  * by tasks divided by the CPU-seconds that the registered agents provided. The fraction is 0 if they provided none.
  */
-function utilization(world: World<MesosNodeState>): Partial<Record<ResourceKind, number>> {
-  const memberships = operationsOf(world, 'agent')
+function utilization(world: MesosWorld): Partial<Record<ResourceKind, number>> {
+  const memberships = mesosOperationsOf(world, 'agent')
   const leftAt = new Map(
     memberships.map(({ description: { agent, session }, returned_us }) => [`${agent} ${session}`, returned_us]),
   )
@@ -124,7 +117,7 @@ function utilization(world: World<MesosNodeState>): Partial<Record<ResourceKind,
   for (const { description, invoked_us, returned_us } of memberships) {
     add(capacity, description.total, invoked_us, returned_us ?? world.now_us)
   }
-  for (const { description, invoked_us, returned_us } of operationsOf(world, 'task')) {
+  for (const { description, invoked_us, returned_us } of mesosOperationsOf(world, 'task')) {
     const { agent, session } = description
     const end_us = Math.min(returned_us ?? world.now_us, leftAt.get(`${agent} ${session}`) ?? world.now_us)
     add(used, description, invoked_us, Math.max(invoked_us, end_us))

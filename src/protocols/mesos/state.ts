@@ -1,10 +1,11 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import type { AllocationCandidate, FrameworkShare } from './allocator/modules.ts'
+import type { FrameworkShare } from './allocator/modules.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import type { SkippedFramework } from './allocator/round.ts'
-import { type AgentResources, copyResources, type Resources } from './resources.ts'
-import type { AllocatorName } from './scenario/config.ts'
+import type { RankingReason } from './allocator/sorter.ts'
+import { type AgentResources, copyResources, type OfferedResourceList, type Resources } from './resources.ts'
+import type { AllocatorName, FrameworkConfig } from './scenario/config.ts'
 import type { SchedulerDecisionTime, SchedulerState } from './schedulers/state.ts'
 
 /** The name of the initial leader. It is the only master unless the scenario configures more. */
@@ -17,22 +18,26 @@ export const mesosMasterNames = (count: number): string[] =>
 export interface MesosTaskAttempt {
   readonly framework: string
   readonly task: string
-  /** Starts at 1. */
+  /** The first attempt to run a task has the number 1. */
   readonly attempt: number
 }
 
 export const isSameAttempt = (a: MesosTaskAttempt, b: MesosTaskAttempt): boolean =>
   a.framework === b.framework && a.task === b.task && a.attempt === b.attempt
 
+/** Returns the entry of the list that describes the same attempt of the same task. */
+export const findTaskAttempt = <T extends MesosTaskAttempt>(
+  tasks: readonly T[] | undefined,
+  attempt: MesosTaskAttempt,
+): T | undefined => tasks?.find((task) => isSameAttempt(task, attempt))
+
 /** The final state of an attempt. Mesos calls these TASK_FINISHED, TASK_KILLED and TASK_LOST. */
 export type TerminalTaskState = 'finished' | 'killed' | 'lost'
 
 // ---- Agents
 
-/** A task that an executor runs on an agent. */
-export interface AgentTask extends MesosTaskAttempt, Resources {
-  readonly job: string | null
-  readonly duration_us: Microseconds | null
+/** A running task, as recorded by the agent that runs it. */
+export interface AgentTask extends Omit<TaskLaunch, 'agent'> {
   /** The operation that records when this attempt starts and ends. The run's result lists these times. */
   readonly operation: OperationId
   /** Fires when the task finishes. Null if the task runs until a finish action ends it. */
@@ -70,6 +75,12 @@ export interface AgentState {
   started: Record<string, Record<string, number>>
 }
 
+/** Returns the attempt of a task that runs on the agent, or undefined if the task does not run there. */
+export const findAgentTask = (
+  { tasks }: AgentState,
+  { framework, task }: Omit<MesosTaskAttempt, 'attempt'>,
+): AgentTask | undefined => tasks.find((running) => running.framework === framework && running.task === task)
+
 // ---- Frameworks
 
 /** The information that the master and agents keep about a framework, even while its scheduler is disconnected. */
@@ -81,7 +92,8 @@ export interface FrameworkInfo {
   readonly failover_us: Microseconds | null
 }
 
-export type FrameworkPolicy = 'greedy' | 'delay' | 'manual'
+/** Returns whether `group` is the given role or one of its subroles. For example, `a/b` is a subrole of `a`. */
+export const isWithinMesosRole = (group: string, role: string): boolean => `${group}/`.startsWith(`${role}/`)
 
 /** A task as recorded by its framework's scheduler. */
 export interface FrameworkTask extends Resources {
@@ -91,13 +103,16 @@ export interface FrameworkTask extends Resources {
   /** The agents that store the task's input. Empty if the task has no preference. */
   readonly prefers: readonly string[]
   state: 'waiting' | 'staging' | 'running' | 'finished' | 'killed' | 'failed'
-  /** The agent of the latest attempt. */
+  /** The agent on which the task was last launched. Null before the first launch. */
   agent: string | null
   /** Number of the latest attempt; 0 before the first launch. */
   attempt: number
-  /** The offer that was used to launch the latest attempt. */
+  /** The ID of the offer with which the task was last launched. Null before the first launch. */
   offer: number | null
 }
+
+/** Returns whether a task has been launched and has not ended, as far as its framework knows. */
+export const isTaskActive = ({ state }: FrameworkTask): boolean => state === 'staging' || state === 'running'
 
 /** Returns a new object with only the `FrameworkInfo` fields. */
 export const copyFrameworkInfo = ({ group, weight, failover_us }: FrameworkInfo): FrameworkInfo => ({
@@ -109,15 +124,19 @@ export const copyFrameworkInfo = ({ group, weight, failover_us }: FrameworkInfo)
 /** An offer that a framework has received and not answered yet. */
 export interface ReceivedOffer {
   readonly id: number
-  readonly parts: readonly AgentResources[]
-  /** Fires when the framework's decision time for this offer has elapsed. */
+  readonly parts: OfferedResourceList
+  /**
+   * The timer that models how long the scheduler needs to decide on this offer. The framework answers when it fires.
+   */
   thought?: TimerId
 }
 
 export interface FrameworkState extends FrameworkInfo {
   role: 'framework'
-  policy: FrameworkPolicy
+  policy: FrameworkConfig['policy']
+  /** How long a job waits for an agent that stores its input, if the policy is `delay`. */
   wait_us: Microseconds
+  /** How long the master must wait before it offers declined resources to this framework again. */
   refuse_us: Microseconds
   /** Whether the framework suppresses offers while it has no waiting tasks. */
   suppresses: boolean
@@ -129,7 +148,7 @@ export interface FrameworkState extends FrameworkInfo {
   registered: boolean
   /** Number of registration attempts since the scheduler started or the leader changed. */
   tries: number
-  /** Fires when the registration must be retried. */
+  /** The timer for sending the registration again if the master has not answered. Null if no attempt is pending. */
   retry: TimerId | null
   /** Whether the framework has asked the master to stop sending offers. */
   suppressed: boolean
@@ -162,7 +181,7 @@ export interface FrameworkState extends FrameworkInfo {
   answers: OfferReply[]
   /** The scheduler's decision times. Undefined if it answers immediately. */
   thinking: SchedulerDecisionTime | undefined
-  /** The scheduler architecture, as announced by the master. Undefined means Mesos resource offers. */
+  /** The scheduler architecture, as announced by the master. Undefined for the default, Mesos with resource offers. */
   scheduler: SchedulerState['kind'] | undefined
 }
 
@@ -205,9 +224,7 @@ export type OfferReply =
 // ---- The master
 
 /** A task in the master's allocation state. Its resources stay allocated until its terminal status update arrives. */
-export interface AllocatedTask extends MesosTaskAttempt, Resources {
-  readonly job: string | null
-  readonly duration_us: Microseconds | null
+export interface AllocatedTask extends Omit<TaskLaunch, 'agent'> {
   state: 'staging' | 'running'
   /**
    * The number of agent reports that did not list this task. From the second such report on, the master sends the
@@ -230,7 +247,7 @@ export interface AgentTrackedByMaster {
   offered: Resources
   free: Resources
   tasks: AllocatedTask[]
-  /** Number of failure detection rounds since the agent's last report. */
+  /** How many times the master has checked for failed agents since it received this agent's last report. */
   silent: number
   /** The frameworks that have an executor on this agent. */
   executors: string[]
@@ -308,23 +325,13 @@ export interface OfferFilter extends Resources {
 export interface AllocationDecision {
   readonly offer: number
   readonly picked: string
-  readonly parts: readonly AgentResources[]
+  readonly parts: OfferedResourceList
   /** The shares of all frameworks, in allocation order. */
   readonly standings: readonly FrameworkShare[]
   /** The frameworks that ranked higher but received no offer. */
   readonly passed: readonly SkippedFramework[]
   /** Why the picked framework ranked above the next one. Null if there was no next framework. */
-  readonly reason: AllocationOrderReason | null
-}
-
-/**
- * Why one framework ranks above another. If the two frameworks belong to different roles, `first` and `second` are
- * these roles.
- */
-export interface AllocationOrderReason {
-  readonly by: 'figure' | 'allocations' | 'name'
-  readonly first: AllocationCandidate
-  readonly second: AllocationCandidate
+  readonly reason: RankingReason | null
 }
 
 /** The state that must survive a master failure. The leader replicates it to all standby masters. */
@@ -343,7 +350,9 @@ export interface MasterRegistry {
 
 interface RegisteredAgent {
   readonly session: number
-  /** `lost`: the agent was marked dead, so a new master does not wait for it. */
+  /**
+   * A new master waits only for `admitted` agents. A `lost` agent was marked dead, and a `removed` one was shut down.
+   */
   readonly state: 'admitted' | 'lost' | 'removed'
   /**
    * The operation that lasts as long as the agent is registered. Its start and end times are used to compute
@@ -360,7 +369,7 @@ export interface MesosMasterState {
   leading: boolean
   /** The election number. It starts at 1 and increases with every new leader. */
   epoch: number
-  /** Leader only: how many times it has announced itself to the nodes that have not re-registered. */
+  /** How many times this master, as the new leader, has asked the agents and frameworks to register with it. */
   calls: number
   /** Standby only: number of consecutive missed heartbeats from the leader. */
   missed: number
@@ -379,7 +388,7 @@ export interface MesosMasterState {
   /** The frameworks in the order of the scenario's list. The `priority` allocator uses this order. */
   order: string[]
   agents: Record<string, AgentTrackedByMaster>
-  /** In the order of registration. */
+  /** The frameworks by name, in the order in which they registered. */
   frameworks: Record<string, FrameworkTrackedByMaster>
   offers: UnansweredOffer[]
   /** The ID of the next offer or filter. */

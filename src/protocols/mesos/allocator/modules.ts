@@ -1,7 +1,7 @@
 import { formatResourceShare, RESOURCE_KINDS, type ResourceKind, type Resources, resourceAmount } from '../resources.ts'
 import type { AllocatorName } from '../scenario/config.ts'
 
-/** A framework or a role, as compared by the allocation module. */
+/** A framework or a role (a group of frameworks) that competes for the next offer. `figure` is its sort key. */
 export interface AllocationCandidate {
   readonly name: string
   readonly figure: number
@@ -48,7 +48,8 @@ export interface AllocationModule {
   formatSortKey(sortKey: number): string
 }
 
-const shareOf = (part: Resources, total: Resources, kind: ResourceKind) =>
+/** Returns the fraction of one resource in `total` that `part` takes up, or 0 if `total` has none of that resource. */
+export const shareOfResource = (part: Resources, total: Resources, kind: ResourceKind): number =>
   resourceAmount(total, kind) === 0 ? 0 : resourceAmount(part, kind) / resourceAmount(total, kind)
 
 /** The allocation modules that a scenario can choose. */
@@ -66,7 +67,8 @@ export const ALLOCATION_MODULES: Readonly<Record<AllocatorName, AllocationModule
     title: 'CPU share',
     line: 'f = lowest CPU share',
     criterion: 'the lowest CPU share',
-    sortKey: (allocated, weight, _rank, total) => roundForComparison(shareOf(allocated, total, 'cpus') / weight),
+    sortKey: (allocated, weight, _rank, total) =>
+      roundForComparison(shareOfResource(allocated, total, 'cpus') / weight),
     formatSortKey: formatResourceShare,
   },
   /** A fixed order, given by the scenario's list of frameworks. */
@@ -87,9 +89,10 @@ const roundForComparison = (sortKey: number) => Math.round(sortKey * 1e9) / 1e9
  * resources tie, the first in `RESOURCE_KINDS` is returned.
  */
 export function dominantShare(allocated: Resources, total: Resources): { dominant: number; resource: ResourceKind } {
-  let [resource, dominant]: [ResourceKind, number] = [RESOURCE_KINDS[0], shareOf(allocated, total, RESOURCE_KINDS[0])]
+  let resource: ResourceKind = 'cpus'
+  let dominant = shareOfResource(allocated, total, resource)
   for (const kind of RESOURCE_KINDS) {
-    const share = shareOf(allocated, total, kind)
+    const share = shareOfResource(allocated, total, kind)
     if (share > dominant) [resource, dominant] = [kind, share]
   }
   return { dominant, resource }

@@ -1,4 +1,11 @@
-import { RESOURCE_KINDS, type ResourceKind, type Resources, resourceAmount, resourceKindsOf } from '../resources.ts'
+import {
+  RESOURCE_KINDS,
+  type ResourceKind,
+  type Resources,
+  resourceAmount,
+  resourceKindsOf,
+  roundToThousandths,
+} from '../resources.ts'
 
 /**
  * The resources guaranteed to a top-level role, and the maximum that it may hold. Omitted kinds are neither guaranteed
@@ -8,6 +15,11 @@ export interface RoleQuota {
   readonly guarantee: Partial<Resources>
   readonly limit: Partial<Resources>
 }
+
+export const copyRoleQuota = ({ guarantee, limit }: RoleQuota): RoleQuota => ({
+  guarantee: { ...guarantee },
+  limit: { ...limit },
+})
 
 const NO_QUOTA: RoleQuota = { guarantee: {}, limit: {} }
 
@@ -37,6 +49,6 @@ export function minResources(first: Resources, ...others: readonly Resources[]):
 
 export function computeForEachResourceKind(amount: (kind: ResourceKind) => number): Record<ResourceKind, number> {
   const found = { cpus: 0, mem_gb: 0, gpus: 0, net_mbps: 0 }
-  for (const kind of RESOURCE_KINDS) found[kind] = Math.round(amount(kind) * 1000) / 1000
+  for (const kind of RESOURCE_KINDS) found[kind] = roundToThousandths(amount(kind))
   return found
 }

@@ -56,7 +56,7 @@ export interface AllocationRoundInput {
   readonly skipReason: (framework: string, part: AgentResources) => 'suppressed' | 'filtered' | undefined
 }
 
-/** A round in progress. `free` shrinks with every grant. */
+/** The state of an allocation round while it runs. `free` shrinks each time that a framework receives resources. */
 interface Round extends AllocationRoundInput {
   free: Resources
   readonly hasQuotas: boolean
@@ -72,74 +72,85 @@ interface Round extends AllocationRoundInput {
 export function runAllocationRound(input: AllocationRoundInput): ResourcesGrantedInRound[] {
   const round: Round = { ...input, hasQuotas: Object.keys(input.quotas).length > 0, grants: new Map() }
   const agents = input.agents.map((agent) => ({ ...agent }))
-  if (round.hasQuotas) for (const agent of agents) allocateGuarantees(round, agent)
-  for (const agent of agents) if (isLargeEnoughToOffer(agent)) allocateToLowestShare(round, agent)
+  if (round.hasQuotas) {
+    for (const agent of agents) allocateByDrf(round, agent, round.sorter.orderByRole(), demandForGuarantee)
+  }
+  for (const agent of agents.filter(isLargeEnoughToOffer)) {
+    // An allocation changes the order, so the loop over the frameworks needs a copy of it. Without quotas no copy is
+    // needed, because the first allocation takes the whole agent and ends that loop.
+    const order = round.sorter.order()
+    allocateByDrf(round, agent, round.hasQuotas ? [...order] : order, largestAllowedDemand)
+  }
   return [...round.grants.values()]
 }
 
 /**
- * Dominant Resource Fairness. The comments here and in `grant` quote Algorithm 1 of Ghodsi et al., NSDI 2011. The
- * master does not know the demand of a framework's next task, so it takes all that the agent can offer as that demand.
+ * Dominant Resource Fairness (DRF) on one agent. The comments quote Algorithm 1 of Ghodsi et al., NSDI 2011, in which a
+ * user is a framework, R is the total capacity, C the consumed resources, and Uᵢ the resources given to user i.
+ *
+ * Mesos differs from the paper in two ways. The master does not know the demand of a user's next task, so `demandOf`
+ * supplies the amount to offer. And if a user cannot have that amount, the master tries the next user.
  */
-function allocateToLowestShare(round: Round, agent: AgentResources): void {
+function allocateByDrf(
+  round: Round,
+  agent: AgentResources,
+  usersByDominantShare: Iterable<string>,
+  demandOf: typeof largestAllowedDemand,
+): void {
   // pick user i with lowest dominant share sᵢ
-  for (const framework of frameworksByShare(round)) {
-    const demand = largestOfferFor(round, framework, agent) // Dᵢ ← demand of user i's next task
-    if (mayOffer(round, framework, demand)) grant(round, framework, demand, agent) // if C + Dᵢ ≤ R
+  for (const user of usersByDominantShare) {
+    // Dᵢ ← demand of user i's next task
+    const demand = { agent: agent.agent, ...demandOf(round, user, agent) }
+    // if C + Dᵢ ≤ R then
+    if (mayOffer(round, user, demand)) {
+      recordGrant(round, user, demand)
+      consume(round, agent, demand) // C = C + Dᵢ
+      round.sorter.charge(user, demand) // Uᵢ = Uᵢ + Dᵢ, and sᵢ = maxⱼ {uᵢⱼ / rⱼ}
+    }
     if (!isLargeEnoughToOffer(agent)) return // the agent is full
   }
 }
 
-function grant(round: Round, framework: string, demand: AgentResources, agent: AgentResources): void {
-  recordGrant(round, framework, demand)
-  round.free = subtractResources(round.free, demand) // C = C + Dᵢ, where `free` is R − C
+/** Mesos stores the free resources R − C instead of the consumed resources C, so consuming is a subtraction. */
+function consume(round: Round, agent: AgentResources, demand: Resources): void {
+  round.free = subtractResources(round.free, demand)
   Object.assign(agent, subtractResources(agent, demand))
-  round.sorter.charge(framework, demand) // Uᵢ = Uᵢ + Dᵢ, and sᵢ = maxⱼ {uᵢⱼ / rⱼ}
 }
 
-/**
- * A grant changes the order, so the caller's loop needs a copy of it. Without quotas, no copy is needed, because the
- * first grant takes the whole agent and ends the loop.
- */
-const frameworksByShare = ({ sorter, hasQuotas }: Round) => (hasQuotas ? [...sorter.order()] : sorter.order())
-
-/** Filters are checked against the amount that would be offered, which a quota may have reduced. */
-const mayOffer = ({ skipReason }: Round, framework: string, offer: AgentResources) =>
-  skipReason(framework, offer) === undefined && isLargeEnoughToOffer(offer)
+/** A demand never exceeds the free resources, but it may be too small to offer, or the framework may not want it. */
+const mayOffer = ({ skipReason }: Round, framework: string, demand: AgentResources) =>
+  skipReason(framework, demand) === undefined && isLargeEnoughToOffer(demand)
 
 /** Returns the agent's free resources, without those that a guarantee reserves or that exceed the role's limit. */
-function largestOfferFor(round: Round, framework: string, agent: AgentResources): AgentResources {
-  if (!round.hasQuotas) return { ...agent }
-  return { agent: agent.agent, ...minResources(agent, unreservedResources(round), roomUnderLimit(round, framework)) }
+function largestAllowedDemand(round: Round, framework: string, agent: Resources): Resources {
+  return round.hasQuotas ? minResources(agent, unreservedResources(round), roomUnderLimit(round, framework)) : agent
 }
 
-function allocateGuarantees(round: Round, agent: AgentResources): void {
-  // The order is computed once, before this agent's resources are allocated.
-  for (const [role, members] of round.sorter.orderByRole()) {
-    const quota = quotaOfRole(round.quotas, role.name)
-    for (const framework of members) {
-      const missing = resourcesMissingForGuarantee(quota, role.allocated)
-      if (!RESOURCE_KINDS.some((kind) => missing[kind] > 0) || !isLargeEnoughToOffer(agent)) break
-      // For a resource with a guarantee, the role gets the amount that it still lacks, plus any amount that no
-      // guarantee reserves. For other resources, it gets all that the agent has free. The role's limit caps both.
-      const unreserved = unreservedResources(round)
-      const wanted = computeForEachResourceKind(
-        (kind) =>
-          (quota.guarantee[kind] === undefined ? resourceAmount(agent, kind) : missing[kind]) + unreserved[kind],
-      )
-      const demand = { agent: agent.agent, ...minResources(agent, wanted, roomUnderLimit(round, framework)) }
-      if (mayOffer(round, framework, demand)) grant(round, framework, demand, agent)
-    }
-  }
+/** Returns the resources to offer on an agent to a framework whose role has less than its guarantee. */
+function demandForGuarantee(round: Round, framework: string, agent: Resources): Resources {
+  const role = round.sorter.topLevelRoleOf(framework)
+  const quota = quotaOfRole(round.quotas, role.name)
+  const missing = resourcesMissingForGuarantee(quota, role.allocated)
+  if (!RESOURCE_KINDS.some((kind) => missing[kind] > 0)) return NO_RESOURCES
+  // For a resource with a guarantee, the role gets the amount that it still lacks, plus any amount that no
+  // guarantee reserves. For other resources, it gets all that the agent has free. The role's limit caps both.
+  const unreserved = unreservedResources(round)
+  const wanted = computeForEachResourceKind(
+    (kind) => (quota.guarantee[kind] === undefined ? resourceAmount(agent, kind) : missing[kind]) + unreserved[kind],
+  )
+  return minResources(agent, wanted, roomUnderLimit(round, framework))
 }
 
-/** Returns how much more the framework's top-level role may hold. */
+/** Returns how much more of each resource the framework's top-level role may hold before it reaches its quota limit. */
 function roomUnderLimit({ sorter, quotas }: Round, framework: string): Resources {
   const { name, allocated } = sorter.topLevelRoleOf(framework)
   return resourcesLeftUnderQuotaLimit(quotaOfRole(quotas, name), allocated)
 }
 
-/** Returns the free resources that no unmet guarantee needs. Roles that have no framework count too. */
+/**
+ * Returns the free resources that no unmet guarantee needs. A guarantee reserves resources even if its role has no
+ * framework.
+ */
 function unreservedResources({ sorter, quotas, free }: Round) {
   const held = new Map(sorter.topLevelRoles.map(({ name, allocated }) => [name, allocated]))
   const reserved = sumResources(
@@ -148,7 +159,7 @@ function unreservedResources({ sorter, quotas, free }: Round) {
   return computeForEachResourceKind((kind) => Math.max(0, resourceAmount(free, kind) - resourceAmount(reserved, kind)))
 }
 
-/** Adds resources to the framework's offer. The first grant also records why the framework was picked. */
+/** Adds resources to the framework's offer. For the framework's first agent, also records why it was picked. */
 function recordGrant(round: Round, framework: string, part: AgentResources): void {
   const known = round.grants.get(framework)
   if (known === undefined) round.grants.set(framework, firstGrant(round, framework, part))
@@ -160,11 +171,12 @@ function firstGrant(round: Round, framework: string, part: AgentResources): Reso
   const standings = sorter.shares()
   const index = standings.findIndex((standing) => standing.framework === framework)
   const isFull = (other: string) => !isLargeEnoughToOffer(minResources(part, roomUnderLimit(round, other)))
-  const passed = standings.slice(0, index).map((standing) => ({
-    framework: standing.framework,
-    because:
-      skipReason(standing.framework, part) ?? (isFull(standing.framework) ? ('quota' as const) : ('kept' as const)),
-  }))
+  const passed = standings.slice(0, index).map(
+    ({ framework }): SkippedFramework => ({
+      framework,
+      because: skipReason(framework, part) ?? (isFull(framework) ? 'quota' : 'kept'),
+    }),
+  )
   const next = standings[index + 1]
   const precedence = next && sorter.precedence(framework, next.framework)
   return { framework, parts: [part], standings, passed, precedence }

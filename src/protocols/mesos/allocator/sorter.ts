@@ -21,18 +21,21 @@ export interface FrameworkToRank {
   readonly rank: number
 }
 
+/** Returns the sorter's input for a framework in the default role that has not received any resources yet. */
+export function frameworkWithoutResources(framework: string, weight: number, rank: number): FrameworkToRank {
+  return { framework, role: '*', topRole: '*', weight, allocated: NO_RESOURCES, allocations: 0, rank }
+}
+
 /** A node of the sorter's tree: a role or a framework. Its totals include all its descendants. */
-export interface RoleOrFrameworkNode {
-  readonly name: string
-  readonly parent: RoleOrFrameworkNode | undefined
-  readonly weight: number
+interface SorterNode extends AllocationCandidate {
+  readonly parent: SorterNode | undefined
   readonly rank: number
   allocated: Resources
   allocations: number
   /** The sort key. The sibling with the smallest key gets the next offer. */
   figure: number
-  /** Sorted in allocation order. */
-  readonly children: RoleOrFrameworkNode[]
+  /** The subroles or frameworks of a role, sorted so that the first child gets the next offer. */
+  readonly children: SorterNode[]
   /** True for a framework, false for a role. */
   readonly isFramework: boolean
 }
@@ -44,13 +47,14 @@ export interface TopLevelRole {
 }
 
 /**
- * Why one framework or role ranks above another. `by` names the first criterion in which they differ; `figure` is the
- * sort key.
+ * Why the framework `first` ranks above the framework `second`. If they belong to different roles, the two roles are
+ * compared instead. `by` is the criterion that decides: the sort key (`figure`), the number of allocations, or the
+ * name.
  */
 export interface RankingReason {
   readonly by: 'figure' | 'allocations' | 'name'
-  readonly first: RoleOrFrameworkNode
-  readonly second: RoleOrFrameworkNode
+  readonly first: AllocationCandidate
+  readonly second: AllocationCandidate
 }
 
 /**
@@ -60,8 +64,9 @@ export interface RankingReason {
 export class AllocationSorter {
   readonly #module: AllocationModule
   readonly #total: Resources
-  readonly #root: RoleOrFrameworkNode
-  readonly #frameworks = new Map<string, RoleOrFrameworkNode>()
+  readonly #root: SorterNode
+  readonly #roles = new Map<string, SorterNode>()
+  readonly #frameworks = new Map<string, SorterNode>()
   readonly topLevelRoles: readonly TopLevelRole[]
   /** The top-level role of each framework, by framework name. */
   readonly #topLevelRoleOf = new Map<string, TopLevelRole>()
@@ -76,23 +81,21 @@ export class AllocationSorter {
   ) {
     this.#module = module
     this.#total = total
-    this.#root = createClient('', undefined, 1, 0)
-    const roles = new Map<string, RoleOrFrameworkNode>()
-    for (const { role } of claims) this.#role(role, roles, weightOf)
+    this.#root = createNode('', undefined, 1, 0)
+    for (const { role } of claims) this.#role(role, weightOf)
     const topRoles = new Map<string, TopLevelRole>()
     for (const claim of claims) {
       const topRole = topRoles.get(claim.topRole) ?? { name: claim.topRole, allocated: NO_RESOURCES }
       topRoles.set(claim.topRole, topRole)
       topRole.allocated = addResources(topRole.allocated, claim.allocated)
       this.#topLevelRoleOf.set(claim.framework, topRole)
-      const role = roles.get(claim.role) as RoleOrFrameworkNode
+      const role = this.#role(claim.role, weightOf)
       // If a role has subroles, its own frameworks go into a virtual subrole "." that competes with the other subroles.
       const hasRoles = role.children.some(({ isFramework }) => !isFramework)
-      const parent = hasRoles ? this.#role(`${claim.role}/.`, roles, () => 1) : role
-      const client = createClient(claim.framework, parent, claim.weight, claim.rank, true)
-      parent.children.push(client)
-      this.#frameworks.set(claim.framework, client)
-      for (let one: RoleOrFrameworkNode | undefined = client; one !== undefined; one = one.parent) {
+      const parent = hasRoles ? this.#role(`${claim.role}/.`, () => 1) : role
+      const node = createNode(claim.framework, parent, claim.weight, claim.rank, true)
+      this.#frameworks.set(claim.framework, node)
+      for (let one: SorterNode | undefined = node; one !== undefined; one = one.parent) {
         one.allocated = addResources(one.allocated, claim.allocated)
         one.allocations += claim.allocations
       }
@@ -101,14 +104,11 @@ export class AllocationSorter {
     this.#sort(this.#root)
   }
 
-  /** Returns the top-level roles with their frameworks, both in allocation order. */
-  orderByRole(): Map<TopLevelRole, string[]> {
-    const ordered = new Map<TopLevelRole, string[]>()
-    for (const framework of this.order()) {
-      const topRole = this.topLevelRoleOf(framework)
-      ordered.set(topRole, [...(ordered.get(topRole) ?? []), framework])
-    }
-    return ordered
+  /** Returns the frameworks in allocation order, except that the frameworks of one top-level role stay together. */
+  orderByRole(): string[] {
+    const order = [...this.order()]
+    const roles = order.map((framework) => this.topLevelRoleOf(framework))
+    return [...new Set(roles)].flatMap((role) => order.filter((_, i) => roles[i] === role))
   }
 
   topLevelRoleOf(framework: string): TopLevelRole {
@@ -119,7 +119,7 @@ export class AllocationSorter {
    * Yields all frameworks, or those under `from`, in allocation order. Do not call `charge` while iterating; copy the
    * result first.
    */
-  *order(from: RoleOrFrameworkNode = this.#root): Generator<string> {
+  *order(from: SorterNode = this.#root): Generator<string> {
     for (const child of from.children) {
       if (child.isFramework) yield child.name
       else yield* this.order(child)
@@ -133,24 +133,31 @@ export class AllocationSorter {
   charge(framework: string, resources: Resources): void {
     const topRole = this.topLevelRoleOf(framework)
     topRole.allocated = addResources(topRole.allocated, resources)
-    let client = this.#frameworks.get(framework) as RoleOrFrameworkNode
-    while (client.parent !== undefined) {
-      const { children } = client.parent
-      client.allocated = addResources(client.allocated, resources)
-      client.allocations++
-      client.figure = this.#sortKeyOf(client)
-      this.#reinsert(children, client)
-      client = client.parent
+    let node = this.#frameworks.get(framework) as SorterNode
+    while (node.parent !== undefined) {
+      const { children } = node.parent
+      node.allocated = addResources(node.allocated, resources)
+      node.allocations++
+      node.figure = this.#sortKeyOf(node)
+      this.#reinsert(children, node)
+      node = node.parent
     }
   }
 
   /** Returns the current shares of all frameworks, in allocation order. */
-  shares(from: RoleOrFrameworkNode = this.#root, roles: readonly AllocationCandidate[] = []): FrameworkShare[] {
+  shares(from = this.#root, roles: readonly AllocationCandidate[] = []): FrameworkShare[] {
     return from.children.flatMap((child) => {
       const { name, allocated, figure, weight, allocations } = child
       if (!child.isFramework) return this.shares(child, [...roles, { name, figure, weight, allocations }])
-      const { dominant, resource } = dominantShare(allocated, this.#total)
-      return { framework: name, allocated, dominant, resource, figure, weight, allocations, roles }
+      return {
+        framework: name,
+        allocated,
+        ...dominantShare(allocated, this.#total),
+        figure,
+        weight,
+        allocations,
+        roles,
+      }
     })
   }
 
@@ -161,39 +168,37 @@ export class AllocationSorter {
   precedence(first: string, second: string): RankingReason {
     const [a, b] = [this.#pathTo(first), this.#pathTo(second)]
     const level = a.findIndex((one, i) => one !== b[i])
-    const [x, y] = [a[level] as RoleOrFrameworkNode, b[level] as RoleOrFrameworkNode]
+    const [x, y] = [a, b].map((path) => {
+      const { name, figure, allocations, weight } = path[level] as SorterNode
+      return { name, figure, allocations, weight }
+    }) as [AllocationCandidate, AllocationCandidate]
     const by = x.figure !== y.figure ? 'figure' : x.allocations !== y.allocations ? 'allocations' : 'name'
-    return { by, first: { ...x }, second: { ...y } }
+    return { by, first: x, second: y }
   }
 
   /** Returns the path from the root of the tree down to the framework. */
-  #pathTo(framework: string): RoleOrFrameworkNode[] {
-    const path: RoleOrFrameworkNode[] = []
-    for (let client = this.#frameworks.get(framework); client !== undefined; client = client.parent)
-      path.unshift(client)
+  #pathTo(framework: string): SorterNode[] {
+    const path: SorterNode[] = []
+    for (let node = this.#frameworks.get(framework); node !== undefined; node = node.parent) path.unshift(node)
     return path
   }
 
-  #role(
-    path: string,
-    roles: Map<string, RoleOrFrameworkNode>,
-    weightOf: (role: string) => number,
-  ): RoleOrFrameworkNode {
-    const known = roles.get(path)
+  /** Returns the node of a role such as `a/b`. If the role or its parent roles are not in the tree yet, adds them. */
+  #role(path: string, weightOf: (role: string) => number): SorterNode {
+    const known = this.#roles.get(path)
     if (known !== undefined) return known
     const lastSlash = path.lastIndexOf('/')
-    const parent = lastSlash < 0 ? this.#root : this.#role(path.slice(0, lastSlash), roles, weightOf)
-    const client = createClient(path, parent, weightOf(path), 0)
-    parent.children.push(client)
-    roles.set(path, client)
-    return client
+    const parent = lastSlash < 0 ? this.#root : this.#role(path.slice(0, lastSlash), weightOf)
+    const node = createNode(path, parent, weightOf(path), 0)
+    this.#roles.set(path, node)
+    return node
   }
 
-  #sortKeyOf(one: RoleOrFrameworkNode): number {
+  #sortKeyOf(one: SorterNode): number {
     return this.#module.sortKey(one.allocated, one.weight, one.rank, this.#total)
   }
 
-  #sort(from: RoleOrFrameworkNode): void {
+  #sort(from: SorterNode): void {
     for (const child of from.children) {
       this.#sort(child)
       child.figure = this.#sortKeyOf(child)
@@ -202,32 +207,34 @@ export class AllocationSorter {
   }
 
   /** Orders by sort key, then by number of allocations, then by name, like the Mesos sorter. */
-  #compare(a: RoleOrFrameworkNode, b: RoleOrFrameworkNode): number {
+  #compare(a: SorterNode, b: SorterNode): number {
     this.comparisons++
     return a.figure - b.figure || a.allocations - b.allocations || (a.name < b.name ? -1 : 1)
   }
 
   /** Moves a framework or role to its new position among its siblings, after its sort key has changed. */
-  #reinsert(siblings: RoleOrFrameworkNode[], moved: RoleOrFrameworkNode): void {
+  #reinsert(siblings: SorterNode[], moved: SorterNode): void {
     if (siblings.length === 1) return
     siblings.splice(siblings.indexOf(moved), 1)
     let [from, to] = [0, siblings.length]
     while (from < to) {
       const middle = (from + to) >> 1
-      if (this.#compare(siblings[middle] as RoleOrFrameworkNode, moved) < 0) from = middle + 1
+      if (this.#compare(siblings[middle] as SorterNode, moved) < 0) from = middle + 1
       else to = middle
     }
     siblings.splice(from, 0, moved)
   }
 }
 
-function createClient(
+function createNode(
   name: string,
-  parent: RoleOrFrameworkNode | undefined,
+  parent: SorterNode | undefined,
   weight: number,
   rank: number,
   isFramework = false,
-): RoleOrFrameworkNode {
+): SorterNode {
   const counts = { allocated: NO_RESOURCES, allocations: 0, figure: 0 }
-  return { name, parent, weight, rank, ...counts, children: [], isFramework }
+  const node = { name, parent, weight, rank, ...counts, children: [], isFramework }
+  parent?.children.push(node)
+  return node
 }

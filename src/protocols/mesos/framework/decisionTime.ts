@@ -1,14 +1,12 @@
 import type { Microseconds } from '../../../engine/kernel/time.ts'
 import type { MesosContext } from '../facts.ts'
-import type { AgentResources } from '../resources.ts'
-import type { FrameworkState, FrameworkTask, ReceivedOffer } from '../state.ts'
-import { jobNameOfTask, planTaskLaunches } from './placement.ts'
+import type { OfferedResourceList } from '../resources.ts'
+import type { FrameworkState, ReceivedOffer } from '../state.ts'
+import { jobOfTask, planTaskLaunches } from './placement.ts'
 
 /** Returns the jobs that would launch a task on these resources and have not been planned yet. */
-function unplannedJobsFor(f: FrameworkState, parts: readonly AgentResources[]): string[] {
-  const jobs = new Set(
-    planTaskLaunches(f, parts).launches.map(({ task }) => jobNameOfTask(f.tasks[task] as FrameworkTask)),
-  )
+function unplannedJobsFor(f: FrameworkState, parts: OfferedResourceList): string[] {
+  const jobs = new Set(planTaskLaunches(f, parts).launches.map(({ task }) => jobOfTask(f, task)))
   return [...jobs].filter((job) => f.thinking?.planned?.includes(job) !== true)
 }
 
@@ -16,19 +14,20 @@ function unplannedJobsFor(f: FrameworkState, parts: readonly AgentResources[]): 
  * Returns how long the scheduler needs to decide on an offer: a constant time per job, plus a time for each waiting
  * task of those jobs (Schwarzkopf et al., EuroSys 2013, section 4). An offer that fits no task takes no time.
  */
-export function decisionTimeForOffer(f: FrameworkState, parts: readonly AgentResources[]): Microseconds {
+export function decisionTimeForOffer(f: FrameworkState, parts: OfferedResourceList): Microseconds {
   if (f.thinking === undefined) return 0
   const { decision_us, perTask_us } = f.thinking
   const jobs = unplannedJobsFor(f, parts)
-  const tasks = f.queue.filter((task) => jobs.includes(jobNameOfTask(f.tasks[task] as FrameworkTask)))
+  const tasks = f.queue.filter((task) => jobs.includes(jobOfTask(f, task)))
   return decision_us * jobs.length + perTask_us * tasks.length
 }
 
 /**
- * Remembers that these jobs have been planned, so that they take no decision time on later offers. This applies only to
+ * Remembers the jobs that the scheduler has planned for the offered resources, so that they take no decision time on
+ * later offers. This applies only to
  * static partitioning, where no other framework can take the resources in the plan.
  */
-export function markJobsPlanned(f: FrameworkState, parts: readonly AgentResources[]): void {
+export function markJobsPlanned(f: FrameworkState, parts: OfferedResourceList): void {
   if (f.thinking?.planned !== undefined) f.thinking.planned.push(...unplannedJobsFor(f, parts))
 }
 

@@ -1,6 +1,6 @@
-import type { MesosContext } from '../facts.ts'
-import type { FrameworkState, FrameworkTask } from '../state.ts'
-import { jobNameOfTask, type TaskLaunchPlan } from './placement.ts'
+import { cancelTimerIfSet, type MesosContext } from '../facts.ts'
+import type { FrameworkState } from '../state.ts'
+import { jobOfTask, type TaskLaunchPlan } from './placement.ts'
 import { reviveOffers } from './queue.ts'
 
 // Delay scheduling (Zaharia et al., EuroSys 2010): for a limited time, a job refuses agents that do not store its
@@ -8,21 +8,21 @@ import { reviveOffers } from './queue.ts'
 // that stores the input.
 
 /** Returns whether a task of the framework is waiting for an agent that stores its input. */
-export const isWaitingForLocality = ({ queue, tasks, waits }: FrameworkState): boolean =>
-  Object.values(waits).some(({ timer }) => timer !== null) &&
-  queue.some((name) => (waits[jobNameOfTask(tasks[name] as FrameworkTask)]?.timer ?? null) !== null)
+export const isWaitingForLocality = (f: FrameworkState): boolean =>
+  Object.values(f.waits).some(({ timer }) => timer !== null) &&
+  f.queue.some((name) => (f.waits[jobOfTask(f, name)]?.timer ?? null) !== null)
 
-/** Resets the wait of each job that launched a local task, and starts the wait of each job that was skipped. */
+/**
+ * Resets the wait of each job that launched a local task, and starts the wait of each job that refused a remote agent.
+ */
 export function updateLocalityWaitTimers(
   f: FrameworkState,
   { launches, waiting }: TaskLaunchPlan,
   ctx: MesosContext,
 ): void {
-  const jobsOf = (names: readonly string[]) =>
-    new Set(names.map((name) => jobNameOfTask(f.tasks[name] as FrameworkTask)))
+  const jobsOf = (names: readonly string[]) => new Set(names.map((name) => jobOfTask(f, name)))
   for (const job of jobsOf(launches.filter(({ isLocal }) => isLocal).map(({ task }) => task))) {
-    const timer = f.waits[job]?.timer ?? null
-    if (timer !== null) ctx.cancelTimer(timer)
+    cancelTimerIfSet(f.waits[job]?.timer, ctx)
     delete f.waits[job]
   }
   for (const job of jobsOf(waiting)) {
@@ -32,7 +32,7 @@ export function updateLocalityWaitTimers(
 
 /** Lets a job run on any agent, because its maximum wait for data locality has elapsed. */
 export function onLocalityWaitExpired(f: FrameworkState, job: string, ctx: MesosContext): void {
-  const late = f.queue.filter((name) => jobNameOfTask(f.tasks[name] as FrameworkTask) === job)
+  const late = f.queue.filter((name) => jobOfTask(f, name) === job)
   ctx.note?.({ kind: 'localityWaitEnded', tasks: late, wait_us: f.wait_us })
   if (late.length === 0) delete f.waits[job]
   else {

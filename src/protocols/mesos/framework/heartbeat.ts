@@ -1,9 +1,8 @@
 import { forReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
 import type { MesosContext } from '../facts.ts'
-import type { MesosMessageOf, OfferPayload, TaskAssumedActive } from '../messages.ts'
+import { copyOfferPayload, type MesosMessageOf, type TaskAssumedActive } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
-import { copyEach } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { onResourceOffer } from './offers.ts'
 import { submitToGlobalScheduler } from './queue.ts'
@@ -28,21 +27,14 @@ export function onMasterHeartbeat(
   for (const answer of lost) ctx.send(f.master, copyOfferReply(answer))
   const missed = offers.filter(({ offer }) => !f.seen.includes(offer))
   ctx.note?.({ kind: 'heartbeatAnswered', hasLostReplies: lost.length > 0, hasMissedOffers: missed.length > 0 })
-  for (const offer of missed) onResourceOffer(f, copyOffer(offer), ctx)
+  for (const offer of missed) onResourceOffer(f, copyOfferPayload(offer), ctx)
   if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
   const { suppressed, wishes, instructed } = f
   f.instructed = false
   ctx.send(f.master, { kind: 'alive', suppressed, wishes, instructed, tasks: tasksAssumedActive(f, String(ctx.self)) })
 }
 
-const copyOffer = ({ offer, parts, tasks, again }: OfferPayload): OfferPayload => ({
-  offer,
-  again,
-  tasks: tasks?.map((task) => ({ ...task })),
-  parts: copyEach(parts),
-})
-
-/** Returns the tasks that the framework considers staging or running. */
+/** Returns the tasks that the framework has launched and that have not ended, as far as it knows. */
 export function tasksAssumedActive(f: FrameworkState, framework: string): TaskAssumedActive[] {
   return tableEntries(forReading(f.tasks))
     .filter(([, { state }]) => state === 'staging' || state === 'running')

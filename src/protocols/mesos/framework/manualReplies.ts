@@ -1,8 +1,8 @@
 import type { MesosContext } from '../facts.ts'
-import type { MesosCommand, UserRequestedTaskLaunch } from '../messages.ts'
+import type { MesosCommandOf, UserRequestedTaskLaunch } from '../messages.ts'
 import { type AgentResources, resourcesNeededForLaunch } from '../resources.ts'
 import { createFrameworkTask } from '../scenario/specs.ts'
-import type { FrameworkState } from '../state.ts'
+import { copyEach, type FrameworkState, type ReceivedOffer } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { markTaskLaunched } from './queue.ts'
 import { sendOfferReply } from './replies.ts'
@@ -10,7 +10,7 @@ import { sendOfferReply } from './replies.ts'
 /** Launches the tasks that the user chose on the open offers, and declines the remaining resources. */
 export function acceptOffersManually(
   f: FrameworkState,
-  { launches, refuse_us }: Extract<MesosCommand, { do: 'accept' }>,
+  { launches, refuse_us }: MesosCommandOf<'accept'>,
   ctx: MesosContext,
 ): void {
   if (f.offers.length === 0) return ctx.note?.({ kind: 'noOfferToAnswer' })
@@ -31,12 +31,10 @@ function prepareTask(f: FrameworkState, { task: name, duration_us, ...given }: U
   const known = f.tasks[name]
   const needs = resourcesNeededForLaunch(given, known)
   if (needs === undefined) return false
-  if (known !== undefined) {
-    if (known.state !== 'waiting') return false
-    f.tasks[name] = { ...known, prefers: [...known.prefers], ...needs }
-    return true
-  }
-  f.tasks[name] = createFrameworkTask({ name, job: null, ...needs, duration_us, prefers: [] })
+  if (known !== undefined && known.state !== 'waiting') return false
+  f.tasks[name] = known
+    ? { ...known, prefers: [...known.prefers], ...needs }
+    : createFrameworkTask({ name, job: null, ...needs, duration_us, prefers: [] })
   return true
 }
 
@@ -46,13 +44,13 @@ function prepareTask(f: FrameworkState, { task: name, duration_us, ...given }: U
  */
 function offerOf(f: FrameworkState, agent: string): number {
   const found = f.offers.find(({ parts }) => parts.some((part) => part.agent === agent)) ?? f.offers[0]
-  return (found as { id: number }).id
+  return (found as ReceivedOffer).id
 }
 
 /** Declines all open offers, or only their resources on the given agents. */
 export function declineOffersManually(
   f: FrameworkState,
-  { agents, refuse_us }: Extract<MesosCommand, { do: 'decline' }>,
+  { agents, refuse_us }: MesosCommandOf<'decline'>,
   ctx: MesosContext,
 ): void {
   const isDeclined = (part: AgentResources) => agents === null || agents.includes(part.agent)
@@ -63,7 +61,7 @@ export function declineOffersManually(
   discardOffers(f, ({ parts }) => parts.every(isDeclined), ctx)
   f.offers = f.offers.map((offer) => ({
     ...offer,
-    parts: offer.parts.filter((part) => !isDeclined(part)).map((part) => ({ ...part })),
+    parts: copyEach(offer.parts.filter((part) => !isDeclined(part))),
   }))
   ctx.note?.({ kind: 'declinedByUser', agents })
 }

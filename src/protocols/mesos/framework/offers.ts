@@ -22,13 +22,11 @@ export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: M
   if (f.seen.includes(offer)) return ctx.note?.({ kind: 'duplicateOfferIgnored' })
   pushAndDropOldest(f.seen, offer, MAX_REMEMBERED_OFFERS)
   if (tasks !== undefined) return launchAssignedTasks(f, offer, tasks, ctx)
-  if (f.policy === 'manual') {
-    f.offers.push({ id: offer, parts: copyEach(parts) })
-    return ctx.note?.({ kind: 'offerLeftToUser', parts })
-  }
-  const think_us = decisionTimeForOffer(f, parts)
-  if (think_us === 0 && f.offers.length === 0) return answerOffer(f, offered, ctx)
+  const isManual = f.policy === 'manual'
+  const think_us = isManual ? 0 : decisionTimeForOffer(f, parts)
+  if (!isManual && think_us === 0 && f.offers.length === 0) return answerOffer(f, offered, ctx)
   f.offers.push({ id: offer, parts: copyEach(parts) })
+  if (isManual) return ctx.note?.({ kind: 'offerLeftToUser', parts })
   ctx.note?.({ kind: 'decisionStarted', parts, think_us })
   if (f.offers.length === 1) startOfferDecision(f, ctx)
 }
@@ -45,11 +43,8 @@ export function onOfferDecided(f: FrameworkState, offer: number, ctx: MesosConte
 
 function answerOffer(f: FrameworkState, { offer, parts, again }: OfferPayload, ctx: MesosContext): void {
   const decision = planTaskLaunches(f, parts)
-  const {
-    launches,
-    waiting: [task],
-    atLimit,
-  } = decision
+  const { launches, waiting, atLimit } = decision
+  const [task] = waiting
   if (launches.length > 0) acceptOffer(f, offer, launches, atLimit ? 0 : f.refuse_us, ctx)
   else {
     sendOfferReply(f, { kind: 'decline', offers: [offer], agents: null, refuse_us: f.refuse_us, again }, ctx)

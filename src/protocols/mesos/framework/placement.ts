@@ -1,5 +1,5 @@
 import { forReading } from '../../../engine/record/draft.ts'
-import { type AgentResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
+import { type OfferedResourceList, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkState, FrameworkTask } from '../state.ts'
 
 /** The tasks that a scheduler chooses for an offer. */
@@ -17,10 +17,7 @@ export interface TaskLaunchPlan {
 }
 
 /** Returns the name of a task's job. All tasks without a job are treated as one job named "". */
-export const jobNameOfTask = ({ job }: Pick<FrameworkTask, 'job'>): string => job ?? ''
-
-/** Returns whether a job has waited long enough to run on any agent. */
-const hasWaited = ({ waits }: Pick<FrameworkState, 'waits'>, job: string): boolean => waits[job]?.timer === null
+export const jobOfTask = ({ tasks }: Pick<FrameworkState, 'tasks'>, task: string): string => tasks[task]?.job ?? ''
 
 /** The part of a framework's state that `planTaskLaunches` reads. */
 export type TaskLaunchPlanInput = Pick<
@@ -36,7 +33,7 @@ export type TaskLaunchPlanInput = Pick<
  *
  * Tasks that can run anywhere are spread over the agents in round-robin order.
  */
-export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly AgentResources[]): TaskLaunchPlan {
+export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: OfferedResourceList): TaskLaunchPlan {
   const { policy, wait_us, tasksPerOffer } = planner
   const tasks = forReading(planner.tasks)
   const offer = new RemainingOffer(parts)
@@ -52,7 +49,8 @@ export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly A
       else launches.push({ task: name, agent, isLocal: true })
     }
     const hasLocal = elsewhere.length < names.length
-    const takesAny = policy !== 'delay' || wait_us === 0 || (hasWaited(planner, job) && !hasLocal)
+    // A job's timer is null once the job has waited long enough to run on any agent.
+    const takesAny = policy !== 'delay' || wait_us === 0 || (planner.waits[job]?.timer === null && !hasLocal)
     for (const name of elsewhere) {
       if (launches.length >= limit) return { launches, waiting, atLimit: true }
       if (offer.isUsedUp) return { launches, waiting, atLimit: false }
@@ -72,7 +70,7 @@ export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly A
 function waitingTasksByJob(queue: readonly string[], tasks: Readonly<FrameworkState['tasks']>): Map<string, string[]> {
   const jobs = new Map<string, string[]>()
   for (const name of queue) {
-    const job = jobNameOfTask(tasks[name] as FrameworkTask)
+    const job = jobOfTask({ tasks }, name)
     const known = jobs.get(job)
     if (known === undefined) jobs.set(job, [name])
     else known.push(name)
@@ -87,7 +85,7 @@ class RemainingOffer {
   /** Index of the agent at which the next round-robin search starts. */
   #nextIndex = 0
 
-  constructor(parts: readonly AgentResources[]) {
+  constructor(parts: OfferedResourceList) {
     this.#agents = parts.map(({ agent }) => agent)
     this.#left = new Map(parts.map((part) => [part.agent, part]))
   }
@@ -101,7 +99,6 @@ class RemainingOffer {
    * agent.
    */
   take(task: FrameworkTask, which: 'preferred' | 'any'): string | undefined {
-    if (which === 'preferred' && task.prefers.length === 0) return undefined
     const agent = which === 'preferred' ? task.prefers.find((prefer) => this.#fits(task, prefer)) : this.#next(task)
     if (agent === undefined) return undefined
     const left = subtractResources(this.#left.get(agent) as Resources, task)

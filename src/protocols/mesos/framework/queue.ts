@@ -24,12 +24,12 @@ export function markTaskLaunched(
   return { framework: String(ctx.self), task: name, job, attempt, agent, ...copyResources(task), duration_us }
 }
 
-/** Leaves the queue untouched if the task is not in it, so that a recording need not store the queue again. */
+/** If the task is not queued, the array stays the same object, so that a recording need not store it again. */
 export function removeTaskFromQueue(f: FrameworkState, name: string): void {
   const queue = forReading(f.queue)
   const position = queue.indexOf(name)
   if (position < 0) return
-  // Native copying is much faster than `filter`, which is needed only if the task is queued twice.
+  // `slice` and `concat` are much faster than `filter`, so use `filter` only if the task is in the queue twice.
   f.queue = queue.includes(name, position + 1)
     ? queue.filter((item) => item !== name)
     : queue.slice(0, position).concat(queue.slice(position + 1))

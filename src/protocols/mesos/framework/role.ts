@@ -1,9 +1,15 @@
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { MesosContext, MesosRole } from '../facts.ts'
-import type { MesosCommand, MesosMessageOf } from '../messages.ts'
+import { cancelTimerIfSet, type MesosContext, type MesosRole } from '../facts.ts'
+import type { MesosCommandOf, MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { createFrameworkTask, type MesosTaskSpec } from '../scenario/specs.ts'
-import { copyFrameworkInfo, type FrameworkState, type FrameworkTask, MAX_MESOS_SEND_ATTEMPTS } from '../state.ts'
+import {
+  copyFrameworkInfo,
+  type FrameworkState,
+  type FrameworkTask,
+  isTaskActive,
+  MAX_MESOS_SEND_ATTEMPTS,
+} from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { onLocalityWaitExpired } from './delayScheduling.ts'
 import { onMasterHeartbeat } from './heartbeat.ts'
@@ -99,7 +105,7 @@ function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void
 
 /** Starts a new series of registration attempts, because the master has not answered the earlier ones. */
 function registerAgain(f: FrameworkState, ctx: MesosContext): void {
-  if (f.retry !== null) ctx.cancelTimer(f.retry)
+  cancelTimerIfSet(f.retry, ctx)
   f.tries = 0
   f.suppressed = false
   f.wishes++
@@ -115,7 +121,7 @@ function followNewLeader(f: FrameworkState, master: string, epoch: number, ctx: 
   discardOffers(f, () => true, ctx)
   f.answers = []
   f.tries = 0
-  if (f.retry !== null) ctx.cancelTimer(f.retry)
+  cancelTimerIfSet(f.retry, ctx)
   register(f, false, ctx)
 }
 
@@ -123,17 +129,13 @@ function onRegistered(f: FrameworkState, scheduler: FrameworkState['scheduler'],
   f.registered = true
   f.scheduler = scheduler
   if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
-  if (f.retry !== null) ctx.cancelTimer(f.retry)
+  cancelTimerIfSet(f.retry, ctx)
   f.retry = null
   ctx.note?.({ kind: 'registrationConfirmed', role: 'framework' })
 }
 
 /** Changes how the framework answers future offers. Existing filters keep their original duration. */
-function configure(
-  f: FrameworkState,
-  { refuse_us, suppresses }: Extract<MesosCommand, { do: 'configure' }>,
-  ctx: MesosContext,
-): void {
+function configure(f: FrameworkState, { refuse_us, suppresses }: MesosCommandOf<'configure'>, ctx: MesosContext): void {
   f.refuse_us = refuse_us ?? f.refuse_us
   f.suppresses = suppresses ?? f.suppresses
   ctx.note?.({ kind: 'configured', refuse_us: f.refuse_us, suppresses: f.suppresses })
@@ -156,19 +158,20 @@ function submit(f: FrameworkState, tasks: readonly MesosTaskSpec[], ctx: MesosCo
  */
 function onOfferRescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
   discardOffers(f, ({ id }) => id === offer, ctx)
-  const launched = Object.keys(f.tasks).filter((name) => {
-    const task = f.tasks[name] as FrameworkTask
-    return task.state === 'staging' && task.offer === offer
-  })
+  const launched = Object.keys(f.tasks).filter((name) => isStagingFrom(f.tasks[name], offer))
   const requeued = [...launched].reverse().filter((name) => requeueTask(f, name))
   const abandoned = launched.filter((name) => !requeued.includes(name))
   ctx.note?.({ kind: 'offerDiscarded', requeued, abandoned })
   if (requeued.length > 0 || f.scheduler === 'global') reviveOffersIfSuppressed(f, ctx)
 }
 
+/** Returns whether the task was launched on the given offer and has not started yet. */
+const isStagingFrom = (task: FrameworkTask | undefined, offer: number) =>
+  task?.state === 'staging' && task.offer === offer
+
 function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
   for (const task of Object.values(f.tasks)) {
-    if (task.state === 'waiting' || task.state === 'staging' || task.state === 'running') task.state = 'killed'
+    if (task.state === 'waiting' || isTaskActive(task)) task.state = 'killed'
   }
   f.queue = []
   f.offers = []
@@ -178,7 +181,8 @@ function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
 }
 
 /**
- * Shared state only: requeues tasks whose resources another framework took first. The tasks never ran, so the attempt
+ * In the shared-state architecture, requeues the tasks whose resources another framework took first. The tasks never
+ * ran, so the attempt
  * does not count.
  */
 function onSharedStateConflict(
@@ -186,7 +190,7 @@ function onSharedStateConflict(
   { offer, tasks }: MesosMessageOf<'conflict'>,
   ctx: MesosContext,
 ): void {
-  const requeued = tasks.filter((name) => f.tasks[name]?.state === 'staging' && f.tasks[name]?.offer === offer)
+  const requeued = tasks.filter((name) => isStagingFrom(f.tasks[name], offer))
   for (const name of requeued) {
     const task = f.tasks[name] as FrameworkTask
     task.state = 'waiting'

@@ -1,39 +1,36 @@
 import type { MesosContext } from '../facts.ts'
-import type { MesosMessageOf } from '../messages.ts'
-import type { FrameworkState, FrameworkTask } from '../state.ts'
+import type { MesosMessageOf, TaskStatusUpdate } from '../messages.ts'
+import { type FrameworkState, type FrameworkTask, isTaskActive } from '../state.ts'
 import { removeTaskFromQueue, requeueTask, reviveOffersIfSuppressed } from './queue.ts'
-
-type StatusUpdate = MesosMessageOf<'statusUpdate'>
 
 /** `f.statusUpdate(task)`: updates the framework's record of a task that it launched. */
 export function onStatusUpdateAtFramework(
   f: FrameworkState,
-  message: StatusUpdate,
+  { update, agent, session }: MesosMessageOf<'statusUpdate'>,
   requeues: boolean,
   ctx: MesosContext,
 ): void {
-  const { update, agent, session } = message
   const task = f.tasks[update.task]
-  const isNew = task !== undefined && task.attempt === update.attempt && isNewStatus(task, update.state)
+  const isNew = task !== undefined && task.attempt === update.attempt && isNewStatus(task, update)
   if (isNew) applyStatusUpdate(f, task, update, requeues, ctx)
   else ctx.note?.({ kind: 'oldStatusIgnored', update, agent })
-  // The agent repeats a terminal update until it is acknowledged (reliable status updates in Mesos). Other updates need
-  // no acknowledgment.
+  // An agent repeats the update about a task's end until the framework acknowledges it. The update "running" and
+  // updates that the master created (`session` is null) need no acknowledgment.
   if (update.state === 'running' || session === null) return
   ctx.send(f.master, { kind: 'acknowledge', session, agent, update })
 }
 
 /** Returns whether the update changes the state that the framework has recorded for the task. */
-function isNewStatus(task: FrameworkTask, state: StatusUpdate['update']['state']): boolean {
+function isNewStatus(task: FrameworkTask, { state }: TaskStatusUpdate): boolean {
   if (state === 'running') return task.state === 'staging'
   if (state === 'finished') return task.state !== 'finished'
-  return task.state === 'staging' || task.state === 'running'
+  return isTaskActive(task)
 }
 
 function applyStatusUpdate(
   f: FrameworkState,
   task: FrameworkTask,
-  update: StatusUpdate['update'],
+  update: TaskStatusUpdate,
   requeues: boolean,
   ctx: MesosContext,
 ): void {

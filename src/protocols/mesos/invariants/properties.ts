@@ -65,7 +65,7 @@ export const mesosProperties = createPropertySuite<MesosNodeState, MesosViolatio
       ended: () => {},
       verdicts() {
         cluster.update()
-        return properties.map(({ check }) => withoutViolators(check(cluster)))
+        return properties.map(({ check }) => withoutViolators(check(cluster.found)))
       },
     }
   },

@@ -1,47 +1,26 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../leader.ts'
 import { doOffersLockResources } from '../master/allocationState.ts'
-import { addResources, NO_RESOURCES, type Resources, resourcesEqual, resourcesFit, sumResources } from '../resources.ts'
-import type {
-  AgentState,
-  AgentTrackedByMaster,
-  FrameworkState,
-  MesosMasterState,
-  MesosNodeState,
-  MesosTaskAttempt,
-} from '../state.ts'
+import {
+  addResources,
+  NO_RESOURCES,
+  type Resources,
+  resourcesEqual,
+  resourcesFit,
+  resourcesOfOffers,
+  sumResources,
+} from '../resources.ts'
+import type { AgentState, AgentTrackedByMaster, FrameworkTask, MesosMasterState, MesosTaskAttempt } from '../state.ts'
+import type { MesosWorld } from '../world.ts'
 
 /** The names of the nodes that violate each invariant. */
-export interface MesosViolations {
-  /**
-   * `hasAgents`: whether the master knows any agent. `hasTasks`: whether any framework has a task. If not, the
-   * invariants about agents or tasks have nothing to check.
-   */
-  readonly hasAgents: boolean
-  readonly hasTasks: boolean
-  /** Live agents whose tasks use more than the agent's capacity. */
-  readonly overloaded: ReadonlySet<string>
-  /** Agents whose allocated, offered and free resources at the master do not add up. */
-  readonly unbalanced: ReadonlySet<string>
-  /** Agents whose allocated and offered resources together exceed their capacity. */
-  readonly offeredTwice: ReadonlySet<string>
-  /** Agents whose running tasks differ from the tasks that the master has recorded. */
-  readonly outOfSync: ReadonlySet<string>
-  /** Live frameworks that have tasks that have never run. */
-  readonly waiting: ReadonlySet<string>
-}
+export type MesosViolations = ReturnType<typeof findMesosViolations>
 
 /**
  * Returns the total resources in open offers, by agent. In the shared-state architecture, offers do not lock resources,
  * so the map is empty.
  */
 export function offeredResourcesByAgent(master: MesosMasterState): Map<string, Resources> {
-  const offered = new Map<string, Resources>()
-  if (!doOffersLockResources(master)) return offered
-  for (const { parts } of master.offers) {
-    for (const { agent, ...part } of parts) offered.set(agent, addResources(offered.get(agent) ?? NO_RESOURCES, part))
-  }
-  return offered
+  return resourcesOfOffers(doOffersLockResources(master) ? master.offers : [])
 }
 
 export function hasEntries(record: Readonly<Record<string, unknown>>): boolean {
@@ -52,7 +31,7 @@ export function hasEntries(record: Readonly<Record<string, unknown>>): boolean {
 export const isAgentOverloaded = ({ tasks, total }: AgentState): boolean => !resourcesFit(sumResources(tasks), total)
 
 /** Returns whether a task is waiting for resources, is still being launched, or has failed. */
-export const isTaskUnstartedOrFailed = (state: FrameworkState['tasks'][string]['state'] | undefined): boolean =>
+export const isTaskUnstartedOrFailed = (state: FrameworkTask['state'] | undefined): boolean =>
   state === 'waiting' || state === 'staging' || state === 'failed'
 
 /** Checks an agent's entry in the master's allocation state. Callers pass only active agents. */
@@ -84,31 +63,56 @@ const attemptsKey = (tasks: readonly MesosTaskAttempt[]) =>
  * Returns the agent's own state. Returns undefined if the agent is down, or if it has restarted and the master's entry
  * still describes the time before the restart.
  */
-export function agentStateIfLive(world: World<MesosNodeState>, name: string, { session }: AgentTrackedByMaster) {
+function agentStateIfLive(world: MesosWorld, name: string, { session }: AgentTrackedByMaster) {
   const state = world.state(name)
   const isSameSession = world.status(name) === 'up' && state?.role === 'agent' && state.session === session
   return isSameSession ? state : undefined
 }
 
-/** Checks the whole cluster, in time proportional to the number of agents, tasks and offer parts. */
-export function findMesosViolations(world: World<MesosNodeState>): MesosViolations {
+/** Checks the master's entry for one agent, and adds the agent to the sets of violators or removes it from them. */
+export function updateAgentViolations(
+  found: Record<'unbalanced' | 'offeredTwice' | 'outOfSync', Set<string>>,
+  world: MesosWorld,
+  name: string,
+  entry: AgentTrackedByMaster | undefined,
+  offered: ReadonlyMap<string, Resources>,
+): void {
+  const checks =
+    entry?.state === 'active'
+      ? checkAgentEntry(entry, offered.get(name) ?? NO_RESOURCES, agentStateIfLive(world, name, entry))
+      : undefined
+  setViolator(found.unbalanced, name, checks?.isBalanced === false)
+  setViolator(found.offeredTwice, name, checks?.isOfferedOnce === false)
+  setViolator(found.outOfSync, name, checks?.isInSync === false)
+}
+
+export function setViolator(violators: Set<string>, name: string, violates: boolean): void {
+  if (violates) violators.add(name)
+  else violators.delete(name)
+}
+
+/** Checks every node of the cluster against the invariants. */
+export function findMesosViolations(world: MesosWorld) {
   const master = leadingMasterState(world)
   const found = {
+    /** Whether the master knows any agent. If not, the invariants about agents have nothing to check. */
     hasAgents: hasEntries(master.agents),
+    /** Whether any framework has a task. If not, the invariant about tasks has nothing to check. */
     hasTasks: false,
+    /** Live agents whose tasks use more than the agent's capacity. */
     overloaded: new Set<string>(),
+    /** Agents whose allocated, offered and free resources at the master do not add up to their capacity. */
     unbalanced: new Set<string>(),
+    /** Agents whose allocated and offered resources together exceed their capacity. */
     offeredTwice: new Set<string>(),
+    /** Agents whose running tasks differ from the tasks that the master has recorded. */
     outOfSync: new Set<string>(),
+    /** Live frameworks that have tasks that have never run. */
     waiting: new Set<string>(),
   }
   const offered = offeredResourcesByAgent(master)
   for (const [name, entry] of Object.entries(master.agents)) {
-    if (entry.state !== 'active') continue
-    const checks = checkAgentEntry(entry, offered.get(name) ?? NO_RESOURCES, agentStateIfLive(world, name, entry))
-    if (!checks.isBalanced) found.unbalanced.add(name)
-    if (!checks.isOfferedOnce) found.offeredTwice.add(name)
-    if (!checks.isInSync) found.outOfSync.add(name)
+    updateAgentViolations(found, world, name, entry, offered)
   }
   for (const address of world.addresses) {
     const state = world.state(address)

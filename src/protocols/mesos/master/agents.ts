@@ -1,5 +1,5 @@
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { MesosContext } from '../facts.ts'
+import { type MesosContext, noteIgnoredMessage } from '../facts.ts'
 import type { MesosMessageOf, TaskStatusUpdate } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { addResources, copyResources, NO_RESOURCES } from '../resources.ts'
@@ -7,7 +7,7 @@ import {
   type AgentTrackedByMaster,
   copyFrameworkInfo,
   type FrameworkTrackedByMaster,
-  isSameAttempt,
+  findTaskAttempt,
   type MesosMasterState,
   type TaskLaunch,
   toTaskLaunch,
@@ -89,7 +89,8 @@ function rejectAgent(m: MesosMasterState, agent: string, session: number, ctx: M
 }
 
 /**
- * Handles an agent's periodic report (slide 60): marks the agent alive and reconciles the allocation state with the
+ * Handles an agent's periodic report (CS162 slide 60): marks the agent alive and reconciles the allocation state with
+ * the
  * reported tasks.
  */
 export function onAgentReport(
@@ -104,14 +105,12 @@ export function onAgentReport(
     ctx.send(agent, { kind: 'newMaster', epoch: m.epoch, again: true })
     return ctx.note?.({ kind: 'unknownAgentReported', agent })
   }
-  if (message.session < entry.session) return ctx.note?.({ kind: 'ignoredByMaster', from: agent, reason: 'oldReport' })
+  if (message.session < entry.session) return noteIgnoredMessage(agent, 'oldReport', ctx)
   if (entry.state !== 'active') return rejectAgent(m, agent, message.session, ctx)
   if (entry.silent !== 0) entry.silent = 0
   for (const update of message.updates) onStatusUpdateAtMaster(m, agent, message.session, update, flags, ctx, true)
   const hasRepeated = resendLostLaunches(m, agent, message, ctx)
-  const gone = new Set(
-    message.tasks.filter(({ framework }) => isFrameworkRemoved(m, framework)).map(({ framework }) => framework),
-  )
+  const gone = new Set(message.tasks.map(({ framework }) => framework).filter((name) => isFrameworkRemoved(m, name)))
   for (const framework of gone) {
     ctx.send(agent, { kind: 'shutdownFramework', framework })
     ctx.note?.({ kind: 'executorShutdownResent', agent, framework })
@@ -139,9 +138,8 @@ function resendLostLaunches(
 ): boolean {
   let hasRepeated = false
   for (const task of (m.agents[agent] as AgentTrackedByMaster).tasks) {
-    const isKnown = message.tasks.some((candidate) => isSameAttempt(candidate, task))
     if (task.state !== 'staging') continue
-    if (isKnown) {
+    if (findTaskAttempt(message.tasks, task)) {
       task.state = 'running'
       continue
     }
@@ -170,9 +168,8 @@ export function onStatusUpdateAtMaster(
   isRepeated = false,
 ): void {
   const entry = m.agents[agent]
-  if (entry?.state !== 'active' || entry.session !== session)
-    return ctx.note?.({ kind: 'ignoredByMaster', from: agent, reason: 'oldStatusUpdate' })
-  const allocatedTask = entry.tasks.find((task) => isSameAttempt(task, update))
+  if (entry?.state !== 'active' || entry.session !== session) return noteIgnoredMessage(agent, 'oldStatusUpdate', ctx)
+  const allocatedTask = findTaskAttempt(entry.tasks, update)
   const { framework, state } = update
   const isFrameworkGone = isFrameworkRemoved(m, framework)
   // A removed framework cannot acknowledge the update, so the master does it. If the framework has not re-registered
@@ -180,7 +177,7 @@ export function onStatusUpdateAtMaster(
   if (isFrameworkGone) ctx.send(agent, { kind: 'acknowledge', session, agent, update })
   else if (isFrameworkActive(m, framework)) ctx.send(framework, { kind: 'statusUpdate', session, agent, update })
   if (allocatedTask === undefined || state === 'running') {
-    if (allocatedTask !== undefined && allocatedTask.state === 'staging') allocatedTask.state = 'running'
+    if (allocatedTask?.state === 'staging') allocatedTask.state = 'running'
     return ctx.note?.({ kind: 'statusForwarded', agent, update, isFrameworkGone, isRepeated })
   }
   if (freesEndedTasks) markTaskResourcesFree(m, agent, allocatedTask)
@@ -220,8 +217,7 @@ function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed'
   const entry = m.agents[agent] as AgentTrackedByMaster
   for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent)))
     rescindOffer(m, offer, ctx)
-  const lost = [...entry.tasks]
-  for (const allocatedTask of lost) {
+  for (const allocatedTask of [...entry.tasks]) {
     const { framework, task } = allocatedTask
     markTaskResourcesFree(m, agent, allocatedTask)
     if (!isFrameworkActive(m, framework)) continue

@@ -1,11 +1,17 @@
+import { shuffledCopy } from '../../shuffledCopy.ts'
 import { ALLOCATION_MODULES, type FrameworkShare } from '../allocator/modules.ts'
 import { type ResourcesGrantedInRound, runAllocationRound } from '../allocator/round.ts'
-import { AllocationSorter, type FrameworkToRank, type RankingReason } from '../allocator/sorter.ts'
-import type { MesosContext } from '../facts.ts'
-import { type AgentResources, addResources, copyResources, isLargeEnoughToOffer, sumResources } from '../resources.ts'
+import { AllocationSorter, type FrameworkToRank } from '../allocator/sorter.ts'
+import { cancelTimerIfSet, type MesosContext } from '../facts.ts'
+import {
+  type AgentResources,
+  addResources,
+  copyResources,
+  type OfferedResourceList,
+  sumResources,
+} from '../resources.ts'
 import { runAlternativeScheduler } from '../schedulers/allocate.ts'
 import {
-  type AllocationOrderReason,
   copyEach,
   type FrameworkTrackedByMaster,
   MAX_REMEMBERED_ALLOCATIONS,
@@ -16,16 +22,18 @@ import {
   type UnansweredOffer,
 } from '../state.ts'
 import {
-  activeAgents,
   frameworksWantingOffers,
+  hasOfferableResources,
   markOfferedResourcesFree,
+  offerableAgentResources,
   totalClusterResources,
 } from './allocationState.ts'
 import { hasOfferFilters, reasonNotToOffer, sendResourceOffer } from './offers.ts'
 import { awaitedFrameworks, tryToEndRegistrationWait } from './registrationWait.ts'
 
 /**
- * `master.allocateResources()`: for each agent, the allocation module picks a framework, and the master offers it all of the
+ * `master.allocate()`: for each agent, the allocation module picks a framework, and the master offers it all
+ * of the
  * agent's free resources (CS162 slide 60). A framework that has recently declined those resources is skipped.
  *
  * @param only Restricts the round to an agent that has just registered.
@@ -35,8 +43,10 @@ export function allocateResources(m: MesosMasterState, ctx: MesosContext, only?:
   if (!tryToEndRegistrationWait(m, ctx)) return false
   if (m.scheduler !== undefined) return runAlternativeScheduler(m, m.scheduler, ctx)
   if (countAwaitedAgents(m) > 0) return false
-  const all = activeAgents(m).flatMap(([agent, { free }]) => (isLargeEnoughToOffer(free) ? [{ agent, ...free }] : []))
-  const agents = only === undefined ? shuffled(all, ctx) : all.filter(({ agent }) => agent === only)
+  const all = offerableAgentResources(m)
+  // Mesos shuffles the agents, so that a framework does not always get the same machines.
+  const agents =
+    only === undefined ? shuffledCopy(all, (count) => ctx.choose(count)) : all.filter(({ agent }) => agent === only)
   const grants = runAllocationRound({
     sorter: sorterOf(m, 'tasksAndOffers'),
     agents,
@@ -74,25 +84,15 @@ export function allocateOrReportWhyNot(m: MesosMasterState, ctx: MesosContext, i
     isUserRequest,
     awaitedFrameworks: awaitedFrameworks(m),
     awaitedAgentCount: countAwaitedAgents(m),
-    hasFreeResources: activeAgents(m).some(([, { free }]) => isLargeEnoughToOffer(free)),
+    hasFreeResources: hasOfferableResources(m),
     hasQuotas: Object.keys(m.registry.quotas).length > 0,
     holders: m.offers.map(({ framework }) => framework),
   })
 }
 
-/** Shuffles the agents, as Mesos does, so that a framework does not always get the same machines. */
-function shuffled<T>(agents: readonly T[], ctx: MesosContext): T[] {
-  const all = [...agents]
-  for (let i = all.length - 1; i > 0; i--) {
-    const other = ctx.choose(i + 1)
-    ;[all[i], all[other]] = [all[other] as T, all[i] as T]
-  }
-  return all
-}
-
 /**
- * Builds a sorter for the active frameworks. When resources are being allocated, open offers count toward a framework's
- * share.
+ * Builds a sorter for the active frameworks. `counting` says whether a framework's share includes only its tasks, or
+ * also its unanswered offers. An allocation round counts both, as Mesos does.
  */
 function sorterOf(m: MesosMasterState, counting: 'tasksAndOffers' | 'tasks'): AllocationSorter {
   const active = Object.entries(m.frameworks).filter(([, { state }]) => state === 'active')
@@ -132,11 +132,10 @@ export function rankFrameworks(m: MesosMasterState): FrameworkShare[] {
 
 function makeOffer(
   m: MesosMasterState,
-  grant: ResourcesGrantedInRound,
+  { framework, parts, standings, passed, precedence }: ResourcesGrantedInRound,
   isFirstInRound: boolean,
   ctx: MesosContext,
 ): void {
-  const { framework, parts, standings, passed, precedence } = grant
   const id = sendResourceOffer(m, framework, parts, ctx)
   const decision = {
     offer: id,
@@ -144,16 +143,10 @@ function makeOffer(
     parts: copyEach(parts),
     standings,
     passed,
-    reason: precedence === undefined ? null : reasonOf(precedence),
+    reason: precedence ?? null,
   }
   pushAndDropOldest(m.ledger, decision, MAX_REMEMBERED_ALLOCATIONS)
   ctx.note?.({ kind: 'offerMade', decision, allocator: m.allocator, isFirstInRound })
-}
-
-/** Converts the sorter's comparison into plain data for the master's history of allocation decisions (`ledger`). */
-function reasonOf({ by, first, second }: RankingReason): AllocationOrderReason {
-  const of = ({ name, figure, allocations, weight }: RankingReason['first']) => ({ name, figure, allocations, weight })
-  return { by, first: of(first), second: of(second) }
 }
 
 /**
@@ -167,15 +160,17 @@ export function runPeriodicAllocation(m: MesosMasterState, ctx: MesosContext): v
 }
 
 /**
- * Called when resources or demand have changed. Offers may now succeed again, so this resets the count of unsuccessful
- * offers.
+ * Called when the free resources or the waiting tasks have changed. Offers may now succeed again, so this resets the
+ * count of unsuccessful offers (`fruitless`), which tells the simulation when to stop.
  */
 export function onClusterChanged(m: MesosMasterState, ctx: MesosContext): void {
   m.fruitless = 0
   scheduleImmediateAllocation(m, ctx)
 }
 
-/** Schedules an immediate allocation round, unless the architecture is Mesos, which waits for its periodic round. */
+/**
+ * Schedules an immediate allocation round. Does nothing in the Mesos architecture, which waits for its periodic round.
+ */
 export function scheduleImmediateAllocation(m: MesosMasterState, ctx: MesosContext): void {
   if (m.scheduler !== undefined) ctx.setTimer({ kind: 'allocateNow' }, 0, 'background')
 }
@@ -188,7 +183,7 @@ export function closeOffer(
   ctx: MesosContext,
   conflicts: readonly TaskLaunch[] = [],
 ): void {
-  if (offer.timer !== null) ctx.cancelTimer(offer.timer)
+  cancelTimerIfSet(offer.timer, ctx)
   const where = conflicts.map(({ task, agent }) => ({ task, agent }))
   ctx.reply(offer.operation, where.length === 0 ? { outcome } : { outcome, conflicts: where })
   m.offers = m.offers.filter(({ id }) => id !== offer.id)
@@ -211,7 +206,7 @@ export function rescindOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: M
 export function addOfferFilter(
   m: MesosMasterState,
   framework: string,
-  parts: readonly AgentResources[],
+  parts: OfferedResourceList,
   refuse_us: number,
   ctx: MesosContext,
 ): void {

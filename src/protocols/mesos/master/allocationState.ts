@@ -1,7 +1,7 @@
 import {
   type AgentResources,
   addResources,
-  copyResources,
+  isLargeEnoughToOffer,
   type Resources,
   subtractResources,
   sumResources,
@@ -12,6 +12,7 @@ import {
   type FrameworkTrackedByMaster,
   isSameAttempt,
   type MesosMasterState,
+  type UnansweredOffer,
 } from '../state.ts'
 
 // The master's allocation state: for each agent, total = allocated + offered + free. The functions here move resources
@@ -21,6 +22,17 @@ import {
 export function activeAgents(m: MesosMasterState): [string, AgentTrackedByMaster][] {
   return Object.entries(m.agents).filter(([, { state }]) => state === 'active')
 }
+
+/** Returns the free resources of each active agent that has enough of them for an offer. */
+export const offerableAgentResources = (m: MesosMasterState): AgentResources[] =>
+  activeAgents(m).flatMap(([agent, { free }]) => (isLargeEnoughToOffer(free) ? [{ agent, ...free }] : []))
+
+export const hasOfferableResources = (m: MesosMasterState): boolean =>
+  activeAgents(m).some(([, { free }]) => isLargeEnoughToOffer(free))
+
+/** Returns the offers that a framework has not answered yet, according to the master. */
+export const openOffersTo = (m: MesosMasterState, framework: string): UnansweredOffer[] =>
+  m.offers.filter((offer) => offer.framework === framework)
 
 /** Returns the total capacity of the active agents. */
 export function totalClusterResources(m: MesosMasterState): Resources {
@@ -73,12 +85,6 @@ export function markOfferedResourcesFree(
   if (entry?.state !== 'active') return
   entry.offered = subtractResources(entry.offered, part)
   entry.free = addResources(entry.free, part)
-}
-
-/** Moves a task's resources from offered to allocated. */
-export function allocateTaskFromOffer(m: MesosMasterState, agent: string, task: AllocatedTask): void {
-  markOfferedResourcesFree(m, task.framework, { agent, ...copyResources(task) })
-  recordTaskAllocation(m, agent, task)
 }
 
 /** Moves a task's resources from free to allocated. Also used for the tasks that a re-registering agent reports. */

@@ -5,8 +5,8 @@ import { rankFrameworks } from './allocation.ts'
 import { activeAgents, totalClusterResources } from './allocationState.ts'
 
 /**
- * Returns the shares of the framework and of the other framework to which DRF has made it equal. Returns undefined
- * unless exactly one other framework has the same dominant share.
+ * If exactly one other framework has the same dominant share as this framework, returns the shares of both. The
+ * narration uses them to point out that DRF equalizes dominant shares.
  */
 export function findEqualShares(m: MesosMasterState, framework: string): [FrameworkShare, FrameworkShare] | undefined {
   const shares = rankFrameworks(m)

@@ -1,18 +1,17 @@
-import type { MesosContext } from '../facts.ts'
-import type { MesosMessage, MesosMessageOf, TaskAssumedActive } from '../messages.ts'
+import { cancelTimerIfSet, type MesosContext } from '../facts.ts'
+import { copyOfferPayload, type MesosMessage, type MesosMessageOf, type TaskAssumedActive } from '../messages.ts'
 import { NO_RESOURCES, sumResources } from '../resources.ts'
 import {
-  copyEach,
   copyFrameworkInfo,
   type FrameworkInfo,
   type FrameworkTrackedByMaster,
-  isSameAttempt,
+  findTaskAttempt,
   type MesosMasterState,
   type MesosTaskAttempt,
   type MesosTaskPlacement,
 } from '../state.ts'
 import { allocateResources, onClusterChanged, withdrawOffer } from './allocation.ts'
-import { activeAgents, isFrameworkRemoved } from './allocationState.ts'
+import { activeAgents, isFrameworkRemoved, openOffersTo } from './allocationState.ts'
 import { awaitedFrameworks } from './registrationWait.ts'
 
 /** Number of unanswered heartbeats after which the master marks a framework as disconnected. */
@@ -49,7 +48,7 @@ export function registerFramework(
     if (applySuppressOrRevive(known, message)) onClusterChanged(m, ctx)
     return ctx.note?.({ kind: 'frameworkAlreadyAdmitted', framework })
   }
-  for (const offer of m.offers.filter((offer) => offer.framework === framework)) withdrawOffer(m, offer, ctx)
+  withdrawOffersTo(m, framework, ctx)
   if (known !== undefined) cancelFailoverTimer(known, ctx)
   const held = activeAgents(m).flatMap(([, { tasks }]) => tasks.filter((task) => task.framework === framework))
   m.frameworks[framework] = {
@@ -69,6 +68,10 @@ export function registerFramework(
   })
   onClusterChanged(m, ctx)
   allocateResources(m, ctx)
+}
+
+function withdrawOffersTo(m: MesosMasterState, framework: string, ctx: MesosContext): void {
+  for (const offer of openOffersTo(m, framework)) withdrawOffer(m, offer, ctx)
 }
 
 const newEntry = (info: FrameworkInfo): FrameworkTrackedByMaster => ({
@@ -110,7 +113,7 @@ function startFailoverTimer(framework: string, entry: FrameworkTrackedByMaster, 
 
 /** Cancels the failover timeout, for example because the framework has reconnected or was removed. */
 export function cancelFailoverTimer(entry: FrameworkTrackedByMaster, ctx: MesosContext): void {
-  if (entry.failover !== null) ctx.cancelTimer(entry.failover)
+  cancelTimerIfSet(entry.failover, ctx)
   entry.failover = null
 }
 
@@ -137,17 +140,10 @@ export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosContext):
     entry.silent++
     if (entry.state !== 'active') continue
     if (entry.connected && entry.silent > MAX_UNANSWERED_HEARTBEATS) disconnect(m, framework, entry, ctx)
-    const open = m.offers.filter((offer) => offer.framework === framework)
-    ctx.send(framework, {
-      kind: 'heartbeat',
-      latest: m.nextId - 1,
-      offers: open.map(({ id, parts, tasks, again }) => ({
-        offer: id,
-        again,
-        parts: copyEach(parts),
-        tasks: tasks?.map((task) => ({ ...task })),
-      })),
-    })
+    const offers = openOffersTo(m, framework).map(({ id, parts, tasks, again }) =>
+      copyOfferPayload({ offer: id, parts, tasks, again }),
+    )
+    ctx.send(framework, { kind: 'heartbeat', latest: m.nextId - 1, offers })
   }
 }
 
@@ -158,9 +154,9 @@ export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosContext):
 function disconnect(m: MesosMasterState, framework: string, entry: FrameworkTrackedByMaster, ctx: MesosContext): void {
   entry.connected = false
   startFailoverTimer(framework, entry, ctx)
-  const open = m.offers.filter((offer) => offer.framework === framework)
-  for (const offer of open) withdrawOffer(m, offer, ctx)
-  ctx.note?.({ kind: 'frameworkDisconnected', framework, hadOffers: open.length > 0 })
+  const hadOffers = openOffersTo(m, framework).length > 0
+  withdrawOffersTo(m, framework, ctx)
+  ctx.note?.({ kind: 'frameworkDisconnected', framework, hadOffers })
   onClusterChanged(m, ctx)
 }
 
@@ -217,13 +213,12 @@ export function sendStatusFromMaster(
 export function isTaskPossiblyRunning(m: MesosMasterState, task: TaskAssumedActive): boolean {
   if (m.offers.some(({ id }) => id === task.offer)) return true
   const agent = m.agents[task.agent]
-  return agent?.state === 'recovering' || agent?.tasks.some((booked) => isSameAttempt(booked, task)) === true
+  return agent?.state === 'recovering' || findTaskAttempt(agent?.tasks, task) !== undefined
 }
 
 /** Returns whether the task is running but its framework has not received that status update. */
 export function didFrameworkMissTaskStart(m: MesosMasterState, task: TaskAssumedActive): boolean {
-  const booked = m.agents[task.agent]?.tasks.find((candidate) => isSameAttempt(candidate, task))
-  return !task.runs && booked?.state === 'running'
+  return findTaskAttempt(m.agents[task.agent]?.tasks, task)?.state === 'running' && !task.runs
 }
 
 /** Removes a framework: tells its scheduler to stop and tells the agents to kill its tasks. */
@@ -241,7 +236,7 @@ export function removeFramework(
   entry.silent = 0
   entry.filters = {}
   m.registry.frameworks[framework] = 'removed'
-  for (const offer of m.offers.filter((offer) => offer.framework === framework)) withdrawOffer(m, offer, ctx)
+  withdrawOffersTo(m, framework, ctx)
   ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: false })
   const hosts = activeAgents(m).flatMap(([agent, { executors }]) => (executors.includes(framework) ? agent : []))
   for (const agent of hosts) ctx.send(agent, { kind: 'shutdownFramework', framework })

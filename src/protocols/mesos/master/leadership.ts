@@ -1,4 +1,6 @@
 import { fromSeconds } from '../../../engine/kernel/time.ts'
+import { mapRecordValues } from '../../mapRecordValues.ts'
+import { copyRoleQuota } from '../allocator/quota.ts'
 import type { MesosContext } from '../facts.ts'
 import type { MesosMessageOf } from '../messages.ts'
 import { NO_RESOURCES } from '../resources.ts'
@@ -15,7 +17,7 @@ import { startRegistrationWait } from './registrationWait.ts'
 
 /** Time between two heartbeats of the leader. */
 const LEADER_HEARTBEAT_us = fromSeconds(2.5)
-/** Length of a ZooKeeper session: after this many missed heartbeats, the leader is considered dead. */
+/** A standby considers the leader dead after this many missed heartbeats. This models a ZooKeeper session timeout. */
 const HEARTBEATS_PER_SESSION = 4
 export const ZOOKEEPER_SESSION_TIMEOUT_us = HEARTBEATS_PER_SESSION * LEADER_HEARTBEAT_us
 
@@ -50,12 +52,10 @@ function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
   while ((m.epoch - 1) % m.masters.length !== m.masters.indexOf(String(ctx.self)))
   for (const offer of m.offers) closeOffer(m, offer, 'rescinded', ctx)
   m.nextId = m.epoch * 1e9
-  m.agents = Object.fromEntries(
-    Object.entries(m.registry.agents).map(([name, { session, state, operation }]) => [
-      name,
-      { ...emptyAgentEntry(session, operation), state: state === 'admitted' ? 'recovering' : state },
-    ]),
-  )
+  m.agents = mapRecordValues(m.registry.agents, ({ session, state, operation }) => ({
+    ...emptyAgentEntry(session, operation),
+    state: state === 'admitted' ? 'recovering' : state,
+  }))
   for (const entry of Object.values(m.frameworks)) cancelFailoverTimer(entry, ctx)
   m.frameworks = {}
   resetSchedulerQueue(m.scheduler)
@@ -68,8 +68,8 @@ function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
 }
 
 /**
- * Asks every node that has not registered with this leader to register. It is repeated until they do, to model
- * ZooKeeper's reliable notification.
+ * Asks every node that has not registered with this leader to register. The leader repeats this request until they have
+ * registered, because real Mesos gets a reliable notification from ZooKeeper.
  */
 export function announceNewMaster(m: MesosMasterState, ctx: MesosContext): void {
   m.calls++
@@ -91,7 +91,8 @@ function startTimers(m: MesosMasterState, ctx: MesosContext): void {
 }
 
 /**
- * The leader sends the registry to the standbys as its heartbeat. A standby counts missed heartbeats and may take over.
+ * Runs periodically on every master. The leader sends its registry to the standbys, which also serves as its heartbeat.
+ * A standby counts the missed heartbeats and takes over if there are too many.
  */
 export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
@@ -149,16 +150,10 @@ export function emptyAgentEntry(
 }
 
 function copyRegistry({ agents, frameworks, weights, quotas }: MasterRegistry): MasterRegistry {
-  const copyEntries = <T extends object>(all: Record<string, T>) =>
-    Object.fromEntries(Object.entries(all).map(([name, one]) => [name, { ...one }]))
-  const quotasCopy = Object.entries(quotas).map(([role, { guarantee, limit }]) => [
-    role,
-    { guarantee: { ...guarantee }, limit: { ...limit } },
-  ])
   return {
-    agents: copyEntries(agents),
+    agents: mapRecordValues(agents, (agent) => ({ ...agent })),
     frameworks: { ...frameworks },
     weights: { ...weights },
-    quotas: Object.fromEntries(quotasCopy),
+    quotas: mapRecordValues(quotas, copyRoleQuota),
   }
 }

@@ -1,8 +1,8 @@
 import type { MesosContext } from '../facts.ts'
-import { type AgentResources, copyResources, isLargeEnoughToOffer, resourcesFit } from '../resources.ts'
+import { type AgentResources, copyResources, type OfferedResourceList, resourcesFit } from '../resources.ts'
 import type { FrameworkTrackedByMaster, MesosMasterState, MesosTaskPlacement } from '../state.ts'
 import { copyEach } from '../state.ts'
-import { activeAgents, frameworksWantingOffers, markResourcesOffered } from './allocationState.ts'
+import { frameworksWantingOffers, markResourcesOffered, offerableAgentResources } from './allocationState.ts'
 
 /**
  * Offers resources to a framework. They stay locked until the framework answers, except in the shared-state
@@ -13,7 +13,7 @@ import { activeAgents, frameworksWantingOffers, markResourcesOffered } from './a
 export function sendResourceOffer(
   m: MesosMasterState,
   framework: string,
-  parts: readonly AgentResources[],
+  parts: OfferedResourceList,
   ctx: MesosContext,
   tasks?: readonly MesosTaskPlacement[],
 ): number {
@@ -29,8 +29,7 @@ export function sendResourceOffer(
       : ctx.setTimer({ kind: 'offerTimeout', offer: id }, m.offerTimeout_us, 'background')
   const again = wereTooManyOffersUnused(m)
   m.offers.push({ id, framework, operation, parts: copyEach(parts), timer, tasks, again })
-  const placements = tasks?.map((task) => ({ ...task }))
-  ctx.send(framework, { kind: 'offer', offer: id, parts: copyEach(parts), tasks: placements, again })
+  ctx.send(framework, { kind: 'offer', offer: id, parts: copyEach(parts), tasks: tasks && copyEach(tasks), again })
   return id
 }
 
@@ -62,8 +61,5 @@ export const hasOfferFilters = (m: MesosMasterState): boolean =>
 
 /** Returns the free resources of each agent, except those that this framework has declined. */
 export function offerableResourcesFor(m: MesosMasterState, framework: string): AgentResources[] {
-  return activeAgents(m).flatMap(([agent, { free }]) => {
-    const part = { agent, ...free }
-    return isLargeEnoughToOffer(free) && reasonNotToOffer(m, framework, part) === undefined ? [part] : []
-  })
+  return offerableAgentResources(m).filter((part) => reasonNotToOffer(m, framework, part) === undefined)
 }

@@ -1,15 +1,16 @@
-import type { MesosContext } from '../facts.ts'
+import { type MesosContext, noteIgnoredMessage } from '../facts.ts'
 import type { MesosMessageOf } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import {
   type AgentResources,
-  copyResources,
   isLargeEnoughToOffer,
   NO_RESOURCES,
+  type Resources,
   resourcesEqual,
   resourcesFit,
+  resourcesOfOffers,
   subtractResources,
-  sumResources,
+  toAgentResources,
 } from '../resources.ts'
 import { doesTaskStillFitOnAgent, reportSharedStateConflicts } from '../schedulers/sharedState.ts'
 import {
@@ -18,6 +19,7 @@ import {
   type MesosMasterState,
   pushAndDropOldest,
   type TaskLaunch,
+  toTaskLaunch,
   type UnansweredOffer,
 } from '../state.ts'
 import { sendTaskLaunch } from './agents.ts'
@@ -30,10 +32,11 @@ import {
   withdrawOffer,
 } from './allocation.ts'
 import {
-  allocateTaskFromOffer,
   doOffersLockResources,
   isFrameworkActive,
   markOfferedResourcesFree,
+  openOffersTo,
+  recordTaskAllocation,
 } from './allocationState.ts'
 import { exceedsFairShare, findEqualShares } from './fairness.ts'
 import { applySuppressOrRevive, sendStatusFromMaster } from './frameworks.ts'
@@ -51,9 +54,9 @@ export function onOfferAccepted(
 ): void {
   const open = openOffers(m, framework, answer.offers)
   if (open.length === 0) return rejectLateAccept(m, framework, answer, ctx)
-  const pool = mergeOffersByAgent(open)
+  const pool = resourcesOfOffers(open)
   const launched = answer.launches.filter((launch) => tryLaunch(m, pool, launch, recordsAllocations, ctx))
-  const rest = [...pool.values()].filter((part) => !resourcesEqual(part, NO_RESOURCES))
+  const rest = toAgentResources(pool).filter((part) => !resourcesEqual(part, NO_RESOURCES))
   for (const part of rest) markOfferedResourcesFree(m, framework, part)
   const refused = answer.launches.filter((launch) => !launched.includes(launch))
   const conflicts = doOffersLockResources(m) ? [] : refused
@@ -84,17 +87,7 @@ function outcomeOf(launched: readonly TaskLaunch[], conflicts: readonly TaskLaun
 }
 
 function openOffers(m: MesosMasterState, framework: string, ids: readonly number[]): UnansweredOffer[] {
-  return m.offers.filter((offer) => offer.framework === framework && ids.includes(offer.id))
-}
-
-/** Returns the total resources of the offers, by agent. */
-function mergeOffersByAgent(offers: readonly UnansweredOffer[]): Map<string, AgentResources> {
-  const pool = new Map<string, AgentResources>()
-  for (const { agent, ...part } of offers.flatMap(({ parts }) => parts)) {
-    const before = pool.get(agent)
-    pool.set(agent, { agent, ...sumResources(before === undefined ? [part] : [before, part]) })
-  }
-  return pool
+  return openOffersTo(m, framework).filter(({ id }) => ids.includes(id))
 }
 
 /**
@@ -103,7 +96,7 @@ function mergeOffersByAgent(offers: readonly UnansweredOffer[]): Map<string, Age
  */
 function tryLaunch(
   m: MesosMasterState,
-  pool: Map<string, AgentResources>,
+  pool: Map<string, Resources>,
   launch: TaskLaunch,
   recordsAllocations: boolean,
   ctx: MesosContext,
@@ -116,18 +109,10 @@ function tryLaunch(
   )
     return false
   if (recordsAllocations) {
-    pool.set(launch.agent, { agent: launch.agent, ...subtractResources(part, launch) })
-    const { framework, task, job, attempt, duration_us } = launch
-    allocateTaskFromOffer(m, launch.agent, {
-      framework,
-      task,
-      job,
-      attempt,
-      ...copyResources(launch),
-      duration_us,
-      state: 'staging',
-      missing: 0,
-    })
+    const { agent, ...task } = toTaskLaunch(launch, launch.agent)
+    pool.set(agent, subtractResources(part, task))
+    markOfferedResourcesFree(m, task.framework, launch)
+    recordTaskAllocation(m, agent, { ...task, state: 'staging', missing: 0 })
   }
   sendTaskLaunch(m, launch, ctx)
   return true
@@ -141,7 +126,7 @@ function rejectLateAccept(
   ctx: MesosContext,
 ): void {
   if (!isFrameworkActive(m, framework) || offers.every((id) => m.accepted.includes(id)))
-    return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'oldAccept' })
+    return noteIgnoredMessage(framework, 'oldAccept', ctx)
   ctx.note?.({ kind: 'lateAcceptRejected', framework })
   refuseLaunches(m, framework, launches, ctx)
 }
@@ -176,7 +161,7 @@ export function onOfferDeclined(
     offer.parts = offer.parts.filter((part) => !isRefused(part))
     if (offer.parts.length === 0) closeOffer(m, offer, 'declined', ctx)
   }
-  if (refused.length === 0) return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'oldDecline' })
+  if (refused.length === 0) return noteIgnoredMessage(framework, 'oldDecline', ctx)
   if (freesDeclined) for (const part of refused) markOfferedResourcesFree(m, framework, part)
   addOfferFilter(m, framework, refused, answer.refuse_us, ctx)
   m.fruitless++
@@ -198,33 +183,24 @@ export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosContex
   ctx.note?.({ kind: 'offerTimedOut', framework })
 }
 
-export function onSuppressOffers(
+/**
+ * Handles a framework's request to stop sending it offers (suppress), or to resume them and clear its filters (revive).
+ */
+export function onSuppressOrRevive(
   m: MesosMasterState,
   framework: string,
-  sequenceNumber: number,
+  { kind, wishes }: MesosMessageOf<'suppress' | 'revive'>,
   ctx: MesosContext,
 ): void {
   const entry = m.frameworks[framework]
-  if (entry?.state !== 'active' || sequenceNumber <= entry.wishes)
-    return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'oldRequest' })
-  applySuppressOrRevive(entry, { suppressed: true, wishes: sequenceNumber })
-  m.fruitless = 0
-  ctx.note?.({ kind: 'offersSuppressed', framework })
-}
-
-/** Resumes offers to a framework and clears its filters. */
-export function onReviveOffers(
-  m: MesosMasterState,
-  framework: string,
-  sequenceNumber: number,
-  ctx: MesosContext,
-): void {
-  const entry = m.frameworks[framework]
-  if (entry?.state !== 'active' || sequenceNumber <= entry.wishes)
-    return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'oldRequest' })
+  if (entry?.state !== 'active' || wishes <= entry.wishes) return noteIgnoredMessage(framework, 'oldRequest', ctx)
+  applySuppressOrRevive(entry, { suppressed: kind === 'suppress', wishes })
+  if (kind === 'suppress') {
+    m.fruitless = 0
+    return ctx.note?.({ kind: 'offersSuppressed', framework })
+  }
   // The message shows that the framework is reachable again, for example after a long network partition.
   entry.silent = 0
-  applySuppressOrRevive(entry, { suppressed: false, wishes: sequenceNumber })
   ctx.note?.({ kind: 'offersRevived', framework })
   onClusterChanged(m, ctx)
   allocateResources(m, ctx)

@@ -1,9 +1,9 @@
-import type { RoleQuota } from '../allocator/quota.ts'
-import type { MesosContext, MesosRole } from '../facts.ts'
+import { copyRoleQuota, type RoleQuota } from '../allocator/quota.ts'
+import { type MesosContext, type MesosRole, noteIgnoredMessage } from '../facts.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from '../resources.ts'
 import { onGlobalSchedulerDecided, onTasksSentToGlobalScheduler } from '../schedulers/global.ts'
-import type { MesosMasterState } from '../state.ts'
+import { isWithinMesosRole, type MesosMasterState } from '../state.ts'
 import { detectClusterFailures, onAgentReport, onStatusUpdateAtMaster, registerAgent, removeAgent } from './agents.ts'
 import {
   allocateOrReportWhyNot,
@@ -26,7 +26,7 @@ import {
   startOrRecoverMaster,
 } from './leadership.ts'
 import { onRegistrationTimeout } from './registrationWait.ts'
-import { onOfferAccepted, onOfferDeclined, onOfferTimeout, onReviveOffers, onSuppressOffers } from './replies.ts'
+import { onOfferAccepted, onOfferDeclined, onOfferTimeout, onSuppressOrRevive } from './replies.ts'
 
 /**
  * Creates the role of the Mesos master. It tracks all allocations and offers each free resource to one framework at a
@@ -54,7 +54,7 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
   onMessage(m, message, from, ctx) {
     const sender = String(from)
     if (message.kind === 'registry') return onRegistryFromLeader(m, sender, message, ctx)
-    if (!m.leading) return ctx.note?.({ kind: 'ignoredByMaster', from: sender, reason: 'standby' })
+    if (!m.leading) return noteIgnoredMessage(sender, 'standby', ctx)
     if (isFrameworkRemoved(m, sender)) return onMessageFromRemovedFramework(m, sender, message, ctx)
     switch (message.kind) {
       case 'registerAgent':
@@ -77,9 +77,8 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
       case 'decline':
         return onOfferDeclined(m, sender, message, flags, ctx)
       case 'suppress':
-        return onSuppressOffers(m, sender, message.wishes, ctx)
       case 'revive':
-        return onReviveOffers(m, sender, message.wishes, ctx)
+        return onSuppressOrRevive(m, sender, message, ctx)
       case 'alive':
         return onFrameworkHeartbeatReply(m, sender, message, ctx)
       case 'handOver':
@@ -126,16 +125,16 @@ function setWeight(m: MesosMasterState, role: string, weight: number, ctx: Mesos
 }
 
 /**
- * Sets a role's quota for future allocations (Apache Mesos docs, "Quota"). Running tasks keep their resources, so the
- * quota is rejected if they already exceed its limit. Open offers that would exceed the limit are withdrawn.
+ * Sets a role's quota for future allocations (Apache Mesos docs, "Quota"). A quota never stops running tasks, so it is
+ * rejected if the role's tasks already use more than its limit. Open offers that would exceed the limit are withdrawn.
  */
 function setQuota(m: MesosMasterState, role: string, quota: RoleQuota, ctx: MesosContext): void {
-  const members = Object.entries(m.frameworks).filter(([, { group }]) => `${group}/`.startsWith(`${role}/`))
+  const members = Object.entries(m.frameworks).filter(([, { group }]) => isWithinMesosRole(group, role))
   const exceedsLimit = (held: Resources) =>
     RESOURCE_KINDS.some((kind) => resourceAmount(held, kind) > (quota.limit[kind] ?? Number.POSITIVE_INFINITY))
   const held = sumResources(members.map(([, { allocated }]) => allocated))
   if (exceedsLimit(held)) return ctx.note?.({ kind: 'quotaRejected', role, held })
-  m.registry.quotas[role] = { guarantee: { ...quota.guarantee }, limit: { ...quota.limit } }
+  m.registry.quotas[role] = copyRoleQuota(quota)
   ctx.note?.({ kind: 'quotaSet', role, quota })
   for (const offer of m.offers.filter((offer) => members.some(([name]) => name === offer.framework)))
     if (exceedsLimit(sumResources(members.flatMap(([, { allocated, offered }]) => [allocated, offered]))))

@@ -1,22 +1,26 @@
 import type { PendingMessage, PendingTimer } from '../../../engine/checker/modelCheckSpec.ts'
+import { firstMasterState } from '../leader.ts'
 import { frameworksWantingOffers } from '../master/allocationState.ts'
 import type { MesosMessage, MesosTimer } from '../messages.ts'
-import { FIRST_MESOS_MASTER, type FrameworkState, type MesosMasterState } from '../state.ts'
-import { isClusterSteady, type MesosSearchContext, soleMasterState } from './steadyCluster.ts'
+import { FIRST_MESOS_MASTER, type MesosMasterState } from '../state.ts'
+import { frameworkStateOf } from '../world.ts'
+import { isClusterSteady, type MesosSearchContext } from './steadyCluster.ts'
 
 type Message = PendingMessage<MesosMessage>
 type Timer = PendingTimer<MesosTimer>
 
-// These rules apply only without faults. Some of the events that they choose change an invariant's value, but the new
-// order never hides a violation. An agent's load only gets higher, because tasks start earlier and end later. The
-// master's totals only grow in allocation rounds, which keep their order. A liveness invariant has one value in the
-// states that a run repeats forever, because no task starts or ends there, and the search still reaches those states.
+// Partial-order reduction for runs without faults: if the order of some events cannot matter, the search tries only
+// one order. The chosen events are called the ample set.
+//
+// The reduction never hides a violation. It starts tasks earlier and ends them later, which can only raise an agent's
+// load. It keeps the order of the allocation rounds, which alone raise the master's totals. It also still reaches the
+// states that a run repeats forever, and only these states decide a liveness property.
 
-/** Returns the events that the search tries instead of all events, or undefined if their order matters. */
+/** Returns the ample set: the only events that the search tries next. Returns undefined if it must try all events. */
 export function chooseMesosAmpleSet(context: MesosSearchContext): readonly (Message | Timer)[] | undefined {
   if (context.actions.length > 0) return undefined
   const { messages, timers } = context
-  const master = soleMasterState(context.world)
+  const master = firstMasterState(context.world)
   const unusedFilter = timers.find(({ timer }) => endsUnusedFilter(timer, master))
   if (unusedFilter !== undefined) return [unusedFilter]
   if (messages.length === 0) return areAllocationsOver(context, master) ? timers.slice(0, 1) : undefined
@@ -41,7 +45,7 @@ function endsUnusedFilter(timer: MesosTimer, master: MesosMasterState): boolean 
   return suppressed || !Object.values(filters).some((list) => list.some(({ id }) => id === timer.filter))
 }
 
-/** Whether the master will make no more offers. The remaining task ends then commute, so one order is enough. */
+/** Whether the master will make no more offers. If so, the order in which the remaining tasks end does not matter. */
 function areAllocationsOver(context: MesosSearchContext, master: MesosMasterState): boolean {
   const hasRounds = context.faultsLeft.rounds > 0 && frameworksWantingOffers(master).length > 0
   return !hasRounds && !context.timers.some(({ timer }) => timer.kind === 'patience') && isClusterSteady(context)
@@ -71,28 +75,28 @@ function isOrdinaryMessage({ message }: Message, master: MesosMasterState): bool
 }
 
 /**
- * Whether the message may arrive at once, even if an allocation round could come first. No round reads the start of a
- * task, or the framework's record of a finished task. A round does read whether the master knows of a task's end. But a
- * late status update has the same effect as a task that ends later, which the search tries too, unless the task had
- * ended before the search began.
+ * Whether the search can deliver the message immediately, without also trying an allocation round first. This is safe
+ * for a task's launch and for a status update to a framework, because no round depends on them. It is also safe for a
+ * status update to the master: a late update has the same effect as a task that ends later, and the search tries that
+ * too. The exception is a task that had already ended when the search began.
  */
 function isIndependentTaskMessage({ message, to, isInitial }: Message): boolean {
   if (message.kind === 'statusUpdate') return to !== FIRST_MESOS_MASTER || !isInitial
   return message.kind === 'runTask'
 }
 
-/** Whether an allocation round may start, or a framework may answer an offer, at a time that a timer or message picks. */
+/** Whether a pending timer or message can cause an extra allocation round or a delayed reply to an offer. */
 function mayAllocateEarly({ world, messages, timers }: MesosSearchContext): boolean {
   if (timers.some(({ timer }) => timer.kind === 'patience' || timer.kind === 'thought')) return true
   return messages.some(({ message, from, to }) => {
     switch (message.kind) {
       case 'offer': {
-        const { policy, queue, thinking } = world.state(to) as FrameworkState
+        const { policy, queue, thinking } = frameworkStateOf(world, to)
         return thinking !== undefined || (policy === 'delay' && queue.length > 0)
       }
       // The user may have chosen tasks that do not fit. The framework then requeues them and asks for offers.
       case 'accept':
-        return (world.state(from) as FrameworkState).policy === 'manual'
+        return frameworkStateOf(world, from).policy === 'manual'
       default:
         return message.kind === 'registerAgent' || message.kind === 'registerFramework' || message.kind === 'revive'
     }

@@ -1,21 +1,28 @@
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
+import { firstMasterState } from '../leader.ts'
 import { RESOURCE_KINDS, type Resources } from '../resources.ts'
 import type { FrameworkState, FrameworkTrackedByMaster, MesosMasterState, MesosNodeState } from '../state.ts'
-import { isClusterSteady, type MesosSearchContext, soleMasterState } from './steadyCluster.ts'
+import { frameworkStateOf } from '../world.ts'
+import { isClusterSteady, type MesosSearchContext } from './steadyCluster.ts'
 
-// Keys of states in which no message is in flight. Offers and filters get ever higher IDs, but nodes only compare IDs
-// for equality. So a key names an open offer by its position and a filter by its contents. The ID of a closed offer
-// matters only to a message in flight.
+// The model checker treats two states as equal if they have the same key. This file computes the keys of states in
+// which no message is in flight. The IDs of offers and filters grow forever, so a key leaves them out: it identifies
+// an open offer by its position in the master's list, and a filter by its contents.
 
 /**
- * A tie between two shares goes to the framework with fewer allocations. A framework that declines offers forever gets
- * an ever larger lead in this count, so a search with unlimited rounds treats all leads from this size on as equal.
+ * If two shares are equal, the framework with fewer allocations goes first. The difference between two frameworks'
+ * numbers of allocations can grow forever. To keep the number of states finite, the search treats all larger
+ * differences as this one.
  */
 export const MAX_ALLOCATION_LEAD = 3
 
-/** Returns a key without the counters that allocation rounds increase, so that unlimited rounds reach finitely many keys. */
+/**
+ * Returns a state's key without the counters that each allocation round increases, so that a search with unlimited
+ * rounds ends.
+ */
 export function keyWithoutCounters({ world, otherTimers }: MesosSearchContext): string | undefined {
-  // A timeout waits for all work timers, even for the timers of cleared filters, which the key does not show.
+  // The key omits the timers of cleared filters, but a pending timeout fires only after those timers. So states with a
+  // pending timeout get no key here.
   if (otherTimers.some(({ category }) => category === 'timeout')) return undefined
   const nodes = world.addresses.map((address) => world.state(address) as MesosNodeState)
   const openOffers = nodes.flatMap((node) => (node.role === 'master' ? node.offers.map(({ id }) => id) : []))
@@ -39,7 +46,7 @@ function masterWithoutCounters(master: MesosMasterState): unknown {
     { ...entry, filters: describeFilters(entry), allocations: rankOfCount(entry, entries, MAX_ALLOCATION_LEAD) },
   ])
   const offers = master.offers.map((offer) => ({ ...withoutHandles(offer), id: 0 }))
-  // The lowest count is the lead over a framework that has yet to register.
+  // A framework that registers later starts with 0 allocations, so the lowest number of allocations matters too.
   const lowestCount = Math.min(MAX_ALLOCATION_LEAD, ...entries.map(({ allocations }) => allocations))
   return { ...master, frameworks, lowestCount, offers, nextId: 0, calls: 0 }
 }
@@ -59,21 +66,22 @@ function frameworkWithoutCounters(framework: FrameworkState, openOffers: readonl
 }
 
 /**
- * Returns a shorter key for a steady cluster without further actions. No running task can be lost there, so only its
- * framework, its size and whether it ends still matter. Finished tasks and frameworks that will never want another
- * offer leave no trace, apart from their resources.
+ * Returns a shorter key for a state in which all nodes agree with the master and no user action remains. No task can be
+ * lost in such a state. So the key needs only each running task's framework, its size and whether it ends, and it omits
+ * finished tasks.
  *
- * @param maxLead Larger leads in the number of allocations count as this lead.
+ * @param maxLead Larger differences between two frameworks' numbers of allocations are treated as this difference.
  */
 export function keyOfSteadyCluster(context: MesosSearchContext, maxLead: number): string | undefined {
   if (context.actions.length > 0 || !isClusterSteady(context)) return undefined
   const { world } = context
-  const master = soleMasterState(world)
-  const frameworkOf = (name: string) => world.state(name) as FrameworkState
+  const master = firstMasterState(world)
+  const frameworkOf = (name: string) => frameworkStateOf(world, name)
   const names = Object.keys(master.frameworks).sort()
   const entryOf = (name: string) => master.frameworks[name] as FrameworkTrackedByMaster
   const competing = names.filter((name) => !entryOf(name).suppressed || frameworkOf(name).queue.length > 0)
-  // Roles compete with the sum of their frameworks' counts, so with several roles every count matters.
+  // A tie between roles is broken by the sum of their frameworks' allocations, so with several roles the key needs the
+  // exact numbers.
   const isOneRole = new Set(names.map((name) => entryOf(name).group)).size === 1
   const describeCount = (name: string) => {
     if (!isOneRole) return entryOf(name).allocations
@@ -111,7 +119,10 @@ function describeFilters({ filters }: FrameworkTrackedByMaster): string[] {
   return [...byId.values()].sort()
 }
 
-/** Returns the framework's lead over the lowest allocation count, with each gap between two counts cut to `maxLead`. */
+/**
+ * Returns how many more allocations the framework has than the framework with the fewest. Each difference between two
+ * consecutive frameworks counts as at most `maxLead`.
+ */
 function rankOfCount(own: FrameworkTrackedByMaster, all: readonly FrameworkTrackedByMaster[], maxLead: number): number {
   if (all.some(({ group }) => group !== own.group)) return own.allocations
   const counts = all.map(({ allocations }) => allocations).filter((count) => count <= own.allocations)

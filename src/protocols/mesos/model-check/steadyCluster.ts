@@ -1,13 +1,13 @@
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
-import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { firstMasterState } from '../leader.ts'
+import { openOffersTo } from '../master/allocationState.ts'
 import type { MesosMessage, MesosTimer } from '../messages.ts'
 import type { MesosConfig } from '../scenario/config.ts'
 import {
   type AgentState,
-  FIRST_MESOS_MASTER,
   type FrameworkState,
-  isSameAttempt,
+  findTaskAttempt,
   type MesosMasterState,
   type MesosNodeState,
 } from '../state.ts'
@@ -29,7 +29,9 @@ const FAULTLESS_ACTIONS: ReadonlySet<string> = new Set([
   'addFramework',
 ])
 
-/** Whether the scenario has one master that makes ordinary offers, no offer timeout and no faults of its own. */
+/**
+ * Whether the scenario has one master that makes ordinary offers, no offer timeout and no crashes or network faults.
+ */
 export function isFaultlessMesosScenario({ config, actions, network }: Scenario): boolean {
   const { masters, scheduler, offer_timeout_s } = config as MesosConfig
   return (
@@ -41,16 +43,14 @@ export function isFaultlessMesosScenario({ config, actions, network }: Scenario)
   )
 }
 
-export const soleMasterState = (world: World<MesosNodeState>): MesosMasterState =>
-  world.state(FIRST_MESOS_MASTER) as MesosMasterState
-
 /**
- * Whether no message is in flight and every node agrees with the master. Reports and heartbeats then repair nothing, and
+ * Whether no message is in flight and every node agrees with the master. Reports and heartbeats then repair nothing,
+ * and
  * the master's state describes all running tasks and open offers.
  */
 export function isClusterSteady({ world, messages }: MesosSearchContext): boolean {
   if (messages.length > 0) return false
-  const master = soleMasterState(world)
+  const master = firstMasterState(world)
   return world.addresses.every((address) => {
     const node = world.state(address) as MesosNodeState
     if (world.status(address) !== 'up') return false
@@ -69,13 +69,13 @@ function doesAgentAgree(name: string, agent: AgentState, master: MesosMasterStat
     entry?.state === 'active' &&
     entry.silent <= 1 &&
     entry.tasks.length === agent.tasks.length &&
-    entry.tasks.every((task) => task.state === 'running' && agent.tasks.some((other) => isSameAttempt(task, other)))
+    entry.tasks.every((task) => task.state === 'running' && findTaskAttempt(agent.tasks, task))
   )
 }
 
 function doesFrameworkAgree(name: string, framework: FrameworkState, master: MesosMasterState): boolean {
   const entry = master.frameworks[name]
-  const open = master.offers.filter((offer) => offer.framework === name)
+  const open = openOffersTo(master, name)
   return (
     framework.registered &&
     framework.thinking === undefined &&

@@ -12,6 +12,7 @@ import {
   strictObjectSchema,
   withDescription,
 } from '../../../engine/scenario/schemaHelpers.ts'
+import { roundToThousandths } from '../resources.ts'
 
 /** Size limits of a scenario, chosen so that the page can display the run and the recording fits in memory. */
 export const MESOS_LIMITS = {
@@ -20,13 +21,16 @@ export const MESOS_LIMITS = {
    * run with 2,000 tasks takes 0.4 GB with 1,000 agents, and 1.1 GB with 2,000 agents.
    */
   agents: 1000,
-  /** The figure has limited space for the names of frameworks. For example, 50 would not fit. */
+  /** The figure has space for the names of only this many frameworks. */
   frameworks: 20,
   tasks: 2000,
   prefers: 20,
   /** Maximum duration of a task, a filter or a wait, in seconds. */
   seconds: 100_000,
 } as const
+
+/** The pattern of a name: a letter and up to 23 more characters, of which the last is not a space. */
+const NAME_PATTERN = '[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?'
 
 /** Default number of seconds between two reports of an agent. */
 export const DEFAULT_REPORT_INTERVAL_s = 15
@@ -39,21 +43,23 @@ function name(what: string) {
   const expected = `${what}: a letter, then up to 23 letters, digits, spaces, "_", "." or "-"`
   return v.pipe(
     v.string(expected),
-    v.regex(/^[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?$/, expected),
+    v.regex(new RegExp(`^${NAME_PATTERN}$`), expected),
     v.check((found) => !(found in Object.prototype), expected),
   )
 }
 
 const nodeName = name('a name')
 const taskName = name('a task name')
+/** Returns the schema of a list with at most `max` items. `noun` names the items in the error message. */
+const listOf = <Item extends v.GenericSchema>(item: Item, max: number, noun: string) =>
+  v.pipe(v.array(item), v.maxLength(max, `at most ${max} ${noun}`))
+
 const isThousandths = (amount: number) => Math.abs(amount * 1000 - Math.round(amount * 1000)) < 1e-6
 
 /**
- * Returns the schema of a positive resource amount with at most 3 decimal places. In `quantity`, the description must
- * come before `v.transform`, because the conversion to JSON Schema cannot represent a transform.
+ * Returns the schema of a resource amount with at most 3 decimal places. The description must come before
+ * `v.transform`, because the conversion to JSON Schema cannot represent a transform.
  */
-const amount = (meaning: string, max: number) => quantity(meaning, 0.001, max)
-
 function quantity(meaning: string, min: number, max: number) {
   const expected = `a number from ${min} to ${max} with at most 3 decimal places`
   return v.pipe(
@@ -62,12 +68,12 @@ function quantity(meaning: string, min: number, max: number) {
     v.maxValue(max, expected),
     v.check(isThousandths, expected),
     v.description(meaning),
-    v.transform((found) => Math.round(found * 1000) / 1000),
+    v.transform(roundToThousandths),
   )
 }
 
-const cpus = amount('Number of CPUs. Fractions are allowed.', 10_000)
-const mem_gb = amount('Memory in GB.', 1_000_000)
+const cpus = quantity('Number of CPUs. Fractions are allowed.', 0.001, 10_000)
+const mem_gb = quantity('Memory in GB.', 0.001, 1_000_000)
 /** Resource kinds that most scenarios omit. */
 const optionalResources = {
   gpus: v.optional(quantity('Number of GPUs.', 0, 10_000)),
@@ -85,10 +91,7 @@ const role = withDescription(
   'The name of a role: a group of frameworks that is treated as one unit when resources are shared. "*" is the default role. "a/b" is the subgroup b of the role a.',
   v.pipe(
     v.string(EXPECTED_ROLE),
-    v.regex(
-      /^(?:\*|[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?(?:\/[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?){0,4})$/,
-      EXPECTED_ROLE,
-    ),
+    v.regex(new RegExp(`^(?:\\*|${NAME_PATTERN}(?:\\/${NAME_PATTERN}){0,4})$`), EXPECTED_ROLE),
     v.check((found) => !(found in Object.prototype), EXPECTED_ROLE),
   ),
 )
@@ -123,10 +126,7 @@ const agent = strictObjectSchema({
 
 const agents = shapeBasedUnionSchema(
   [
-    withDescription(
-      'A list of agents.',
-      v.pipe(v.array(agent), v.maxLength(MESOS_LIMITS.agents, `at most ${MESOS_LIMITS.agents} agents`)),
-    ),
+    withDescription('A list of agents.', listOf(agent, MESOS_LIMITS.agents, 'agents')),
     withDescription(
       'Identical agents, named S1, S2, …',
       strictObjectSchema({
@@ -139,7 +139,7 @@ const agents = shapeBasedUnionSchema(
   (value) => (Array.isArray(value) ? 0 : isObject(value) ? 1 : undefined),
 )
 
-const prefers = v.pipe(v.array(nodeName), v.maxLength(MESOS_LIMITS.prefers, `at most ${MESOS_LIMITS.prefers} agents`))
+const prefers = listOf(nodeName, MESOS_LIMITS.prefers, 'agents')
 
 const task = strictObjectSchema({
   name: optionalField('The name of the task. If omitted, a framework’s tasks are named task 1, task 2, …', taskName),
@@ -157,13 +157,13 @@ const task = strictObjectSchema({
   ),
 })
 
-const tasks = v.pipe(v.array(task), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} tasks`))
+const tasks = listOf(task, MESOS_LIMITS.tasks, 'tasks')
 const refuse_s = withDescription(
   'Seconds that the master waits before it offers declined resources to the same framework again.',
   seconds(0),
 )
 
-/** A framework's own decision times override those of the cluster. */
+/** The fields for a scheduler's decision time. A value in a framework overrides the value for the whole cluster. */
 const decisionTimeFields = {
   decision_s: optionalField(
     'Seconds that a scheduler needs per job to decide where the tasks run. A framework’s own value overrides the value for the whole cluster.',
@@ -175,8 +175,10 @@ const decisionTimeFields = {
   ),
 }
 
+const frameworkName = withDescription('The name of the framework.', nodeName)
+
 const framework = strictObjectSchema({
-  name: withDescription('The name of the framework.', nodeName),
+  name: frameworkName,
   role: v.optional(role, '*'),
   weight: v.optional(weight, 1),
   policy: optionalField(
@@ -211,7 +213,7 @@ export const mesosConfigSchema = strictObjectSchema({
   agents: withDescription('The machines of the cluster.', agents),
   frameworks: withDescription(
     'The frameworks that share the cluster.',
-    v.pipe(v.array(framework), v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} frameworks`)),
+    listOf(framework, MESOS_LIMITS.frameworks, 'frameworks'),
   ),
   allocator: optionalField(
     'How the master picks the framework that gets the next offer. "drf" (dominant resource fairness) takes each framework’s largest share of any resource, and picks the framework for which this share is lowest. "fair" picks the framework with the lowest share of the CPUs. "priority" prefers frameworks that are earlier in the list.',
@@ -239,10 +241,7 @@ export const mesosConfigSchema = strictObjectSchema({
   ),
   quota: optionalField(
     'Quotas: resources that are reserved for a role (a group of frameworks), even if other roles want them.',
-    v.pipe(
-      v.array(strictObjectSchema(quotaFields)),
-      v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} roles`),
-    ),
+    listOf(strictObjectSchema(quotaFields), MESOS_LIMITS.frameworks, 'roles'),
   ),
   masters: optionalField(
     'Number of masters. The first is the leader, and the others are standbys.',
@@ -257,7 +256,6 @@ export const mesosConfigSchema = strictObjectSchema({
   ...decisionTimeFields,
 })
 
-const frameworkName = withDescription('The name of the framework.', nodeName)
 const refuse = v.optional(refuse_s)
 
 const launch = strictObjectSchema({
@@ -294,7 +292,7 @@ const ownActions = [
       framework: frameworkName,
       launches: withDescription(
         'The tasks to launch, each with its agent.',
-        v.pipe(v.array(launch), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} launches`)),
+        listOf(launch, MESOS_LIMITS.tasks, 'launches'),
       ),
       refuse_s: refuse,
     },

@@ -23,27 +23,27 @@ export const mesosScenarioFormat: ScenarioFormat = {
     if (typeof document.config !== 'object' || document.config === null) return []
     const config = document.config as RawScenarioObject
     const roster = new DeclaredClusterMembers(isValidAt(['config', 'masters']) ? Number(config.masters ?? 1) : 1)
-    const errors = [
-      ...validateAgents(config, roster, isValidAt),
-      ...validateFrameworks(config, roster, isValidAt),
-      ...validateQuotas(document, isValidAt),
-    ]
+    const context = { config, roster, isValidAt }
+    const errors = [...validateAgents(context), ...validateFrameworks(context), ...validateQuotas(document, isValidAt)]
     const actionErrors = validateMesosActions(document, roster, isValidAt)
     return [
       ...errors,
       ...actionErrors,
-      ...validatePreferredAgents(config, roster, isValidAt),
+      ...validatePreferredAgents(context),
       ...validateTotals(roster),
       ...(errors.length + actionErrors.length === 0 ? validateReportInterval(document, isValidAt) : []),
     ]
   },
 }
 
-function validateAgents(
-  config: RawScenarioObject,
-  roster: DeclaredClusterMembers,
-  isValidAt: IsValidAtPath,
-): ValidationError[] {
+/** A config that has not been validated yet, and the nodes found in it so far. */
+interface ConfigUnderCheck {
+  readonly config: RawScenarioObject
+  readonly roster: DeclaredClusterMembers
+  readonly isValidAt: IsValidAtPath
+}
+
+function validateAgents({ config, roster, isValidAt }: ConfigUnderCheck): ValidationError[] {
   if (!isValidAt(['config', 'agents'])) roster.isIncomplete = true
   const { agents } = config
   if (!Array.isArray(agents)) {
@@ -58,11 +58,7 @@ function validateAgents(
   })
 }
 
-function validateFrameworks(
-  config: RawScenarioObject,
-  roster: DeclaredClusterMembers,
-  isValidAt: IsValidAtPath,
-): ValidationError[] {
+function validateFrameworks({ config, roster, isValidAt }: ConfigUnderCheck): ValidationError[] {
   if (!isValidAt(['config', 'frameworks'])) roster.isIncomplete = true
   return readObjectListField(config, 'frameworks').flatMap((framework, i) => {
     const path = ['config', 'frameworks', i]
@@ -71,7 +67,7 @@ function validateFrameworks(
   })
 }
 
-/** Checks that each role has at most one initial quota, and that no guarantee exceeds its limit. */
+/** Checks that each role has at most one initial quota, and that no quota guarantees more than its own limit allows. */
 function validateQuotas(document: RawScenarioObject, isValidAt: IsValidAtPath): ValidationError[] {
   const validQuotas = (quotas: RawScenarioObject[], path: DocumentPath) =>
     quotas.map((quota, i) => ({ quota, path: [...path, i] })).filter((item) => isValidAt(item.path))
@@ -98,11 +94,7 @@ function validateGuarantee(quota: RawScenarioObject, path: DocumentPath): Valida
 }
 
 /** Checks that every preferred agent of a task exists at the start or is added later. */
-function validatePreferredAgents(
-  config: RawScenarioObject,
-  roster: DeclaredClusterMembers,
-  isValidAt: IsValidAtPath,
-): ValidationError[] {
+function validatePreferredAgents({ config, roster, isValidAt }: ConfigUnderCheck): ValidationError[] {
   return readObjectListField(config, 'frameworks').flatMap((framework, f) =>
     readObjectListField(framework, 'tasks').flatMap((task, t) => {
       const path = ['config', 'frameworks', f, 'tasks', t, 'prefers']

@@ -4,30 +4,34 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { createSchedulerState } from '../schedulers/initialState.ts'
 import { FIRST_MESOS_MASTER, type MesosMasterState, type MesosNodeState, mesosMasterNames } from '../state.ts'
 import type { MesosConfig } from './config.ts'
-import { createAgentState, createFrameworkState, toAgentSpecs, toFrameworkSpec, toRoleQuota } from './specs.ts'
+import {
+  createAgentState,
+  createFrameworkState,
+  fromOptionalSeconds,
+  namesOf,
+  toAgentSpecs,
+  toFrameworkSpec,
+  toRoleQuota,
+} from './specs.ts'
+
+type NamedNode = [Address, MesosNodeState]
 
 /** Returns the initial states of a scenario's masters, agents and frameworks, before any node has registered. */
-export function createMesosNodes(scenario: Scenario): [Address, MesosNodeState][] {
+export function createMesosNodes(scenario: Scenario): NamedNode[] {
   const config = scenario.config as MesosConfig
   const report_us = fromSeconds(config.report_interval_s)
   const masters = mesosMasterNames(config.masters)
+  const agents = toAgentSpecs(config.agents)
   return [
-    ...masters.map((name): [Address, MesosNodeState] => [
-      name,
-      newMaster(scenario, masters, name === FIRST_MESOS_MASTER),
-    ]),
-    ...toAgentSpecs(config.agents).map((spec): [Address, MesosNodeState] => [
-      spec.name,
-      createAgentState(spec, report_us),
-    ]),
-    ...config.frameworks
-      .map((framework) => toFrameworkSpec(framework, config))
-      .map((spec): [Address, MesosNodeState] => [spec.name, createFrameworkState(spec)]),
+    ...masters.map((name): NamedNode => [name, newMaster(scenario, masters, name === FIRST_MESOS_MASTER)]),
+    ...agents.map((agent): NamedNode => [agent.name, createAgentState(agent, report_us)]),
+    ...config.frameworks.map((own): NamedNode => [own.name, createFrameworkState(toFrameworkSpec(own, config))]),
   ]
 }
 
 function newMaster(scenario: Scenario, masters: readonly string[], leading: boolean): MesosMasterState {
   const config = scenario.config as MesosConfig
+  const frameworks = namesOf(config.frameworks)
   const quotas = (config.quota ?? []).map((quota) => [quota.role, toRoleQuota(quota)])
   return {
     role: 'master',
@@ -37,16 +41,13 @@ function newMaster(scenario: Scenario, masters: readonly string[], leading: bool
     calls: 0,
     missed: 0,
     registry: { agents: {}, frameworks: {}, weights: {}, quotas: Object.fromEntries(quotas) },
-    watchers: [...toAgentSpecs(config.agents).map(({ name }) => name), ...config.frameworks.map(({ name }) => name)],
+    watchers: [...namesOf(toAgentSpecs(config.agents)), ...frameworks],
     allocator: config.allocator,
     interval_us: fromSeconds(config.allocation_interval_s),
-    offerTimeout_us: config.offer_timeout_s === undefined ? null : fromSeconds(config.offer_timeout_s),
+    offerTimeout_us: fromOptionalSeconds(config.offer_timeout_s),
     report_us: fromSeconds(config.report_interval_s),
-    registrationWait:
-      config.registration === 'together'
-        ? { frameworks: config.frameworks.map(({ name }) => name), timeout: null }
-        : undefined,
-    order: config.frameworks.map(({ name }) => name),
+    registrationWait: config.registration === 'together' ? { frameworks, timeout: null } : undefined,
+    order: [...frameworks],
     agents: {},
     frameworks: {},
     offers: [],

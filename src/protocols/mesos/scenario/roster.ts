@@ -10,15 +10,17 @@ export function readObjectListField(fields: RawScenarioObject, name: string): Ra
   return Array.isArray(found) ? found : []
 }
 
+export type MesosMemberRole = 'agent' | 'framework'
+
 /** The participants found so far while a scenario is validated: node names, their roles, and each framework's tasks. */
 export class DeclaredClusterMembers {
   /** Whether some names could not be parsed. If so, an unknown name is not necessarily an error. */
   isIncomplete = false
-  /** Total number of tasks. */
+  /** The number of tasks of all frameworks together. */
   tasks = 0
-  /** The names of the masters. */
+
   readonly masters: readonly string[]
-  readonly #roles = new Map<unknown, 'agent' | 'framework'>()
+  readonly #roles = new Map<unknown, MesosMemberRole>()
   readonly #removed = new Set<unknown>()
   readonly #tasksOf = new Map<unknown, Set<string>>()
 
@@ -27,7 +29,7 @@ export class DeclaredClusterMembers {
   }
 
   /** Adds an agent or a framework. Returns a validation error if the name is already in use. */
-  addNode(name: unknown, role: 'agent' | 'framework', path: DocumentPath): ValidationError[] {
+  addNode(name: unknown, role: MesosMemberRole, path: DocumentPath): ValidationError[] {
     if (this.#roles.has(name) || this.masters.includes(name as string)) {
       return [validationError(path, 'a name that is not already in use', name)]
     }
@@ -39,7 +41,7 @@ export class DeclaredClusterMembers {
     this.#removed.add(name)
   }
 
-  roleOf(name: unknown): 'agent' | 'framework' | undefined {
+  roleOf(name: unknown): MesosMemberRole | undefined {
     return this.#roles.get(name)
   }
 
@@ -49,9 +51,10 @@ export class DeclaredClusterMembers {
   }
 
   /**
-   * Returns the names of all agents, all frameworks or all nodes. The list is built only when the result is iterated.
+   * Returns the names of all agents, all frameworks or all nodes. Only error messages need the list, so it is built
+   * lazily.
    */
-  namesOf(role: 'agent' | 'framework' | 'node'): Iterable<unknown> {
+  namesOf(role: MesosMemberRole | 'node'): Iterable<unknown> {
     const list = () =>
       role === 'node'
         ? [...this.masters, ...this.#roles.keys()]
@@ -59,8 +62,8 @@ export class DeclaredClusterMembers {
     return { [Symbol.iterator]: () => list().values() }
   }
 
-  count(role: 'agent' | 'framework'): number {
-    return [...this.#roles.values()].filter((item) => item === role).length
+  count(role: MesosMemberRole): number {
+    return [...this.namesOf(role)].length
   }
 
   /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */

@@ -1,14 +1,8 @@
 import { fromSeconds, type Microseconds } from '../../../engine/kernel/time.ts'
 import type { RoleQuota } from '../allocator/quota.ts'
-import { copyResources, RESOURCE_KINDS, type Resources } from '../resources.ts'
+import { copyResources, type Resources, specifiedResources } from '../resources.ts'
 import type { SchedulerDecisionTime } from '../schedulers/state.ts'
-import {
-  type AgentState,
-  FIRST_MESOS_MASTER,
-  type FrameworkPolicy,
-  type FrameworkState,
-  type FrameworkTask,
-} from '../state.ts'
+import { type AgentState, FIRST_MESOS_MASTER, type FrameworkState, type FrameworkTask } from '../state.ts'
 import type { FrameworkConfig, MesosAgentConfig, MesosConfig, MesosTaskConfig, QuotaConfig } from './config.ts'
 
 // Converts a scenario's config into full node descriptions, with numbered names and times in microseconds.
@@ -28,19 +22,13 @@ export interface MesosTaskSpec extends Resources {
 }
 
 /** The settings and initial tasks of a framework. */
-export interface FrameworkSpec {
-  readonly name: string
-  readonly group: string
-  readonly weight: number
-  readonly policy: FrameworkPolicy
-  readonly wait_us: Microseconds
-  readonly refuse_us: Microseconds
-  readonly suppresses: boolean
-  readonly tasksPerOffer: number | null
-  readonly failover_us: Microseconds | null
-  readonly tasks: readonly MesosTaskSpec[]
-  readonly thinking: SchedulerDecisionTime | undefined
-}
+export type FrameworkSpec = Readonly<ReturnType<typeof toFrameworkSpec>>
+
+/** Converts seconds to microseconds, and an omitted value to null. */
+export const fromOptionalSeconds = (seconds: number | undefined): Microseconds | null =>
+  seconds === undefined ? null : fromSeconds(seconds)
+
+export const namesOf = (items: readonly { readonly name: string }[]): string[] => items.map(({ name }) => name)
 
 /** Returns the agents that a scenario starts with. */
 export function toAgentSpecs(agents: MesosConfig['agents']): AgentSpec[] {
@@ -55,15 +43,11 @@ export function toAgentSpec({ name, rack, ...total }: MesosAgentConfig): AgentSp
 
 /** Converts a quota from the config. Resource kinds that it omits are neither guaranteed nor limited. */
 export function toRoleQuota({ limit = {}, ...guarantee }: QuotaConfig): RoleQuota {
-  return { guarantee: specifiedAmounts(guarantee), limit: specifiedAmounts(limit) }
+  return { guarantee: specifiedResources(guarantee), limit: specifiedResources(limit) }
 }
 
-function specifiedAmounts(some: Partial<Resources>): Partial<Resources> {
-  return Object.fromEntries(RESOURCE_KINDS.flatMap((kind) => (some[kind] === undefined ? [] : [[kind, some[kind]]])))
-}
-
-/** @param cluster Provides the default decision times for a framework that sets none. */
-export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig): FrameworkSpec {
+/** Converts a framework from the config. If it sets no decision times, it gets those of the whole `cluster`. */
+export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig) {
   return {
     name: config.name,
     group: config.role,
@@ -73,7 +57,7 @@ export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig): 
     refuse_us: fromSeconds(config.refuse_s),
     suppresses: config.suppresses,
     tasksPerOffer: config.tasksPerOffer ?? null,
-    failover_us: config.failover_timeout_s === undefined ? null : fromSeconds(config.failover_timeout_s),
+    failover_us: fromOptionalSeconds(config.failover_timeout_s),
     tasks: toMesosTaskSpecs(config.tasks),
     thinking: decisionTimeOf({
       decision_s: config.decision_s ?? cluster.decision_s,
@@ -97,12 +81,15 @@ export function decisionTimeOf({
   return { ...times, planned: scheduler === 'static' ? [] : undefined }
 }
 
-/** Expands a task list into single tasks. `before` is the number of tasks that the framework already has. */
+/**
+ * Expands each entry with a `count` into that many tasks. Unnamed tasks are numbered from `before` + 1, where `before`
+ * is the number of tasks that the framework already has.
+ */
 export function toMesosTaskSpecs(tasks: readonly MesosTaskConfig[], before = 0): MesosTaskSpec[] {
   const specs: MesosTaskSpec[] = []
   for (const { name, job, duration_s, prefers, count, ...needs } of tasks) {
     for (const numbered of generateTaskNames(name, count, before + specs.length)) {
-      const duration_us = duration_s === undefined ? null : fromSeconds(duration_s)
+      const duration_us = fromOptionalSeconds(duration_s)
       specs.push({ name: numbered, job: job ?? null, ...copyResources(needs), duration_us, prefers: [...prefers] })
     }
   }
@@ -141,32 +128,25 @@ export function createAgentState({ rack, ...total }: AgentSpec, report_us: Micro
 }
 
 /** Returns the state of a framework that has not registered yet. */
-export function createFrameworkState(spec: FrameworkSpec): FrameworkState {
+export function createFrameworkState({ name: _, tasks, thinking, ...settings }: FrameworkSpec): FrameworkState {
   return {
     role: 'framework',
-    group: spec.group,
-    weight: spec.weight,
-    policy: spec.policy,
-    wait_us: spec.wait_us,
-    refuse_us: spec.refuse_us,
-    suppresses: spec.suppresses,
-    tasksPerOffer: spec.tasksPerOffer,
-    failover_us: spec.failover_us,
+    ...settings,
     master: FIRST_MESOS_MASTER,
     epoch: 1,
     registered: false,
     tries: 0,
     retry: null,
-    suppressed: spec.policy !== 'manual' && spec.suppresses && spec.tasks.length === 0,
+    suppressed: settings.policy !== 'manual' && settings.suppresses && tasks.length === 0,
     instructed: false,
     wishes: 0,
-    tasks: Object.fromEntries(spec.tasks.map((task) => [task.name, createFrameworkTask(task)])),
-    queue: spec.tasks.map(({ name }) => name),
+    tasks: Object.fromEntries(tasks.map((task) => [task.name, createFrameworkTask(task)])),
+    queue: namesOf(tasks),
     waits: {},
     offers: [],
     seen: [],
     answers: [],
-    thinking: spec.thinking && { ...spec.thinking },
+    thinking: thinking && { ...thinking },
     scheduler: undefined,
   }
 }

@@ -6,7 +6,12 @@ import {
 } from '../../../engine/scenario/validationError.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
-import { type DeclaredClusterMembers, type RawScenarioObject, readObjectListField } from './roster.ts'
+import {
+  type DeclaredClusterMembers,
+  type MesosMemberRole,
+  type RawScenarioObject,
+  readObjectListField,
+} from './roster.ts'
 
 /**
  * Validates the actions in order, and tracks which nodes are in the cluster after each action.
@@ -80,7 +85,9 @@ function registerAdditions(
     : []
 }
 
-type RoleOf = (name: unknown) => 'agent' | 'framework' | undefined
+const NODE_NOUNS = { agent: 'an agent', framework: 'a framework', node: 'a master, agent or framework' }
+
+type RoleOf = (name: unknown) => MesosMemberRole | undefined
 
 /** Checks that every name in an action refers to a node of the right kind. */
 function validateNames(
@@ -90,18 +97,17 @@ function validateNames(
   roleOf: RoleOf,
 ): ValidationError[] {
   if (roster.isIncomplete) return []
-  const describeExpected = (name: unknown, role: 'agent' | 'framework' | 'node'): string | undefined => {
+  const describeExpected = (name: unknown, role: MesosMemberRole | 'node'): string | undefined => {
     const found = roleOf(name)
     const isNode = found !== undefined || roster.masters.includes(name as string)
     if (role === 'node' ? isNode : found === role) return undefined
-    const descriptions = { agent: 'the name of an agent', framework: 'the name of a framework' }
-    return `${role === 'node' ? 'the name of a master, agent or framework' : descriptions[role]} that exists at that time`
+    return `the name of ${NODE_NOUNS[role]} that exists at that time`
   }
-  const requireRole = (name: unknown, role: 'agent' | 'framework' | 'node', where: DocumentPath): ValidationError[] => {
+  const requireRole = (name: unknown, role: MesosMemberRole | 'node', where: DocumentPath): ValidationError[] => {
     const expected = typeof name === 'string' ? describeExpected(name, role) : undefined
     return expected === undefined ? [] : [validationError([...path, ...where], expected, name, roster.namesOf(role))]
   }
-  const agents = Array.isArray(action.agents) ? action.agents : []
+
   const groups = Array.isArray(action.groups) ? action.groups : []
   const task = (action.do === 'submit' ? action.task : undefined) as RawScenarioObject | undefined
   return [
@@ -111,7 +117,7 @@ function validateNames(
     ...readObjectListField(action, 'launches').flatMap(({ agent }, i) =>
       requireRole(agent, 'agent', ['launches', i, 'agent']),
     ),
-    ...agents.flatMap((agent, i) => requireRole(agent, 'agent', ['agents', i])),
+    ...readObjectListField(action, 'agents').flatMap((agent, i) => requireRole(agent, 'agent', ['agents', i])),
     ...validatePartitionGroups(
       groups,
       [...path, 'groups'],

@@ -1,7 +1,6 @@
 import type { MesosContext } from '../facts.ts'
-import { activeAgents } from '../master/allocationState.ts'
+import { hasOfferableResources, openOffersTo } from '../master/allocationState.ts'
 import { hasOfferFilters } from '../master/offers.ts'
-import { isLargeEnoughToOffer } from '../resources.ts'
 import type { MesosMasterState } from '../state.ts'
 import { assignPlannedTasks } from './assign.ts'
 import { sendFreeResourcesToFrameworks } from './sharedState.ts'
@@ -14,7 +13,7 @@ export function runAlternativeScheduler(m: MesosMasterState, scheduler: Schedule
   // A round without an offer counts as unsuccessful only if no offer is open and no filter is active. Otherwise an
   // answer or an expiring filter can still lead to new offers.
   const isQuiet = m.offers.length === 0 && !hasOfferFilters(m)
-  if (!hasOffered && isQuiet && activeAgents(m).some(([, { free }]) => isLargeEnoughToOffer(free))) m.fruitless++
+  if (!hasOffered && isQuiet && hasOfferableResources(m)) m.fruitless++
   return hasOffered
 }
 
@@ -33,6 +32,6 @@ function allocateByArchitecture(m: MesosMasterState, scheduler: SchedulerState, 
 export function canOfferAgentTo(m: MesosMasterState, framework: string, agent: string): boolean {
   if (m.scheduler?.kind === 'static') return m.scheduler.owners[agent] === framework
   // A framework must finish deciding on its current copy of the cluster state before it gets another copy.
-  if (m.scheduler?.kind === 'sharedState') return !m.offers.some((copy) => copy.framework === framework)
+  if (m.scheduler?.kind === 'sharedState') return openOffersTo(m, framework).length === 0
   return true
 }

@@ -8,7 +8,8 @@ import {
   type Resources,
   resourcesFit,
   subtractResources,
-  sumResources,
+  sumResourcesByAgent,
+  toAgentResources,
 } from '../resources.ts'
 import type { MesosMasterState, MesosTaskPlacement } from '../state.ts'
 import type { GlobalSchedulerState, TaskInGlobalQueue } from './state.ts'
@@ -47,14 +48,8 @@ export function assignPlannedTasks(m: MesosMasterState, scheduler: GlobalSchedul
   }
   scheduler.waiting = scheduler.waiting.filter((item) => left.has(item))
   for (const [framework, { parts, tasks }] of assigned) {
-    sendResourceOffer(m, framework, mergeByAgent(parts), ctx, tasks)
+    sendResourceOffer(m, framework, toAgentResources(sumResourcesByAgent(parts)), ctx, tasks)
     ctx.note?.({ kind: 'tasksAssigned', framework, tasks })
   }
   return assigned.size > 0
-}
-
-/** Merges the resources into one entry per agent. */
-function mergeByAgent(parts: readonly AgentResources[]): AgentResources[] {
-  const agents = [...new Set(parts.map(({ agent }) => agent))]
-  return agents.map((agent) => ({ agent, ...sumResources(parts.filter((part) => part.agent === agent)) }))
 }

@@ -1,6 +1,6 @@
-import type { MesosContext } from '../facts.ts'
+import { type MesosContext, noteIgnoredMessage } from '../facts.ts'
 import { onClusterChanged } from '../master/allocation.ts'
-import { isFrameworkActive } from '../master/allocationState.ts'
+import { isFrameworkActive, openOffersTo } from '../master/allocationState.ts'
 import type { MesosTaskSpec } from '../scenario/specs.ts'
 import type { FrameworkState, MesosMasterState } from '../state.ts'
 import { qualifiedTaskId } from './assign.ts'
@@ -18,8 +18,7 @@ export function onTasksSentToGlobalScheduler(
   tasks: readonly MesosTaskSpec[],
   ctx: MesosContext,
 ): void {
-  if (!isFrameworkActive(m, framework))
-    return ctx.note?.({ kind: 'ignoredByMaster', from: framework, reason: 'unregistered' })
+  if (!isFrameworkActive(m, framework)) return noteIgnoredMessage(framework, 'unregistered', ctx)
   const own = new Map(
     scheduler.waiting.filter((item) => item.framework === framework).map((item) => [item.name, item.decided]),
   )
@@ -43,8 +42,7 @@ export function onTasksSentToGlobalScheduler(
 
 /** Returns the tasks that the framework has been told to launch in offers that it has not answered yet. */
 function assignedTo(m: MesosMasterState, framework: string): Set<string> {
-  const offers = m.offers.filter((offer) => offer.framework === framework)
-  return new Set(offers.flatMap(({ tasks = [] }) => tasks.map(({ task }) => task)))
+  return new Set(openOffersTo(m, framework).flatMap(({ tasks = [] }) => tasks.map(({ task }) => task)))
 }
 
 /** Returns whether the global scheduler has received every task in the framework's queue. */

@@ -3,7 +3,7 @@ import { fromMilliseconds, type Microseconds } from '../../../engine/kernel/time
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { addResources, copyResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkConfig, MesosConfig, MesosTaskConfig } from '../scenario/config.ts'
-import { type MesosTaskSpec, toAgentSpecs, toMesosTaskSpecs } from '../scenario/specs.ts'
+import { toAgentSpecs, toMesosTaskSpecs } from '../scenario/specs.ts'
 import { qualifiedTaskId } from './assign.ts'
 
 /** A task that the global scheduler knows in advance, with its arrival time. */
@@ -15,11 +15,12 @@ export interface PlannedTask extends Resources {
 
 /** Maximum number of attempts to improve a plan. Each attempt simulates the whole plan. */
 const MAX_SEARCH_ITERATIONS = 400
-/** Maximum number of task-agent comparisons for the search. Larger workloads get fewer attempts or none. */
+/** Limits the time spent on improving a plan: attempts × tasks² × agents stays below this number. */
 const MAX_SEARCH_WORK = 4_000_000
 
 /**
- * The plan of each scenario. Computing a plan is slow, and every master in every run of the scenario needs the same
+ * Caches the global scheduler's task order for each scenario. Computing this plan is slow, and every master in every
+ * run of the scenario needs the same
  * plan.
  */
 const planCache = new WeakMap<Scenario, readonly string[]>()
@@ -42,7 +43,13 @@ function collectPlannedTasks({ config, actions }: Scenario): PlannedTask[] {
     const before = counts.get(framework) ?? 0
     const specs = toMesosTaskSpecs(tasks, before)
     counts.set(framework, before + specs.length)
-    return specs.map((task) => toPlannedTask(framework, task, fromMilliseconds(at_ms)))
+    return specs.map((task) => ({
+      key: qualifiedTaskId(framework, task.name),
+      ...copyResources(task),
+      arrives_us: fromMilliseconds(at_ms),
+      // A task without a duration holds its resources forever.
+      duration_us: task.duration_us ?? Number.MAX_SAFE_INTEGER / 4,
+    }))
   }
   return [
     ...(config as MesosConfig).frameworks.flatMap(({ name, tasks }) => addTasks(name, tasks, 0)),
@@ -53,16 +60,6 @@ function collectPlannedTasks({ config, actions }: Scenario): PlannedTask[] {
       return added === undefined ? [] : addTasks(added.name, added.tasks, at_ms)
     }),
   ]
-}
-
-function toPlannedTask(
-  framework: string,
-  { name, duration_us, ...task }: MesosTaskSpec,
-  arrives_us: number,
-): PlannedTask {
-  // A task without a duration holds its resources forever.
-  const length_us = duration_us ?? Number.MAX_SAFE_INTEGER / 4
-  return { key: qualifiedTaskId(framework, name), ...copyResources(task), arrives_us, duration_us: length_us }
 }
 
 /**
@@ -93,10 +90,7 @@ export function optimizeTaskOrder(tasks: readonly PlannedTask[], agents: readonl
   return keys(best)
 }
 
-export interface TaskOrderCost {
-  readonly makespan_us: Microseconds
-  readonly waits_us: Microseconds
-}
+type TaskOrderCost = Readonly<Record<'makespan_us' | 'waits_us', Microseconds>>
 
 /**
  * Returns the makespan and the total waiting time of an order. Tasks start in that order as soon as they have arrived

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../scenario/config.ts'
-import { decisionTimeOf, toAgentSpecs } from '../scenario/specs.ts'
+import { decisionTimeOf, namesOf, toAgentSpecs } from '../scenario/specs.ts'
 import { planGlobalTaskOrder } from './globalPlan.ts'
 import type { SchedulerState } from './state.ts'
 import { divideAgentsAmongFrameworks } from './staticPartition.ts'
@@ -11,13 +11,11 @@ export function createSchedulerState(scenario: Scenario): SchedulerState | undef
   switch (config.scheduler) {
     case 'mesos':
       return undefined
-    case 'static': {
-      const names = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name)
+    case 'static':
       return {
         kind: 'static',
-        owners: divideAgentsAmongFrameworks(names(toAgentSpecs(config.agents)), names(config.frameworks)),
+        owners: divideAgentsAmongFrameworks(namesOf(toAgentSpecs(config.agents)), namesOf(config.frameworks)),
       }
-    }
     case 'global':
       return {
         kind: 'global',

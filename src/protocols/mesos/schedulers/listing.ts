@@ -6,6 +6,8 @@ import type { MesosConfig } from '../scenario/config.ts'
 /** Returns the pseudocode procedures that differ between the scheduler architectures. */
 export function schedulerPseudocode(config: MesosConfig): readonly PseudocodeProcedure[] {
   const think = hasDecisionTime(config) && { think: 'plan the jobs (takes time)' }
+  const schedule = (title: string, reply: string, suppress: string) =>
+    defineProcedure('offer', title, { ...think, pick: 'tasks = queued tasks that fit', reply, suppress })
   switch (config.scheduler) {
     case 'mesos':
       return [
@@ -15,12 +17,7 @@ export function schedulerPseudocode(config: MesosConfig): readonly PseudocodePro
           offer: 'offer = all free resources',
           send: 'send offer to f',
         }),
-        defineProcedure('offer', 'f.resourceOffer(offer)', {
-          ...think,
-          pick: 'tasks = queued tasks that fit',
-          reply: 'launch tasks, decline the rest',
-          suppress: 'if queue is empty: suppress offers',
-        }),
+        schedule('f.resourceOffer(offer)', 'launch tasks, decline the rest', 'if queue is empty: suppress offers'),
         accept,
       ]
     case 'static':
@@ -30,12 +27,7 @@ export function schedulerPseudocode(config: MesosConfig): readonly PseudocodePro
           offer: '  part = f’s free resources',
           send: '  send part to f',
         }),
-        defineProcedure('offer', 'f.schedule(part)', {
-          ...think,
-          pick: 'tasks = queued tasks that fit',
-          reply: 'launch tasks',
-          suppress: 'if queue is empty: stay idle',
-        }),
+        schedule('f.schedule(part)', 'launch tasks', 'if queue is empty: stay idle'),
         accept,
       ]
     case 'sharedState':
@@ -44,12 +36,7 @@ export function schedulerPseudocode(config: MesosConfig): readonly PseudocodePro
           offer: 'copy = free resources (no lock)',
           send: 'send copy to each f with tasks',
         }),
-        defineProcedure('offer', 'f.schedule(copy)', {
-          ...think,
-          pick: 'tasks = queued tasks that fit',
-          reply: 'commit tasks',
-          suppress: 'if queue is empty: stop updates',
-        }),
+        schedule('f.schedule(copy)', 'commit tasks', 'if queue is empty: stop updates'),
         defineProcedure('accept', 'master.commit(f, tasks)', {
           book: 'allocate the tasks that still fit',
           run: 'send these tasks to their agents',

@@ -1,5 +1,5 @@
 import type { MesosContext } from '../facts.ts'
-import { frameworksWantingOffers } from '../master/allocationState.ts'
+import { frameworksWantingOffers, openOffersTo } from '../master/allocationState.ts'
 import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
 import { type AgentResources, resourcesFit } from '../resources.ts'
 import type { MesosMasterState, TaskLaunch } from '../state.ts'
@@ -16,7 +16,7 @@ export function sendFreeResourcesToFrameworks(m: MesosMasterState, ctx: MesosCon
   const frameworks: string[] = []
   const copies: AgentResources[][] = []
   for (const framework of frameworksWantingOffers(m)) {
-    if (m.offers.some((copy) => copy.framework === framework)) continue
+    if (openOffersTo(m, framework).length > 0) continue
     const parts = offerableResourcesFor(m, framework)
     if (parts.length === 0) continue
     sendResourceOffer(m, framework, parts, ctx)

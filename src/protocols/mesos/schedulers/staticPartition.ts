@@ -1,5 +1,5 @@
 import type { MesosContext } from '../facts.ts'
-import { frameworksWantingOffers } from '../master/allocationState.ts'
+import { frameworksWantingOffers, isFrameworkActive } from '../master/allocationState.ts'
 import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
 import type { MesosMasterState } from '../state.ts'
 import type { StaticPartitionState } from './state.ts'
@@ -22,7 +22,7 @@ function ownerOf(m: MesosMasterState, { owners }: StaticPartitionState, agent: s
   if (known !== undefined) return known
   const all = Object.values(owners)
   const count = (framework: string) => all.filter((owner) => owner === framework).length
-  const [first, ...others] = m.order.filter((framework) => m.frameworks[framework]?.state === 'active')
+  const [first, ...others] = m.order.filter((framework) => isFrameworkActive(m, framework))
   if (first === undefined) return undefined
   const owner = others.reduce((least, one) => (count(one) < count(least) ? one : least), first)
   owners[agent] = owner
