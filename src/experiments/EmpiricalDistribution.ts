@@ -1,7 +1,7 @@
 import { bisectRight, quickselect } from 'd3-array'
 import type { YieldToEventLoop } from './experiment.ts'
 
-/** The number of values that are processed at once, which takes at most a few milliseconds. */
+/** The number of values to process before yielding to the event loop. They take at most a few milliseconds. */
 const VALUES_PER_YIELD = 131_072
 /** The low bits of a 32-bit float that do not affect its bucket. Values in one bucket differ by at most 0.1%. */
 const IGNORED_BITS = 13
@@ -25,7 +25,8 @@ export class EmpiricalDistribution {
   }
 
   /**
-   * `yieldControl` is called regularly with the progress. There must be at least one value, and no value may be negative
+   * Builds the distribution, and calls `yieldControl` regularly with the progress. There must be at least one value,
+   * and no value may be negative
    * or NaN.
    */
   static async of(values: Float64Array, yieldControl: YieldToEventLoop): Promise<EmpiricalDistribution> {
@@ -71,7 +72,7 @@ export class EmpiricalDistribution {
 const float = new Float32Array(1)
 const floatBits = new Int32Array(float.buffer)
 
-/** Returns the high bits of a value as a 32-bit float, without the sign. A larger value never has a lower bucket. */
+/** Returns a value's bucket: the high bits of its 32-bit float encoding. A larger value never has a lower bucket. */
 function bucketOf(value: number): number {
   float[0] = value
   return ((floatBits[0] as number) >> IGNORED_BITS) & (BUCKET_COUNT - 1)

@@ -1,5 +1,10 @@
-import type { ExperimentResult, ParameterSweep, ParameterValue, ParameterValues } from './experiment.ts'
-import { buildSweepSeries } from './sweeps.ts'
+import type {
+  ExperimentResult,
+  ParameterSweep,
+  ParameterValue,
+  ParameterValues,
+  ReferenceSeries,
+} from './experiment.ts'
 
 /** One row of an exported CSV file. It holds a single measurement: one summary metric, or one point of a curve. */
 interface Row {
@@ -20,9 +25,7 @@ export function formatExperimentCsv(result: ExperimentResult): string {
     ...result.series.flatMap(({ name, points }) =>
       points.map(([x, y]): Row => ({ values, kind: 'series', name, x, y })),
     ),
-    ...result.reference.flatMap(({ name, source, points }) =>
-      points.map(([x, y]): Row => ({ values, kind: 'reference', name, source, x, y })),
-    ),
+    ...referenceRows(result.reference, values),
   ])
 }
 
@@ -30,17 +33,19 @@ export function formatExperimentCsv(result: ExperimentResult): string {
 export function formatSweepCsv(sweep: ParameterSweep, results: readonly ExperimentResult[]): string {
   const [first] = results
   if (first === undefined) return ''
-  const measured = buildSweepSeries(sweep, results).flatMap(({ name }, curve) =>
+  const measured = sweep.figures.flatMap(({ figure, name }) =>
     results.flatMap(({ parameters: values, summary }): Row[] => {
-      const y = summary[sweep.figures[curve]?.figure ?? '']
+      const y = summary[figure]
       return y === undefined ? [] : [{ values, kind: 'series', name, x: Number(values[sweep.parameter]), y }]
     }),
   )
-  const published = sweep.reference.flatMap(({ name, source, points }) =>
-    points.map(([x, y]): Row => ({ values: undefined, kind: 'reference', name, source, x, y })),
-  )
-  return formatTable(first.name, Object.keys(first.parameters), [...measured, ...published])
+  return formatTable(first.name, Object.keys(first.parameters), [...measured, ...referenceRows(sweep.reference)])
 }
+
+const referenceRows = (references: readonly ReferenceSeries[], values?: ParameterValues): Row[] =>
+  references.flatMap(({ name, source, points }) =>
+    points.map(([x, y]) => ({ values, kind: 'reference', name, source, x, y })),
+  )
 
 function formatTable(experiment: string, parameters: readonly string[], rows: readonly Row[]): string {
   const head = ['experiment', ...parameters, 'kind', 'name', 'source', 'x', 'y']

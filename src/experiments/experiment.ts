@@ -1,11 +1,9 @@
 import type { ValidationError } from '../engine/scenario/validationError.ts'
 
 /** The definition of one input of an experiment. Its name is also its command-line option. */
-export type ExperimentParameter =
+export type ExperimentParameter = { readonly name: string; readonly meaning: string } & (
   | {
       readonly kind: 'number'
-      readonly name: string
-      readonly meaning: string
       readonly default: number
       readonly min: number
       readonly max: number
@@ -17,25 +15,16 @@ export type ExperimentParameter =
        */
       readonly only?: { readonly parameter: string; readonly value: ParameterValue }
     }
-  | {
-      readonly kind: 'choice'
-      readonly name: string
-      readonly meaning: string
-      readonly default: string
-      readonly options: readonly string[]
-    }
-  | { readonly kind: 'switch'; readonly name: string; readonly meaning: string; readonly default: boolean }
+  | { readonly kind: 'choice'; readonly default: string; readonly options: readonly string[] }
+  | { readonly kind: 'switch'; readonly default: boolean }
   /** A text file. The page offers only the listed options, and the command line accepts any file. */
-  | {
-      readonly kind: 'file'
-      readonly name: string
-      readonly meaning: string
-      readonly default: string
-      readonly options: readonly string[]
-    }
+  | { readonly kind: 'file'; readonly default: string; readonly options: readonly string[] }
+)
 
 export type ParameterValue = number | string | boolean
 export type ParameterValues = Readonly<Record<string, ParameterValue>>
+
+export type CurvePoints = readonly (readonly [x: number, y: number])[]
 
 /** One curve of a chart, with its points sorted by x. */
 export interface ExperimentSeries {
@@ -43,7 +32,7 @@ export interface ExperimentSeries {
   readonly name: string
   /** The text that readers see in place of the name. It may change in any release. */
   readonly label?: string | undefined
-  readonly points: readonly (readonly [x: number, y: number])[]
+  readonly points: CurvePoints
 }
 
 /** Returns the text that readers see for a series or a reference. */
@@ -53,7 +42,7 @@ export function seriesLabel({ name, label }: Pick<ExperimentSeries, 'name' | 'la
 
 /** Published measurements or a theoretical curve, drawn on top of the measured series. */
 export interface ReferenceSeries extends ExperimentSeries {
-  /** The paper with its figure or table number, or the formula. */
+  /** Where the points come from: a paper with its figure or table number, or a formula. */
   readonly source: string
 }
 
@@ -71,7 +60,7 @@ export interface ExperimentResult {
 export interface PublishedMetric {
   readonly figure: string
   readonly value: number
-  /** The paper with its section or table. */
+  /** The citation of the paper, including the section or table that gives the value. */
   readonly source: string
   /** The parameter values that the published value applies to. Parameters that are not listed can have any value. */
   readonly when: ParameterValues
@@ -108,14 +97,14 @@ export interface ExperimentChartSpec {
 
 /** Runs an experiment for several values of one parameter, and plots summary metrics against that parameter. */
 export interface ParameterSweep {
-  /** For example, `Mean path length vs. number of nodes`. */
+  /** The title of the sweep's chart, such as `Mean path length vs. number of nodes`. */
   readonly title: string
   readonly parameter: string
   readonly values: readonly ParameterValue[]
   /** The summary metrics to plot, one curve each. */
   readonly figures: readonly {
     readonly figure: string
-    /** The name and the label of the curve, as in `ExperimentSeries`. */
+    /** The curve's identifier in JSON and CSV results. If `label` is given, readers see the label instead. */
     readonly name: string
     readonly label?: string
     /**
@@ -150,7 +139,7 @@ export interface ExperimentCallbacks {
 
 /** A measurement that runs without visualization, with its parameters, charts and sweeps. */
 export interface Experiment {
-  /** For example, `chord/path-length`. */
+  /** The identifier in URLs and on the command line, such as `chord/path-length`. */
   readonly name: string
   readonly title: string
   /** A short description of what is measured. */

@@ -2,6 +2,19 @@ import { validationError } from '../engine/scenario/validationError.ts'
 import type { ParameterValidationError } from './experiment.ts'
 
 /**
+ * Returns an error if a value is greater than `max`, rounded down. `context` follows that limit in the message, as in
+ * "at most 500 with 3 replicas".
+ */
+export function validateAtMostRoundedDown(
+  path: string,
+  value: number,
+  max: number,
+  context: string,
+): ParameterValidationError[] {
+  return value > max ? [valueAboveLimitError(path, `${Math.floor(max)} ${context}`, value)] : []
+}
+
+/**
  * Returns the error for a value that is too large. `limit` is the text that follows "at most" in the message, such as
  * `500 with 3 replicas`.
  */

@@ -47,7 +47,7 @@ export function validateCliParameters(
   experiment: Experiment,
   given: Readonly<Record<string, ParameterValue>>,
 ): { readonly values: ParameterValues } | { readonly errors: readonly ValidationError[] } {
-  // On a command line, `10,100` is more likely a list than one number, so only plain numbers are valid.
+  // The page reads `10,100` as one number. On a command line it is more likely a list, so reject digit separators here.
   const checked = validateParameters(experiment, given, Number)
   return 'errors' in checked ? { errors: checked.errors.map(({ path, text }) => ({ path, text })) } : checked
 }

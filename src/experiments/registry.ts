@@ -1,40 +1,40 @@
 import type { Experiment } from './experiment.ts'
 
 /** The experiments by name. Each is loaded on demand. */
-const loaders: Readonly<Record<string, () => Promise<Experiment>>> = {
-  'chord/path-length': async () => (await import('./chord/pathLength.ts')).chordPathLengthExperiment,
-  'chord/load-balance': async () => (await import('./chord/loadBalance.ts')).chordLoadBalanceExperiment,
-  'chord/failures': async () => (await import('./chord/failures.ts')).chordFailuresExperiment,
-  'chord/churn': async () => (await import('./chord/churn.ts')).chordChurnExperiment,
-  'chord/keys-moved': async () => (await import('./chord/keysMoved.ts')).keysMovedExperiment,
-  'overlays/path-length': async () => (await import('./overlays/pathLength.ts')).dhtPathLengthExperiment,
-  'overlays/state': async () => (await import('./overlays/tableSize.ts')).dhtTableSizeExperiment,
-  'overlays/failures': async () => (await import('./overlays/failures.ts')).dhtFailuresExperiment,
-  'overlays/join-cost': async () => (await import('./overlays/joinCost.ts')).dhtJoinCostExperiment,
-  'quorum/pbs': async () => (await import('./quorum/pbs.ts')).boundedStalenessExperiment,
-  'quorum/subsets': async () => (await import('./quorum/overlap.ts')).quorumOverlapExperiment,
-  'quorum/availability': async () => (await import('./quorum/availability.ts')).quorumAvailabilityExperiment,
-  'quorum/order-statistics': async () => (await import('./quorum/orderStatistics.ts')).orderStatisticsExperiment,
-  'quorum/fan-out': async () => (await import('./quorum/fanOut.ts')).fanOutExperiment,
-  'raft/election': async () => (await import('./raft/election.ts')).raftElectionExperiment,
-  'raft/availability': async () => (await import('./raft/availability.ts')).raftAvailabilityExperiment,
-  'mesos/allocator-scale': async () => (await import('./mesos/allocatorScale.ts')).allocatorScalabilityExperiment,
-  'mesos/utilization': async () => (await import('./mesos/utilization.ts')).utilizationExperiment,
-  'mesos/delay-scheduling': async () => (await import('./mesos/delayScheduling.ts')).delaySchedulingExperiment,
-  'mesos/grain': async () => (await import('./mesos/granularity.ts')).taskGranularityExperiment,
-  'mapreduce/stragglers': async () => (await import('./mapreduce/stragglers.ts')).stragglersExperiment,
-  'mapreduce/failures': async () => (await import('./mapreduce/failures.ts')).workerFailuresExperiment,
-  'mapreduce/scale-out': async () => (await import('./mapreduce/scaleOut.ts')).scaleOutExperiment,
-  'mapreduce/combiner': async () => (await import('./mapreduce/combiner.ts')).combinerExperiment,
-  'mapreduce/locality': async () => (await import('./mapreduce/locality.ts')).dataLocalityExperiment,
-  'hdfs/rereplication': async () => (await import('./hdfs/rereplication.ts')).rereplicationExperiment,
-  'tiers/requests': async () => (await import('./tiers/requests.ts')).multiTierRequestsExperiment,
-  'threads/orders': async () => (await import('./threads/interleavings.ts')).interleavingsExperiment,
+const loaders: Readonly<Record<string, () => Promise<{ default: Experiment }>>> = {
+  'chord/path-length': () => import('./chord/pathLength.ts'),
+  'chord/load-balance': () => import('./chord/loadBalance.ts'),
+  'chord/failures': () => import('./chord/failures.ts'),
+  'chord/churn': () => import('./chord/churn.ts'),
+  'chord/keys-moved': () => import('./chord/keysMoved.ts'),
+  'overlays/path-length': () => import('./overlays/pathLength.ts'),
+  'overlays/state': () => import('./overlays/tableSize.ts'),
+  'overlays/failures': () => import('./overlays/failures.ts'),
+  'overlays/join-cost': () => import('./overlays/joinCost.ts'),
+  'quorum/pbs': () => import('./quorum/pbs.ts'),
+  'quorum/subsets': () => import('./quorum/overlap.ts'),
+  'quorum/availability': () => import('./quorum/availability.ts'),
+  'quorum/order-statistics': () => import('./quorum/orderStatistics.ts'),
+  'quorum/fan-out': () => import('./quorum/fanOut.ts'),
+  'raft/election': () => import('./raft/election.ts'),
+  'raft/availability': () => import('./raft/availability.ts'),
+  'mesos/allocator-scale': () => import('./mesos/allocatorScale.ts'),
+  'mesos/utilization': () => import('./mesos/utilization.ts'),
+  'mesos/delay-scheduling': () => import('./mesos/delayScheduling.ts'),
+  'mesos/grain': () => import('./mesos/granularity.ts'),
+  'mapreduce/stragglers': () => import('./mapreduce/stragglers.ts'),
+  'mapreduce/failures': () => import('./mapreduce/failures.ts'),
+  'mapreduce/scale-out': () => import('./mapreduce/scaleOut.ts'),
+  'mapreduce/combiner': () => import('./mapreduce/combiner.ts'),
+  'mapreduce/locality': () => import('./mapreduce/locality.ts'),
+  'hdfs/rereplication': () => import('./hdfs/rereplication.ts'),
+  'tiers/requests': () => import('./tiers/requests.ts'),
+  'threads/orders': () => import('./threads/interleavings.ts'),
 }
 
 export const experimentNames: readonly string[] = Object.keys(loaders)
 
 /** Loads an experiment by name. Returns undefined for an unknown name. */
 export async function loadExperiment(name: string): Promise<Experiment | undefined> {
-  return Object.hasOwn(loaders, name) ? loaders[name]?.() : undefined
+  return Object.hasOwn(loaders, name) ? (await loaders[name]?.())?.default : undefined
 }

@@ -1,4 +1,7 @@
-/** Returns NaN for an empty list. */
+import { rollups } from 'd3-array'
+import type { CurvePoints } from './experiment.ts'
+
+/** Returns the average of the values, or NaN for an empty list. */
 export function arithmeticMean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length
 }
@@ -27,16 +30,19 @@ export function sortSamples(values: readonly number[]): number[] {
  * `to`, the point (`to`, 1) is added. This extends the curve to a published value that is marked further right in the
  * chart.
  */
-export function cumulativeDistribution(values: readonly number[], to: number): [number, number][] {
+export function cumulativeDistribution(values: readonly number[], to: number): CurvePoints {
   const done = sortSamples(values).map((value, i): [number, number] => [value, (i + 1) / values.length])
   return [[0, 0], ...done, ...((done.at(-1)?.[0] ?? to) < to ? [[to, 1] as [number, number]] : [])]
 }
 
 /** Returns the fraction of the values that equal each integer, as points sorted by that integer. */
-export function relativeFrequencies(values: readonly number[]): [number, number][] {
-  const counts = new Map<number, number>()
-  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1)
-  return [...counts].sort(([a], [b]) => a - b).map(([value, count]) => [value, count / values.length])
+export function relativeFrequencies(values: readonly number[]): CurvePoints {
+  const fractions = rollups(
+    values,
+    (equal) => equal.length / values.length,
+    (value) => value,
+  )
+  return fractions.sort(([a], [b]) => a - b)
 }
 
 /**
@@ -57,7 +63,7 @@ export function wilsonConfidenceInterval95(hits: number, trials: number): readon
 }
 
 /** Returns the two end points of a vertical line at x, from y = 0 to y = 1. */
-export function verticalLineAt(x: number): [number, number][] {
+export function verticalLineAt(x: number): CurvePoints {
   return [
     [x, 0],
     [x, 1],

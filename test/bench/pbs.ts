@@ -1,7 +1,7 @@
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus'
 import type { ParameterValues } from '../../src/experiments/experiment.ts'
 import { validateCliParameters } from '../../src/experiments/parameterValues.ts'
-import { boundedStalenessExperiment } from '../../src/experiments/quorum/pbs.ts'
+import boundedStalenessExperiment from '../../src/experiments/quorum/pbs.ts'
 import { cpu_ns, median, type Ratio } from './measure.ts'
 
 /** The number of replicas N in both loops. W = R = 1. */

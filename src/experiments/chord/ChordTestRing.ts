@@ -12,10 +12,10 @@ import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.t
 import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
 
-export type ChordKernel = Kernel<ChordState, ChordMessage, ChordTimer, ChordCommand>
+type ChordKernel = Kernel<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
 /** The ring settings that an experiment specifies. The rest come from `DEFAULT_TEST_RING_CONFIG`. */
-export type ChordTestRingConfig = Partial<ChordConfig> & { readonly nodes: ChordNodes }
+type ChordTestRingConfig = Partial<ChordConfig> & { readonly nodes: ChordNodes }
 type ChordNodes = Extract<ChordConfig['nodes'], { readonly count: number }>
 
 export const NO_OP_YIELD: YieldToEventLoop = async () => {}
@@ -84,7 +84,6 @@ function countBuildSlices({ nodes, virtualNodes, keys }: ChordConfig): number {
   return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / ITEMS_PER_BATCH)
 }
 
-/** Builds a ring for an experiment to run on. */
 export async function buildChordTestRing(
   config: ChordTestRingConfig,
   seed: number,
@@ -106,7 +105,6 @@ export class ChordTestRing {
     this.live = [...(kernel.addresses as readonly DhtId[])]
   }
 
-  /** Returns a random live node. */
   randomNode(): DhtId {
     return this.live[this.random.below(this.live.length)] as DhtId
   }
@@ -120,9 +118,18 @@ export class ChordTestRing {
     return this.live[findKeyOwnerIndex(key, this.live)] as DhtId
   }
 
-  crash(id: DhtId): void {
-    this.live.splice(findKeyOwnerIndex(id, this.live), 1)
-    this.kernel.execute({ do: 'crash', node: id })
+  /** Sends a command to a node. The command takes effect as the simulation advances. */
+  command(node: DhtId, command: ChordCommand): void {
+    this.kernel.execute({ do: 'command', node, command })
+  }
+
+  /** Runs the simulation until no message is in flight. */
+  settle(): void {
+    while (!this.kernel.settled) this.kernel.step()
+  }
+
+  stateOf(id: DhtId): ChordState {
+    return this.kernel.state(id) as ChordState
   }
 
   /** Crashes `count` randomly chosen nodes. */
@@ -139,28 +146,26 @@ export class ChordTestRing {
   /** Runs one lookup to completion. No other lookup may be in progress. */
   lookup(from: DhtId, key: DhtId): ChordLookupOutcome {
     this.startLookup(from, key)
-    const { kernel } = this
-    while (!kernel.settled) kernel.step()
-    const found = toChordLookupOutcome(kernel.operations[kernel.operations.length - 1]?.result)
-    kernel.forgetOperations()
+    this.settle()
+    const found = toChordLookupOutcome(this.kernel.operations.at(-1)?.result)
+    this.kernel.forgetOperations()
     return found
   }
 
   /** Starts a lookup. It becomes the kernel's last operation. */
   startLookup(from: DhtId, key: DhtId): void {
-    this.kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
+    this.command(from, { do: 'lookup', key })
   }
 }
 
 /** Converts the result of a lookup operation. An unanswered lookup has no owner. */
 export function toChordLookupOutcome(result: unknown): ChordLookupOutcome {
   const answer = result as DhtLookupResult | undefined
-  if (answer === undefined || answer.owner === null) {
-    return { owner: null, forwardings: 0, timeouts: answer?.timeouts ?? 0 }
-  }
+  const timeouts = answer?.timeouts ?? 0
+  if (answer === undefined || answer.owner === null) return { owner: null, forwardings: 0, timeouts }
   // `path` lists nodes, so it has `length - 1` hops. Subtract one more, because the last hop, to the owner, is not
   // counted.
-  return { owner: answer.owner, forwardings: Math.max(0, answer.path.length - 2), timeouts: answer.timeouts ?? 0 }
+  return { owner: answer.owner, forwardings: Math.max(0, answer.path.length - 2), timeouts }
 }
 
 /** Returns the scenario for an experiment that sends its commands directly to the kernel. */

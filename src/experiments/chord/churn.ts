@@ -1,10 +1,10 @@
 import { bisectLeft } from 'd3-array'
 import { fromSeconds } from '../../engine/kernel/time.ts'
-import type { ChordState } from '../../protocols/chord/messages.ts'
 import { ITEMS_PER_BATCH } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
+import { chartAxisFromZero, defineMetricCurve } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import type { ReferenceSeries } from '../experiment.ts'
+import type { ParameterSweep } from '../experiment.ts'
 import { exceedsOtherParameterError } from '../parameterErrors.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
@@ -37,18 +37,28 @@ const TABLE_III = [
   { rate: 0.4, path: 4.06, timeouts: 0.46, failed: 15 },
 ] as const
 
-const tableIII = (figure: 'path' | 'timeouts' | 'failed'): ReferenceSeries => ({
-  name: 'table III',
-  label: 'Chord paper, table III',
-  source: 'Stoica et al. 2003, table III: 1,000 nodes, 20 successors per node',
-  points: TABLE_III.map((row) => [row.rate, row[figure]]),
-})
-
-const RATE_SWEEP = {
+/** Defines a sweep over the churn rate that compares one metric with a column of table III. */
+const rateSweep = (
+  title: string,
+  metric: string,
+  yLabel: string,
+  column: 'path' | 'timeouts' | 'failed',
+): ParameterSweep => ({
+  title,
   parameter: 'rate',
   values: TABLE_III.map(({ rate }) => rate),
-  x: { label: 'Churn rate (joins and leaves per second)', scale: 'linear', from: 0 },
-} as const
+  figures: [defineMetricCurve(metric)],
+  x: chartAxisFromZero('Churn rate (joins and leaves per second)'),
+  y: chartAxisFromZero(yLabel),
+  reference: [
+    {
+      name: 'table III',
+      label: 'Chord paper, table III',
+      source: 'Stoica et al. 2003, table III: 1,000 nodes, 20 successors per node',
+      points: TABLE_III.map((row) => [row.rate, row[column]]),
+    },
+  ],
+})
 
 /**
  * The latency of one hop, chosen to match the simulator of the Chord paper. There, a packet travels for 50 ms on
@@ -56,14 +66,11 @@ const RATE_SWEEP = {
  */
 const HOP_LATENCY_ms = { kind: 'uniform', min: 50, max: 600 } as const
 
-/**
- * A node refreshes a finger in every second stabilization round, as in the simulator of the Chord paper. That simulator
- * uses the other rounds to refresh the successor list.
- */
+/** A node refreshes one finger after every two stabilization rounds, as in the simulator of the Chord paper. */
 const ROUNDS_PER_FINGER_FIX = 2
 
 /** Measures lookups while nodes join and leave (Stoica et al. 2003, table III). */
-export const chordChurnExperiment = defineExperiment({
+export default defineExperiment({
   name: 'chord/churn',
   title: 'Lookups under churn',
   summary:
@@ -92,40 +99,21 @@ export const chordChurnExperiment = defineExperiment({
     chordLookupHistogram('Timeouts', CHORD_SERIES_NAMES.timeouts),
   ],
   sweeps: [
-    {
-      title: 'Path length vs. churn rate',
-      ...RATE_SWEEP,
-      figures: [{ figure: 'meanPath', name: 'measured' }],
-      y: { label: 'Mean hops', scale: 'linear', from: 0 },
-      reference: [tableIII('path')],
-    },
-    {
-      title: 'Timeouts vs. churn rate',
-      ...RATE_SWEEP,
-      figures: [{ figure: 'meanTimeouts', name: 'measured' }],
-      y: { label: 'Mean timeouts', scale: 'linear', from: 0 },
-      reference: [tableIII('timeouts')],
-    },
-    {
-      title: 'Failed lookups vs. churn rate',
-      ...RATE_SWEEP,
-      figures: [{ figure: 'failedPer10000', name: 'measured' }],
-      y: { label: 'Failed lookups per 10,000', scale: 'linear', from: 0 },
-      reference: [tableIII('failed')],
-    },
+    rateSweep('Path length vs. churn rate', 'meanPath', 'Mean hops', 'path'),
+    rateSweep('Timeouts vs. churn rate', 'meanTimeouts', 'Mean timeouts', 'timeouts'),
+    rateSweep('Failed lookups vs. churn rate', 'failedPer10000', 'Failed lookups per 10,000', 'failed'),
   ],
-  validate(values) {
-    const { stabilizeMin_s: min, stabilizeMax_s: max } = values
+
+  validate({ stabilizeMin_s: min, stabilizeMax_s: max }) {
     return min <= max ? [] : [exceedsOtherParameterError('stabilizeMin_s', max, 'stabilizeMax_s', min)]
   },
-  async run(values, yieldControl) {
-    const { stabilizeMin_s: min, stabilizeMax_s: max } = values
+  async run({ nodes, successors, rate, stabilizeMin_s: min, stabilizeMax_s: max, lookups, seed }, yieldControl) {
     const every = (rounds: number) => ({ min: rounds * min * 1000, max: rounds * max * 1000 })
-    const { seed } = values
+
     const kernel = await createPopulatedChordKernel(
       {
-        nodes: { count: values.nodes, placement: 'random' },
-        successors: values.successors,
+        nodes: { count: nodes, placement: 'random' },
+        successors,
         maintenance: {
           stabilize_ms: every(1),
           fixFingers_ms: every(ROUNDS_PER_FINGER_FIX),
@@ -138,7 +126,7 @@ export const chordChurnExperiment = defineExperiment({
     )
     const ring = new ChurningRing(kernel, seed)
     await ring.start(() => yieldControl(0))
-    const { lookups, rate } = values
+
     // The total number of events per second: 1 lookup, `rate` joins and `rate` leaves. The loop waits a random time for
     // the next event (a Poisson process), and then draws the kind of the event.
     const totalRate = 1 + 2 * rate
@@ -153,7 +141,9 @@ export const chordChurnExperiment = defineExperiment({
       else ring.leave()
     }
     await ring.advanceTime(60, () => yieldControl(1))
-    const { lengths, timeouts, failed } = ring.outcome(lookups)
+    const { lengths, timeouts } = ring
+    // An unanswered lookup counts as failed.
+    const failed = lookups - ring.correct
     return {
       summary: {
         meanPath: lengths.length === 0 ? 0 : arithmeticMean(lengths),
@@ -162,15 +152,17 @@ export const chordChurnExperiment = defineExperiment({
         nodes: ring.live.length,
       },
       series: chordLookupSeries(lengths, timeouts),
-      ...(lengths.length === 0 ? { note: NO_LOOKUP_ANSWERED_NOTE } : {}),
+      ...(lengths.length === 0 && { note: NO_LOOKUP_ANSWERED_NOTE }),
     }
   },
 })
 
 class ChurningRing extends ChordTestRing {
-  readonly #lengths: number[] = []
-  readonly #timeouts: number[] = []
-  #correct = 0
+  /** The number of hops of each lookup that found an owner. */
+  readonly lengths: number[] = []
+  readonly timeouts: number[] = []
+  /** The number of lookups that returned a correct owner. */
+  correct = 0
   /** The unanswered lookups, each with its operation index, its key and the key's owners when the lookup started. */
   #pending: { readonly index: number; readonly key: DhtId; readonly owners: readonly DhtId[] }[] = []
   /** The nodes that have started to join, and the members that are handing over their keys before they leave. */
@@ -180,7 +172,7 @@ class ChurningRing extends ChordTestRing {
   /** Starts periodic maintenance on every node. */
   async start(yieldControl: () => Promise<void>): Promise<void> {
     for (const [i, node] of this.live.entries()) {
-      this.kernel.execute({ do: 'command', node, command: { do: 'start' } })
+      this.command(node, { do: 'start' })
       if (i % ITEMS_PER_BATCH === 0) await yieldControl()
     }
   }
@@ -208,7 +200,7 @@ class ChurningRing extends ChordTestRing {
   /** Adds the nodes that have finished joining to the live list, and removes the nodes that have left. */
   #updateMembers(): void {
     this.#joining = this.#joining.filter((id) => {
-      if ((this.kernel.state(id) as ChordState).successor === null) return true
+      if (this.stateOf(id).successor === null) return true
       this.live.splice(bisectLeft(this.live, id), 0, id)
       return false
     })
@@ -226,10 +218,10 @@ class ChurningRing extends ChordTestRing {
       const operation = operations[index]
       if (operation?.returned_us === undefined) return true
       const { owner, forwardings, timeouts } = toChordLookupOutcome(operation.result)
-      this.#timeouts.push(timeouts)
+      this.timeouts.push(timeouts)
       if (owner === null) return false
-      this.#lengths.push(forwardings)
-      if (owners.includes(owner) || this.#ownersOf(key).includes(owner)) this.#correct++
+      this.lengths.push(forwardings)
+      if (owners.includes(owner) || this.#ownersOf(key).includes(owner)) this.correct++
       return false
     })
   }
@@ -241,21 +233,16 @@ class ChurningRing extends ChordTestRing {
   #ownersOf(key: DhtId): DhtId[] {
     const { live } = this
     const index = findKeyOwnerIndex(key, live)
-    const owners = [live[index] as DhtId]
-    for (let i = 0; i < 5; i++) {
-      const [before, at, after] = [index + i - 1, index + i, index + i + 1].map(
-        (position) => live[(position + live.length) % live.length] as DhtId,
-      ) as [DhtId, DhtId, DhtId]
-      if ((this.kernel.state(before) as ChordState).successor === at) break
-      owners.push(after)
-    }
+    const nodeAt = (offset: number) => live.at((index + offset) % live.length) as DhtId
+    const owners = [nodeAt(0)]
+    for (let i = 0; i < 5 && this.stateOf(nodeAt(i - 1)).successor !== nodeAt(i); i++) owners.push(nodeAt(i + 1))
     return owners
   }
 
   join(): void {
     const node = this.randomIdentifier()
     if (this.kernel.status(node) !== undefined) return
-    this.kernel.execute({ do: 'command', node, command: { do: 'join', via: this.randomNode() } })
+    this.command(node, { do: 'join', via: this.randomNode() })
     this.#joining.push(node)
   }
 
@@ -263,11 +250,6 @@ class ChurningRing extends ChordTestRing {
     const node = this.randomNode()
     if (this.live.length - this.#leaving.length <= 2 || this.#leaving.includes(node)) return
     this.#leaving.push(node)
-    this.kernel.execute({ do: 'command', node, command: { do: 'leave' } })
-  }
-
-  /** Returns the statistics of all lookups. An unanswered lookup counts as failed. */
-  outcome(lookups: number) {
-    return { lengths: this.#lengths, timeouts: this.#timeouts, failed: lookups - this.#correct }
+    this.command(node, { do: 'leave' })
   }
 }

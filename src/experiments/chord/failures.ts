@@ -1,3 +1,10 @@
+import {
+  chartAxisFromZero,
+  defineLineChart,
+  defineMetricCurve,
+  fractionChartAxis,
+  linearChartAxis,
+} from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterValues, ReferenceSeries } from '../experiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -18,7 +25,7 @@ const MAX_TOTAL_NODES = 200_000
 
 const SOURCE = 'Stoica et al. 2003, table II: 1,000 nodes, 20 successors per node'
 
-/** The paper's means for each fraction of failed nodes. */
+/** The mean hops and timeouts per lookup that the Chord paper measured, for each fraction (`share`) of failed nodes. */
 const TABLE_II = [
   { share: 0, path: 3.84, timeouts: 0 },
   { share: 0.1, path: 4.03, timeouts: 0.6 },
@@ -38,7 +45,7 @@ const tableII = (name: string, figure: 'path' | 'timeouts'): ReferenceSeries => 
 const FAILED_SWEEP = {
   parameter: 'failed',
   values: TABLE_II.map(({ share }) => share),
-  x: { label: 'Fraction of nodes that crashed', scale: 'linear', from: 0 },
+  x: chartAxisFromZero('Fraction of nodes that crashed'),
 } as const
 
 /**
@@ -51,7 +58,7 @@ const FAILED_SWEEP = {
  * The paper measured only one ring for each p, but random rings differ a lot. With p = 0.1, the mean timeouts of 60
  * rings ranged from 0.40 to 0.68. The result therefore also includes the mean of each ring.
  */
-export const chordFailuresExperiment = defineExperiment({
+export default defineExperiment({
   name: 'chord/failures',
   title: 'Lookups after failures',
   summary:
@@ -87,20 +94,19 @@ export const chordFailuresExperiment = defineExperiment({
   charts: [
     chordLookupHistogram('Hops', CHORD_SERIES_NAMES.pathLength, CHORD_SERIES_NAMES.publishedPath),
     chordLookupHistogram('Timeouts', CHORD_SERIES_NAMES.timeouts, CHORD_SERIES_NAMES.publishedTimeouts),
-    {
-      title: 'Variation in timeouts between rings',
-      x: { label: 'Mean timeouts per lookup in one ring', scale: 'linear' },
-      y: { label: 'Cumulative fraction of rings', scale: 'linear', from: 0, to: 1 },
-      kind: 'line',
-      shows: [CHORD_SERIES_NAMES.singleRings, CHORD_SERIES_NAMES.publishedRing],
-    },
+    defineLineChart(
+      'Variation in timeouts between rings',
+      linearChartAxis('Mean timeouts per lookup in one ring'),
+      fractionChartAxis('Cumulative fraction of rings'),
+      [CHORD_SERIES_NAMES.singleRings, CHORD_SERIES_NAMES.publishedRing],
+    ),
   ],
   sweeps: [
     {
       title: 'Path length vs. crashed nodes',
       ...FAILED_SWEEP,
-      figures: [{ figure: 'meanPath', name: 'measured' }],
-      y: { label: 'Mean hops', scale: 'linear', from: 0 },
+      figures: [defineMetricCurve('meanPath')],
+      y: chartAxisFromZero('Mean hops'),
       reference: [tableII('table II', 'path')],
     },
     {
@@ -108,18 +114,18 @@ export const chordFailuresExperiment = defineExperiment({
       ...FAILED_SWEEP,
       figures: [
         { figure: 'meanTimeouts', name: 'timeouts', referenceIndex: 0 },
-        { figure: 'lowestRing', name: 'lowest ring', label: 'best ring' },
-        { figure: 'highestRing', name: 'highest ring', label: 'worst ring' },
+        defineMetricCurve('lowestRing', 'lowest ring', 'best ring'),
+        defineMetricCurve('highestRing', 'highest ring', 'worst ring'),
       ],
-      y: { label: 'Mean timeouts', scale: 'linear', from: 0 },
+      y: chartAxisFromZero('Mean timeouts'),
       reference: [tableII('timeouts, table II', 'timeouts')],
     },
     {
       title: 'Successful lookups vs. crashed nodes (1,024 nodes, 10 successors each)',
       ...FAILED_SWEEP,
       values: [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9],
-      figures: [{ figure: 'correct', name: 'measured' }],
-      y: { label: 'Fraction of lookups', scale: 'linear', from: 0, to: 1 },
+      figures: [defineMetricCurve('correct')],
+      y: fractionChartAxis('Fraction of lookups'),
       reference: [],
       fixed: { nodes: 1024, successors: 10, lookups: 2000 },
     },
@@ -167,14 +173,14 @@ export const chordFailuresExperiment = defineExperiment({
         answered: lengths.length / lookups,
         ringDeviation: Math.sqrt(sampleVariance(means)),
         lowestRing: means[0] as number,
-        highestRing: means[means.length - 1] as number,
+        highestRing: means.at(-1) as number,
       },
       series: [
         ...chordLookupSeries(lengths, timeouts),
         { name: CHORD_SERIES_NAMES.singleRings, points: means.map((one, i) => [one, (i + 1) / means.length]) },
       ],
       reference: publishedMeans(values),
-      ...(noneAnswered ? { note: NO_LOOKUP_ANSWERED_NOTE } : {}),
+      ...(noneAnswered && { note: NO_LOOKUP_ANSWERED_NOTE }),
     }
   },
 })
@@ -196,15 +202,15 @@ function ringMeans(samples: readonly (readonly number[])[]): number[] {
 function publishedMeans({ nodes, successors, failed }: ParameterValues): ReferenceSeries[] {
   const row = TABLE_II.find(({ share }) => share === failed)
   if (row === undefined || nodes !== 1000 || successors !== 20) return []
-  const verticalLine = (name: string, label: string, x: number): ReferenceSeries => ({
-    name,
-    label,
+  const verticalLine = (key: keyof typeof CHORD_SERIES_LABELS, x: number): ReferenceSeries => ({
+    name: CHORD_SERIES_NAMES[key],
+    label: CHORD_SERIES_LABELS[key],
     source: SOURCE,
     points: verticalLineAt(x),
   })
   return [
-    verticalLine(CHORD_SERIES_NAMES.publishedPath, CHORD_SERIES_LABELS.publishedPath, row.path),
-    verticalLine(CHORD_SERIES_NAMES.publishedTimeouts, CHORD_SERIES_LABELS.publishedTimeouts, row.timeouts),
-    verticalLine(CHORD_SERIES_NAMES.publishedRing, CHORD_SERIES_LABELS.publishedRing, row.timeouts),
+    verticalLine('publishedPath', row.path),
+    verticalLine('publishedTimeouts', row.timeouts),
+    verticalLine('publishedRing', row.timeouts),
   ]
 }

@@ -1,6 +1,6 @@
 import { keysMovedByModuloHashing } from '../../protocols/chord/keyAssignment.ts'
-import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { defineLineChart, defineMetricCurve, fractionChartAxis, linearChartAxis, log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
@@ -19,7 +19,7 @@ const SIZES = [4, 8, 16, 32, 64, 128, 256]
  * Measures how many keys move when a node is added. It compares modulo hashing (CS162 slide 8) with consistent hashing
  * (slide 9).
  */
-export const keysMovedExperiment = defineExperiment({
+export default defineExperiment({
   name: 'chord/keys-moved',
   title: 'Keys moved when a node joins',
   summary:
@@ -36,13 +36,12 @@ export const keysMovedExperiment = defineExperiment({
     SEED_PARAMETER,
   ],
   charts: [
-    {
-      title: 'Keys that move when a node is added',
-      x: { label: 'Trial (one random ring each)', scale: 'linear' },
-      y: { label: 'Fraction of keys moved', scale: 'linear', from: 0, to: 1 },
-      kind: 'line',
-      shows: [CHORD_SERIES_NAMES.modulo, CHORD_SERIES_NAMES.consistent, CHORD_SERIES_NAMES.fairShare],
-    },
+    defineLineChart(
+      'Keys that move when a node is added',
+      linearChartAxis('Trial (one random ring each)'),
+      fractionChartAxis('Fraction of keys moved'),
+      [CHORD_SERIES_NAMES.modulo, CHORD_SERIES_NAMES.consistent, CHORD_SERIES_NAMES.fairShare],
+    ),
   ],
   sweeps: [
     {
@@ -50,11 +49,11 @@ export const keysMovedExperiment = defineExperiment({
       parameter: 'nodes',
       values: SIZES,
       figures: [
-        { figure: 'modulo', name: 'key mod M + 1', label: '(key mod M) + 1' },
-        { figure: 'consistent', name: 'consistent hashing' },
+        defineMetricCurve('modulo', 'key mod M + 1', '(key mod M) + 1'),
+        defineMetricCurve('consistent', 'consistent hashing'),
       ],
-      x: { label: 'Nodes', scale: 'log2' },
-      y: { label: 'Mean fraction of keys moved', scale: 'linear', from: 0, to: 1 },
+      x: log2ChartAxis('Nodes'),
+      y: fractionChartAxis('Mean fraction of keys moved'),
       reference: [
         {
           name: 'N / (N + 1)',
@@ -70,8 +69,7 @@ export const keysMovedExperiment = defineExperiment({
       fixed: { keys: 5000 },
     },
   ],
-  async run(values, yieldControl) {
-    const { nodes, keys, seed } = values
+  async run({ nodes, keys, seed }, yieldControl) {
     const modulo: number[] = []
     const consistent: number[] = []
     const rings = Math.min(RINGS, Math.ceil(MAX_TOTAL_NODES / nodes))
@@ -106,19 +104,15 @@ export const keysMovedExperiment = defineExperiment({
   },
 })
 
-const keysOf = (ring: ChordTestRing, id: DhtId) => Object.keys((ring.kernel.state(id) as ChordState).keys).map(Number)
+const keysOf = (ring: ChordTestRing, id: DhtId) => Object.keys(ring.stateOf(id).keys).map(Number)
 
 /** Lets a new node join and stabilize, and returns the number of keys that it received. */
 function addNode(ring: ChordTestRing): number {
-  const { kernel } = ring
   let id = ring.randomIdentifier()
-  while (kernel.status(id) !== undefined) id = ring.randomIdentifier()
-  const settle = () => {
-    while (!kernel.settled) kernel.step()
-  }
-  kernel.execute({ do: 'command', node: id, command: { do: 'join', via: ring.randomNode() } })
-  settle()
-  kernel.execute({ do: 'command', node: id, command: { do: 'stabilize' } })
-  settle()
+  while (ring.kernel.status(id) !== undefined) id = ring.randomIdentifier()
+  ring.command(id, { do: 'join', via: ring.randomNode() })
+  ring.settle()
+  ring.command(id, { do: 'stabilize' })
+  ring.settle()
   return keysOf(ring, id).length
 }

@@ -1,11 +1,13 @@
-import type { ChordState } from '../../protocols/chord/messages.ts'
+import { range } from 'd3-array'
 import { ITEMS_PER_BATCH } from '../../protocols/dht/distinctIntegers.ts'
+import { shuffledCopy } from '../../protocols/shuffledCopy.ts'
+import { chartAxisFromZero, defineLineChart, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ReferenceSeries } from '../experiment.ts'
-import { valueAboveLimitError } from '../parameterErrors.ts'
+import { validateAtMostRoundedDown } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
-import { buildChordTestRing, type ChordTestRing } from './ChordTestRing.ts'
+import { buildChordTestRing } from './ChordTestRing.ts'
 import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 /**
@@ -26,7 +28,7 @@ const GAMMA_SOURCE = 'gamma distribution (the total size of a machine’s key ra
 const MAX_IDENTIFIERS = 1_000_000
 
 /** Measures how evenly keys are spread over the nodes (Stoica et al. 2003, section V-B, figures 8 and 9). */
-export const chordLoadBalanceExperiment = defineExperiment({
+export default defineExperiment({
   name: 'chord/load-balance',
   title: 'Load balance',
   summary: 'Measures how evenly keys are spread over the machines, with one or more virtual nodes per machine.',
@@ -44,13 +46,12 @@ export const chordLoadBalanceExperiment = defineExperiment({
     SEED_PARAMETER,
   ],
   charts: [
-    {
-      title: 'Keys per machine, from least to most loaded',
-      x: { label: 'Cumulative fraction of machines', scale: 'linear', from: 0, to: 1 },
-      y: { label: 'Keys, relative to the mean', scale: 'linear', from: 0 },
-      kind: 'line',
-      shows: [CHORD_SERIES_NAMES.loadByRank, CHORD_SERIES_NAMES.exponential],
-    },
+    defineLineChart(
+      'Keys per machine, from least to most loaded',
+      fractionChartAxis('Cumulative fraction of machines'),
+      chartAxisFromZero('Keys, relative to the mean'),
+      [CHORD_SERIES_NAMES.loadByRank, CHORD_SERIES_NAMES.exponential],
+    ),
   ],
   sweeps: [
     {
@@ -61,8 +62,8 @@ export const chordLoadBalanceExperiment = defineExperiment({
         { figure: 'p99', name: '99th percentile', referenceIndex: 0 },
         { figure: 'p1', name: '1st percentile', referenceIndex: 1 },
       ],
-      x: { label: 'Virtual nodes per machine', scale: 'linear', from: 0 },
-      y: { label: 'Keys, relative to the mean', scale: 'linear', from: 0 },
+      x: chartAxisFromZero('Virtual nodes per machine'),
+      y: chartAxisFromZero('Keys, relative to the mean'),
       reference: [
         {
           name: '99th percentile of arcs',
@@ -80,12 +81,9 @@ export const chordLoadBalanceExperiment = defineExperiment({
       fixed: { nodes: 2000, keys: 100_000 },
     },
   ],
-  validate(values) {
-    const { nodes, virtualNodes } = values
-    const maxVirtualNodes = Math.floor(MAX_IDENTIFIERS / nodes)
-    if (virtualNodes <= maxVirtualNodes) return []
-    const bound = `${maxVirtualNodes} with ${nodes} machines (${MAX_IDENTIFIERS} virtual nodes in total)`
-    return [valueAboveLimitError('virtualNodes', bound, virtualNodes)]
+  validate({ nodes, virtualNodes }) {
+    const context = `with ${nodes} machines (${MAX_IDENTIFIERS} virtual nodes in total)`
+    return validateAtMostRoundedDown('virtualNodes', virtualNodes, MAX_IDENTIFIERS / nodes, context)
   },
   async run(values, yieldControl) {
     const { nodes, virtualNodes } = values
@@ -94,12 +92,12 @@ export const chordLoadBalanceExperiment = defineExperiment({
       values.seed,
       (share) => yieldControl(0.9 * share),
     )
-    const loads = Array.from({ length: nodes }, () => 0)
-    const ids = shuffled(ring)
-    for (let i = 0; i < ids.length; i++) {
-      const { keys } = ring.kernel.state(ids[i] as number) as ChordState
+    const loads = Array<number>(nodes).fill(0)
+    // Assign the shuffled virtual nodes to the machines in turn, so that each machine gets a random set of them.
+    const ids = shuffledCopy(ring.live, (count) => ring.random.below(count))
+    for (const [i, id] of ids.entries()) {
       const machine = i % nodes
-      loads[machine] = (loads[machine] as number) + Object.keys(keys).length
+      loads[machine] = (loads[machine] as number) + Object.keys(ring.stateOf(id).keys).length
       if (i % ITEMS_PER_BATCH === 0) await yieldControl(0.9 + (0.1 * i) / ids.length)
     }
     const average = arithmeticMean(loads)
@@ -109,39 +107,28 @@ export const chordLoadBalanceExperiment = defineExperiment({
         mean: average,
         p1: percentileOfSorted(sorted, 0.01),
         p99: percentileOfSorted(sorted, 0.99),
-        max: sorted[sorted.length - 1] as number,
+        max: sorted.at(-1) as number,
         empty: sorted.filter((load) => load === 0).length / nodes,
       },
-      series: [{ name: CHORD_SERIES_NAMES.loadByRank, points: quantiles(sorted) }],
+      series: [
+        {
+          name: CHORD_SERIES_NAMES.loadByRank,
+          points: SHARES.map((share) => [share, percentileOfSorted(sorted, share)]),
+        },
+      ],
       reference: virtualNodes === 1 ? [EXPONENTIAL] : [],
     }
   },
 })
 
-const SHARES = Array.from({ length: 99 }, (_, i) => (i + 1) / 100)
-
-const quantiles = (sorted: readonly number[]) =>
-  SHARES.map((share): [number, number] => [share, percentileOfSorted(sorted, share)])
+const SHARES = range(99).map((i) => (i + 1) / 100)
 
 /**
- * Returns the theoretical load curve without virtual nodes. Each node then owns one key range, whose length is
+ * The theoretical load curve without virtual nodes. Each node then owns one key range, whose length is
  * approximately exponentially distributed.
  */
 const EXPONENTIAL: ReferenceSeries = {
   name: CHORD_SERIES_NAMES.exponential,
   source: 'the distribution of key range sizes, if node identifiers are random',
   points: SHARES.map((share) => [share, -Math.log(1 - share)]),
-}
-
-/**
- * Returns the IDs of the virtual nodes in random order. The caller assigns them to the machines in turn, so that each
- * machine gets a random set of virtual nodes.
- */
-function shuffled({ live, random }: ChordTestRing): number[] {
-  const ids = [...live]
-  for (let i = ids.length - 1; i > 0; i--) {
-    const j = random.below(i + 1)
-    ;[ids[i], ids[j]] = [ids[j] as number, ids[i] as number]
-  }
-  return ids
 }

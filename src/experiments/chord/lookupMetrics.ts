@@ -1,3 +1,4 @@
+import { chartAxisFromZero } from '../chartSpecs.ts'
 import type { ExperimentChartSpec, ExperimentSeries } from '../experiment.ts'
 import { integerParameter } from '../parameters.ts'
 import { relativeFrequencies } from '../statistics.ts'
@@ -13,8 +14,8 @@ export const CHORD_LOOKUP_METRICS = {
 /** Describes a histogram of the hops or timeouts per lookup. */
 export const chordLookupHistogram = (label: 'Hops' | 'Timeouts', ...shows: string[]): ExperimentChartSpec => ({
   title: `${label} per lookup`,
-  x: { label, scale: 'linear', from: 0 },
-  y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
+  x: chartAxisFromZero(label),
+  y: chartAxisFromZero('Fraction of lookups'),
   kind: 'bars',
   shows,
 })

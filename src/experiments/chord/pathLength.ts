@@ -1,3 +1,5 @@
+import { range } from 'd3-array'
+import { chartAxisFromZero, defineMetricCurve, log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { valueAboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -11,13 +13,18 @@ const LOOKUPS_PER_RING = 10
 /** The limit for the nodes of all rings together. Building a large ring takes longer than running lookups on it. */
 const MAX_TOTAL_NODES = 200_000
 /** The ring sizes in the sweep: 2^3 to 2^14. */
-const SIZES = Array.from({ length: 12 }, (_, i) => 2 ** (i + 3))
+const SIZES = range(12).map((i) => 2 ** (i + 3))
+const THEORY = {
+  name: CHORD_SERIES_NAMES.halfLogN,
+  label: CHORD_SERIES_LABELS.halfLogN,
+  source: 'Stoica et al. 2003, section V-C',
+}
 
 /**
- * Measures the path length of lookups with finger tables (Stoica et al. 2003, section V-C). The mean is about ½ log2 N
- * forwardings.
+ * Measures the path length of lookups with finger tables (Stoica et al. 2003, section V-C). The mean is about ½ log₂ N
+ * hops.
  */
-export const chordPathLengthExperiment = defineExperiment({
+export default defineExperiment({
   name: 'chord/path-length',
   title: 'Path length of lookups',
   summary:
@@ -46,27 +53,18 @@ export const chordPathLengthExperiment = defineExperiment({
       title: 'Mean path length vs. number of nodes',
       parameter: 'nodes',
       values: SIZES,
-      figures: [{ figure: 'mean', name: 'measured' }],
-      x: { label: 'Nodes', scale: 'log2' },
-      y: { label: 'Mean hops', scale: 'linear', from: 0 },
-      reference: [
-        {
-          name: CHORD_SERIES_NAMES.halfLogN,
-          label: CHORD_SERIES_LABELS.halfLogN,
-          source: 'Stoica et al. 2003, section V-C',
-          points: SIZES.map((nodes) => [nodes, Math.log2(nodes) / 2]),
-        },
-      ],
+      figures: [defineMetricCurve('mean')],
+      x: log2ChartAxis('Nodes'),
+      y: chartAxisFromZero('Mean hops'),
+      reference: [{ ...THEORY, points: SIZES.map((nodes) => [nodes, Math.log2(nodes) / 2]) }],
       fixed: { lookups: 4000 },
     },
   ],
-  validate(values) {
-    const { nodes, bits } = values
+  validate({ nodes, bits }) {
     if (nodes <= 2 ** bits) return []
     return [valueAboveLimitError('nodes', `${2 ** bits}, the number of ${bits}-bit identifiers`, nodes)]
   },
-  async run(values, yieldControl) {
-    const { nodes, lookups, bits, seed } = values
+  async run({ nodes, lookups, bits, seed }, yieldControl) {
     const rings = Math.max(1, Math.min(Math.ceil(lookups / LOOKUPS_PER_RING), Math.floor(MAX_TOTAL_NODES / nodes)))
     const lengths: number[] = []
     for (let i = 0; i < rings; i++) {
@@ -93,14 +91,7 @@ export const chordPathLengthExperiment = defineExperiment({
         rings,
       },
       series: [{ name: CHORD_SERIES_NAMES.distribution, points: relativeFrequencies(lengths) }],
-      reference: [
-        {
-          name: CHORD_SERIES_NAMES.halfLogN,
-          label: CHORD_SERIES_LABELS.halfLogN,
-          source: 'Stoica et al. 2003, section V-C',
-          points: verticalLineAt(theory),
-        },
-      ],
+      reference: [{ ...THEORY, points: verticalLineAt(theory) }],
     }
   },
 })

@@ -15,7 +15,7 @@ export const CHORD_SERIES_NAMES = {
   publishedRing: 'published ring',
 } as const
 
-/** The legend text for those series whose name in `CHORD_SERIES_NAMES` is not shown to readers. */
+/** The legend texts. A series without an entry here shows its name in the legend. */
 export const CHORD_SERIES_LABELS = {
   halfLogN: '½ log₂ N',
   publishedPath: 'mean hops in the Chord paper',

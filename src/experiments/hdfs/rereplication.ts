@@ -1,4 +1,12 @@
+import { least } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
+import {
+  chartAxisFromZero,
+  defineLineChart,
+  defineMetricCurve,
+  fractionChartAxis,
+  log10ChartAxis,
+} from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { cumulativeDistribution, verticalLineAt } from '../statistics.ts'
@@ -15,7 +23,7 @@ const ALL_COPIED = { name: 'all copied, the paper', label: 'Finish time in the G
  * model instead of the protocol: every transfer runs at the full rate, a node sends and receives one block at a time,
  * and the cluster limits the number of concurrent transfers.
  */
-export const rereplicationExperiment = defineExperiment({
+export default defineExperiment({
   name: 'hdfs/rereplication',
   title: 'Re-replication',
   summary: 'How long it takes to restore every block of a crashed datanode to full replication.',
@@ -38,22 +46,21 @@ export const rereplicationExperiment = defineExperiment({
     },
   ],
   charts: [
-    {
-      title: 'Progress of re-replication',
-      x: { label: 'Time since the first transfer (s)', scale: 'linear', from: 0 },
-      y: { label: 'Fraction of blocks restored', scale: 'linear', from: 0, to: 1 },
-      kind: 'line',
-      shows: [COPIED.name, ALL_COPIED.name],
-    },
+    defineLineChart(
+      'Progress of re-replication',
+      chartAxisFromZero('Time since the first transfer (s)'),
+      fractionChartAxis('Fraction of blocks restored'),
+      [COPIED.name, ALL_COPIED.name],
+    ),
   ],
   sweeps: [
     {
       title: 'Recovery time vs. concurrent transfers',
       parameter: 'concurrent',
       values: [10, 20, 50, 91, 200],
-      figures: [{ figure: 'seconds', name: 'measured', label: 'Simulated' }],
-      x: { label: 'Concurrent transfers', scale: 'log10' },
-      y: { label: 'Recovery time (s)', scale: 'log10' },
+      figures: [defineMetricCurve('seconds', 'measured', 'Simulated')],
+      x: log10ChartAxis('Concurrent transfers'),
+      y: log10ChartAxis('Recovery time (s)'),
       reference: [{ name: 'the paper', label: 'GFS paper', source: SOURCE, points: [[91, PUBLISHED_s]] }],
     },
   ],
@@ -62,17 +69,15 @@ export const rereplicationExperiment = defineExperiment({
     const random = new RandomStream(values.seed, 'workload')
     // The times at which resources become free: per node for sending, per node for receiving, and per transfer slot.
     // The cluster has one slot for each transfer that may run concurrently.
-    const [sendFreeAt, receiveFreeAt, slotFreeAt] = [nodes, nodes, concurrent].map(
-      (length) => new Float64Array(length),
-    ) as [Float64Array, Float64Array, Float64Array]
+    const sendFreeAt = new Float64Array(nodes)
+    const receiveFreeAt = new Float64Array(nodes)
+    const slotFreeAt = new Float64Array(concurrent)
     const someNodes = () => Array.from({ length: REPLICAS - 1 }, () => random.below(nodes))
     const ends: number[] = []
     for (let block = 0; block < blocks; block++) {
-      const [slot, source, target] = [
-        earliest(slotFreeAt.keys(), slotFreeAt),
-        earliest(someNodes(), sendFreeAt),
-        earliest(someNodes(), receiveFreeAt),
-      ]
+      const slot = earliest(slotFreeAt.keys(), slotFreeAt)
+      const source = earliest(someNodes(), sendFreeAt)
+      const target = earliest(someNodes(), receiveFreeAt)
       const start = Math.max(slotFreeAt[slot] as number, sendFreeAt[source] as number, receiveFreeAt[target] as number)
       const end = start + (block_mb * (0.5 + random.float())) / rate
       slotFreeAt[slot] = sendFreeAt[source] = receiveFreeAt[target] = end
@@ -94,8 +99,5 @@ export const rereplicationExperiment = defineExperiment({
 
 /** Returns the candidate that becomes free first. */
 function earliest(candidates: Iterable<number>, freeAt: Float64Array): number {
-  let first = -1
-  for (const candidate of candidates)
-    if (first < 0 || (freeAt[candidate] as number) < (freeAt[first] as number)) first = candidate
-  return first
+  return least(candidates, (candidate) => freeAt[candidate]) as number
 }

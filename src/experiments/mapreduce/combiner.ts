@@ -2,13 +2,14 @@ import { readRecordsOfSplit } from '../../engine/input/recordReader.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../engine/input/utf8.ts'
 import { executeMapTask, type JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
+import { chartAxisFromZero, defineLineChart, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
 import { integerParameter } from '../parameters.ts'
 
 const WITH = { name: 'with combiner', label: 'With a combiner' }
 const WITHOUT = { name: 'without', label: 'Without a combiner' }
-/** The curve is measured at this many input sizes. */
+/** The number of input sizes at which the shuffled bytes are measured. Each gives one point of the chart. */
 const POINTS = 12
 
 /**
@@ -16,7 +17,7 @@ const POINTS = 12
  * 2004, section 4.3). It uses the map and combine functions of the MapReduce lab, and counts bytes like Hadoop's
  * REDUCE_SHUFFLE_BYTES counter.
  */
-export const combinerExperiment = defineExperiment({
+export default defineExperiment({
   name: 'mapreduce/combiner',
   title: 'How much a combiner saves',
   summary: 'The number of bytes shuffled in a word count, with and without a combiner.',
@@ -33,13 +34,12 @@ export const combinerExperiment = defineExperiment({
   ],
   figures: { bytesWith: 'Bytes shuffled with a combiner.', bytesWithout: 'Bytes shuffled without a combiner.' },
   charts: [
-    {
-      title: 'Bytes shuffled vs. input size',
-      x: { label: 'Input size (bytes)', scale: 'linear', from: 0 },
-      y: { label: 'Bytes shuffled', scale: 'linear', from: 0 },
-      kind: 'line',
-      shows: [WITH.name, WITHOUT.name],
-    },
+    defineLineChart(
+      'Bytes shuffled vs. input size',
+      chartAxisFromZero('Input size (bytes)'),
+      chartAxisFromZero('Bytes shuffled'),
+      [WITH.name, WITHOUT.name],
+    ),
   ],
   sweeps: [
     {
@@ -50,8 +50,8 @@ export const combinerExperiment = defineExperiment({
         { figure: 'bytesWith', ...WITH },
         { figure: 'bytesWithout', ...WITHOUT },
       ],
-      x: { label: 'Input splits', scale: 'log10' },
-      y: { label: 'Bytes shuffled', scale: 'linear', from: 0 },
+      x: log10ChartAxis('Input splits'),
+      y: chartAxisFromZero('Bytes shuffled'),
       reference: [],
     },
   ],

@@ -1,10 +1,16 @@
-import { createSortBenchmarkExperiment, SORT_BENCHMARK_KILLED_WORKERS, SORT_BENCHMARK_SOURCE } from './sortBenchmark.ts'
+import { chartAxisFromZero, linearChartAxis } from '../chartSpecs.ts'
+import {
+  createSortBenchmarkExperiment,
+  SIMULATED_JOB_TIME_CURVE,
+  SORT_BENCHMARK_KILLED_WORKERS,
+  SORT_PAPER_REFERENCE,
+} from './sortBenchmark.ts'
 
 /**
  * Shows that crashed workers delay a job only slightly, because only their work is re-executed (OSDI 2004, sections 3.3
  * and 5.5).
  */
-export const workerFailuresExperiment = createSortBenchmarkExperiment(
+export default createSortBenchmarkExperiment(
   {
     name: 'mapreduce/failures',
     title: 'Worker crashes',
@@ -14,14 +20,12 @@ export const workerFailuresExperiment = createSortBenchmarkExperiment(
         title: 'Job time vs. crashed workers',
         parameter: 'killed',
         values: [0, SORT_BENCHMARK_KILLED_WORKERS, 10, 20, 40],
-        figures: [{ figure: 'makespan_s', name: 'measured', label: 'Simulated' }],
-        x: { label: 'Crashed workers (out of 44)', scale: 'linear' },
-        y: { label: 'Job time (s)', scale: 'linear', from: 0 },
+        figures: [SIMULATED_JOB_TIME_CURVE],
+        x: linearChartAxis('Crashed workers (out of 44)'),
+        y: chartAxisFromZero('Job time (s)'),
         reference: [
           {
-            name: 'the paper',
-            label: 'MapReduce paper',
-            source: SORT_BENCHMARK_SOURCE,
+            ...SORT_PAPER_REFERENCE,
             points: [
               [0, 891],
               [SORT_BENCHMARK_KILLED_WORKERS, 933],

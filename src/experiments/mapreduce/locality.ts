@@ -1,25 +1,27 @@
+import { range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { DataLocality } from '../../protocols/mapreduce/state.ts'
+import {
+  chartAxisFromZero,
+  defineLineChart,
+  fractionChartAxis,
+  linearChartAxis,
+  log10ChartAxis,
+} from '../chartSpecs.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { mapReduceExperimentScenario, runMapReduceJob } from './runJob.ts'
 
-const LOCALITY_LEVELS: readonly {
-  readonly figure: string
-  readonly locality: DataLocality
-  readonly name: string
-  readonly label: string
-}[] = [
+const LOCALITY_LEVELS = [
   { figure: 'dataLocal', locality: 'node', name: 'on a node with the block', label: 'Block on the same node' },
   { figure: 'rackLocal', locality: 'rack', name: 'in a rack with the block', label: 'Block in the same rack' },
   { figure: 'remote', locality: 'remote', name: 'elsewhere', label: 'Block in another rack' },
-]
+] as const
 /**
  * The chart shows only the map tasks that read their block over the network, from the same rack or from another rack.
  */
 const NON_LOCAL_LEVELS = LOCALITY_LEVELS.slice(1)
-const Y = { label: 'Fraction of map tasks', scale: 'linear', from: 0, to: 1 } as const
+const Y = fractionChartAxis('Fraction of map tasks')
 /**
  * The input file repeats this line. The block size equals the line's length, so each line becomes one block and one map
  * task.
@@ -47,7 +49,7 @@ type Values = ParameterValuesOf<typeof PARAMETERS>
  * tasks run far from their input because workers differ in speed. A fast worker finishes its local tasks early and then
  * takes tasks whose input is on other nodes.
  */
-export const dataLocalityExperiment = defineExperiment({
+export default defineExperiment({
   name: 'mapreduce/locality',
   title: 'Data locality',
   summary: 'How many map tasks read their block from the same node, from the same rack, or from another rack.',
@@ -58,13 +60,12 @@ export const dataLocalityExperiment = defineExperiment({
     remote: 'Fraction of map tasks that read their block from another rack.',
   },
   charts: [
-    {
-      title: 'Map tasks that read their block over the network',
-      x: { label: 'Map tasks started', scale: 'linear', from: 0 },
-      y: { label: 'Non-local map tasks', scale: 'linear', from: 0 },
-      kind: 'line',
-      shows: NON_LOCAL_LEVELS.map(({ name }) => name),
-    },
+    defineLineChart(
+      'Map tasks that read their block over the network',
+      chartAxisFromZero('Map tasks started'),
+      chartAxisFromZero('Non-local map tasks'),
+      NON_LOCAL_LEVELS.map(({ name }) => name),
+    ),
   ],
   sweeps: [
     {
@@ -72,7 +73,7 @@ export const dataLocalityExperiment = defineExperiment({
       parameter: 'replicas',
       values: [1, 2, 3, 4, 5],
       figures: LOCALITY_LEVELS,
-      x: { label: 'Replicas per block', scale: 'linear' },
+      x: linearChartAxis('Replicas per block'),
       y: Y,
       reference: [],
     },
@@ -81,7 +82,7 @@ export const dataLocalityExperiment = defineExperiment({
       parameter: 'workers',
       values: [5, 10, 20, 50, 100, 200],
       figures: LOCALITY_LEVELS,
-      x: { label: 'Workers', scale: 'log10' },
+      x: log10ChartAxis('Workers'),
       y: Y,
       reference: [],
     },
@@ -114,7 +115,7 @@ function scenarioOf(values: Values): Scenario {
     input: { text: LINE.repeat(maps) },
     block_bytes: LINE.length,
     replication: replicas,
-    workers: Array.from({ length: workers }, (_, i) => ({
+    workers: range(workers).map((i) => ({
       name: `w${i + 1}`,
       rack: `r${(i % racks) + 1}`,
       slots,

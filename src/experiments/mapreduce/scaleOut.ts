@@ -1,4 +1,9 @@
-import { createSortBenchmarkExperiment, SORT_BENCHMARK_TOTAL_WORK_s } from './sortBenchmark.ts'
+import { log10ChartAxis } from '../chartSpecs.ts'
+import {
+  createSortBenchmarkExperiment,
+  SIMULATED_JOB_TIME_CURVE,
+  SORT_BENCHMARK_TOTAL_WORK_s,
+} from './sortBenchmark.ts'
 
 const WORKERS = [2, 5, 10, 20, 50, 100, 200]
 
@@ -6,7 +11,7 @@ const WORKERS = [2, 5, 10, 20, 50, 100, 200]
  * Shows scaling out: more machines, instead of a faster machine, speed up a job as long as there are enough tasks for
  * them.
  */
-export const scaleOutExperiment = createSortBenchmarkExperiment(
+export default createSortBenchmarkExperiment(
   {
     name: 'mapreduce/scale-out',
     title: 'Scale out',
@@ -16,9 +21,9 @@ export const scaleOutExperiment = createSortBenchmarkExperiment(
         title: 'Job time vs. number of workers',
         parameter: 'workers',
         values: WORKERS,
-        figures: [{ figure: 'makespan_s', name: 'measured', label: 'Simulated' }],
-        x: { label: 'Workers', scale: 'log10' },
-        y: { label: 'Job time (s)', scale: 'log10' },
+        figures: [SIMULATED_JOB_TIME_CURVE],
+        x: log10ChartAxis('Workers'),
+        y: log10ChartAxis('Job time (s)'),
         reference: [
           {
             name: 'work / workers',

@@ -1,15 +1,19 @@
+import { range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
-import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
+import { chartAxisFromZero, defineLineChart, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
+import { defineExperiment, type ExperimentMeasurement, type ParameterValuesOf } from '../defineExperiment.ts'
 import type { Experiment, ParameterValues, YieldToEventLoop } from '../experiment.ts'
-import { unmetRequirementError, valueAboveLimitError } from '../parameterErrors.ts'
+import { unmetRequirementError, validateAtMostRoundedDown } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { cumulativeDistribution, verticalLineAt } from '../statistics.ts'
 import { mapReduceExperimentScenario, runMapReduceJob } from './runJob.ts'
 
-export const SORT_BENCHMARK_SOURCE = 'Dean and Ghemawat 2004, sections 5.3 to 5.5'
-/** The defaults are one fortieth of the paper's 1,746 workers, 15,000 map tasks and 4,000 reduce tasks. */
+const SORT_BENCHMARK_SOURCE = 'Dean and Ghemawat 2004, sections 5.3 to 5.5'
+/**
+ * The default job is 40 times smaller than the paper's, which has 1,746 workers, 15,000 map tasks and 4,000 reducers.
+ */
 const PARAMETERS = [
   integerParameter('maps', 'Number of map tasks. Each takes 22 s.', 375, 1000),
   integerParameter('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
@@ -33,8 +37,14 @@ const PARAMETERS = [
 ] as const
 type Values = ParameterValuesOf<typeof PARAMETERS>
 
+/** The name, label and source of a reference series with job times from the MapReduce paper. */
+export const SORT_PAPER_REFERENCE = { name: 'the paper', label: 'MapReduce paper', source: SORT_BENCHMARK_SOURCE }
+
+/** The curve of a sweep that plots the job time. */
+export const SIMULATED_JOB_TIME_CURVE = defineMetricCurve('makespan_s', 'measured', 'Simulated')
+
 const DONE = { name: 'reduces done', label: 'Reducers finished' }
-/** The paper kills 200 workers. This simulation is 40 times smaller, so it kills 5. */
+/** The MapReduce paper kills 200 workers during its sort job. This simulation is 40 times smaller, so it kills 5. */
 export const SORT_BENCHMARK_KILLED_WORKERS = 5
 
 /** The job times in the paper, each with the equivalent parameter values at this scale. */
@@ -81,13 +91,12 @@ export function createSortBenchmarkExperiment(
       note: 'The simulated job is 40 times smaller than the job in the paper. The task durations come from figure 3 of the paper.',
     })),
     charts: [
-      {
-        title: 'Reducers finished over time',
-        x: { label: 'Time since submission (s)', scale: 'linear', from: 0 },
-        y: { label: 'Fraction of reducers finished', scale: 'linear', from: 0, to: 1 },
-        kind: 'line',
-        shows: [DONE.name, ...PAPER_RESULTS.map(({ name }) => name)],
-      },
+      defineLineChart(
+        'Reducers finished over time',
+        chartAxisFromZero('Time since submission (s)'),
+        fractionChartAxis('Fraction of reducers finished'),
+        [DONE.name, ...PAPER_RESULTS.map(({ name }) => name)],
+      ),
     ],
     validate(values) {
       if (values.maps < MIN_MAPS) {
@@ -95,22 +104,14 @@ export function createSortBenchmarkExperiment(
         return [unmetRequirementError('maps', expected, values.maps)]
       }
       const maxKilled = Math.max(0, values.workers - values.slow - 1)
-      const limit = `${maxKilled} with these numbers of workers and stragglers`
-      return values.killed > maxKilled ? [valueAboveLimitError('killed', limit, values.killed)] : []
+      return validateAtMostRoundedDown(
+        'killed',
+        values.killed,
+        maxKilled,
+        'with these numbers of workers and stragglers',
+      )
     },
-    async run(values, yieldControl) {
-      const { summary, reduces_s } = await runSortJob(values, yieldControl)
-      return {
-        summary,
-        series: [{ ...DONE, points: cumulativeDistribution(reduces_s, LATEST_s) }],
-        reference: PAPER_RESULTS.map(({ name, label, value }) => ({
-          name,
-          label,
-          source: SORT_BENCHMARK_SOURCE,
-          points: verticalLineAt(value),
-        })),
-      }
-    },
+    run: runSortJob,
   })
 }
 
@@ -120,14 +121,8 @@ export const SORT_BENCHMARK_TOTAL_WORK_s = 375 * MAP_s + 100 * REDUCE_s
 /** Workers that are not stragglers are faster or slower by up to this fraction. */
 const SPEED_VARIATION = 0.05
 
-interface SortOutcome {
-  readonly summary: Readonly<Record<string, number>>
-  /** The time at which each reduce task finished. */
-  readonly reduces_s: readonly number[]
-}
-
 /** Runs the job in the simulation engine, with the real scheduler, heartbeats and backup tasks. */
-async function runSortJob(values: Values, yieldControl: YieldToEventLoop): Promise<SortOutcome> {
+async function runSortJob(values: Values, yieldControl: YieldToEventLoop): Promise<ExperimentMeasurement> {
   const tasks = values.maps + values.reducers
   const { job, operations } = await runMapReduceJob(sortScenario(values), ({ mapsDone, reducesDone }) =>
     yieldControl(Math.min(1, (mapsDone + reducesDone) / tasks)),
@@ -136,20 +131,27 @@ async function runSortJob(values: Values, yieldControl: YieldToEventLoop): Promi
   const start_us = timesOf(job.operation)?.invoked_us ?? 0
   const endOf = (operation: number) => ((timesOf(operation)?.returned_us ?? 0) - start_us) / 1e6
   const attempts = [...job.maps, ...job.reduces].flatMap((task) => task.attempts)
+  const reducerEnds_s = job.reduces.map(({ attempts, winner }) => endOf(attempts[winner?.attempt ?? 0]?.operation ?? 0))
   return {
     summary: {
       makespan_s: endOf(job.operation),
       backups: attempts.filter(({ backup }) => backup).length,
       rerunMaps: job.maps.flatMap((map) => map.attempts.slice(1)).filter(({ backup }) => !backup).length,
     },
-    reduces_s: job.reduces.map(({ attempts, winner }) => endOf(attempts[winner?.attempt ?? 0]?.operation ?? 0)),
+    series: [{ ...DONE, points: cumulativeDistribution(reducerEnds_s, LATEST_s) }],
+    reference: PAPER_RESULTS.map(({ name, label, value }) => ({
+      name,
+      label,
+      source: SORT_BENCHMARK_SOURCE,
+      points: verticalLineAt(value),
+    })),
   }
 }
 
 function sortScenario(values: Values): Scenario {
   const { maps, reducers, workers, slow, killed, killedAt_s, seed } = values
   const random = new RandomStream(seed, 'workload')
-  const names = Array.from({ length: workers }, (_, i) => `w${i + 1}`)
+  const names = range(workers).map((i) => `w${i + 1}`)
   const line = `${oneKeyPerReducer(reducers).join(' ')}\n`
   // The bytes that each reducer fetches: one key with its count from every map task.
   const fetched = maps * (KEY_LETTERS + 4)

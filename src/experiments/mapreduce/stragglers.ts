@@ -1,4 +1,5 @@
-import { createSortBenchmarkExperiment, SORT_BENCHMARK_SOURCE } from './sortBenchmark.ts'
+import { chartAxisFromZero, linearChartAxis } from '../chartSpecs.ts'
+import { createSortBenchmarkExperiment, SIMULATED_JOB_TIME_CURVE, SORT_PAPER_REFERENCE } from './sortBenchmark.ts'
 
 const SLOW = [0, 1, 2, 4, 8]
 
@@ -6,7 +7,7 @@ const SLOW = [0, 1, 2, 4, 8]
  * Shows that one slow machine delays a whole job, unless other workers run backups of its last tasks (OSDI 2004,
  * sections 3.6 and 5.4).
  */
-export const stragglersExperiment = createSortBenchmarkExperiment({
+export default createSortBenchmarkExperiment({
   name: 'mapreduce/stragglers',
   title: 'Stragglers',
   summary: 'How much slow workers (stragglers) delay a job, with and without backup tasks.',
@@ -14,17 +15,10 @@ export const stragglersExperiment = createSortBenchmarkExperiment({
     title: `Job time vs. stragglers, ${speculative ? 'with' : 'without'} backup tasks`,
     parameter: 'slow',
     values: SLOW,
-    figures: [{ figure: 'makespan_s', name: 'measured', label: 'Simulated' }],
-    x: { label: 'Stragglers (out of 44 workers)', scale: 'linear' },
-    y: { label: 'Job time (s)', scale: 'linear', from: 0 },
-    reference: [
-      {
-        name: 'the paper',
-        label: 'MapReduce paper',
-        source: SORT_BENCHMARK_SOURCE,
-        points: [[1, speculative ? 891 : 1283]],
-      },
-    ],
+    figures: [SIMULATED_JOB_TIME_CURVE],
+    x: linearChartAxis('Stragglers (out of 44 workers)'),
+    y: chartAxisFromZero('Job time (s)'),
+    reference: [{ ...SORT_PAPER_REFERENCE, points: [[1, speculative ? 891 : 1283]] }],
     fixed: { speculative },
   })),
 })

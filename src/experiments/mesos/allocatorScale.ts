@@ -1,8 +1,10 @@
+import { range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { runAllocationRound } from '../../protocols/mesos/allocator/round.ts'
-import { AllocationSorter, type FrameworkToRank } from '../../protocols/mesos/allocator/sorter.ts'
-import { type AgentResources, NO_RESOURCES, sumResources } from '../../protocols/mesos/resources.ts'
+import { AllocationSorter, frameworkWithoutResources } from '../../protocols/mesos/allocator/sorter.ts'
+import { type AgentResources, sumResources } from '../../protocols/mesos/resources.ts'
+import { defineLineChart, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 
@@ -18,7 +20,7 @@ const AGENT_COUNTS = [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000]
 const TIMED_FRAMEWORKS = 20
 /** A measurement lasts at least this long, because the clock's resolution may be as coarse as 0.1 ms. */
 const MIN_MEASUREMENT_ms = 2
-/** Measurements are repeated for this long. */
+/** The timing of an allocation round is repeated for this long, and the fastest measurement is used. */
 const TIMING_BUDGET_ms = 40
 
 const ROUND = `${TIMED_FRAMEWORKS} frameworks`
@@ -26,7 +28,7 @@ const SORTED = { name: 'frameworks kept in order', label: 'sorted list of framew
 const SCANNED = { name: 'every framework looked at', label: 'scan of all frameworks' }
 
 /** Measures the master's cost for one allocation round as the cluster grows (NSDI 2011, section 6.4: scalability). */
-export const allocatorScalabilityExperiment = defineExperiment({
+export default defineExperiment({
   name: 'mesos/allocator-scale',
   title: 'Scalability of the allocator',
   summary:
@@ -45,23 +47,15 @@ export const allocatorScalabilityExperiment = defineExperiment({
     most: 'Largest number of agents that any framework receives.',
   },
   charts: [
-    {
-      title: 'Time per allocation round',
-      x: { label: 'Number of agents', scale: 'log10' },
-      y: { label: 'Time (ms)', scale: 'log10' },
-      kind: 'line',
-      shows: [ROUND],
-    },
-    {
-      title: 'Comparisons per agent',
-      x: { label: 'Number of frameworks', scale: 'log10' },
-      y: { label: 'Comparisons', scale: 'log10' },
-      kind: 'line',
-      shows: [SORTED.name, SCANNED.name],
-    },
+    defineLineChart('Time per allocation round', log10ChartAxis('Number of agents'), log10ChartAxis('Time (ms)'), [
+      ROUND,
+    ]),
+    defineLineChart('Comparisons per agent', log10ChartAxis('Number of frameworks'), log10ChartAxis('Comparisons'), [
+      SORTED.name,
+      SCANNED.name,
+    ]),
   ],
-  async run(values, yieldControl) {
-    const { agents, frameworks, seed } = values
+  async run({ agents, frameworks, seed }, yieldControl) {
     const points = AGENT_COUNTS.length + FRAMEWORK_COUNTS.length + 1
     const sorted: [number, number][] = []
     for (const [i, size] of FRAMEWORK_COUNTS.entries()) {
@@ -94,7 +88,7 @@ export const allocatorScalabilityExperiment = defineExperiment({
 })
 
 export const createIdenticalAgents = (count: number): AgentResources[] =>
-  Array.from({ length: count }, (_, i) => ({ agent: `S${i + 1}`, cpus: 8, mem_gb: 16 }))
+  range(count).map((i) => ({ agent: `S${i + 1}`, cpus: 8, mem_gb: 16 }))
 
 function createRandomAgents(count: number, seed: number): AgentResources[] {
   const random = new RandomStream(seed, 'workload')
@@ -130,18 +124,7 @@ export function runOneAllocationRound(
   parts: readonly AgentResources[],
   frameworks: number,
 ): { comparisons: number; shares: readonly number[] } {
-  const claims = Array.from(
-    { length: frameworks },
-    (_, i): FrameworkToRank => ({
-      framework: `F${i + 1}`,
-      role: '*',
-      topRole: '*',
-      weight: 1,
-      allocated: NO_RESOURCES,
-      allocations: 0,
-      rank: i,
-    }),
-  )
+  const claims = range(frameworks).map((rank) => frameworkWithoutResources(`F${rank + 1}`, 1, rank))
   const free = sumResources(parts)
   const sorter = new AllocationSorter(ALLOCATION_MODULES.drf, claims, () => 1, free)
   const grants = runAllocationRound({ sorter, agents: parts, free, quotas: {}, skipReason: () => undefined })

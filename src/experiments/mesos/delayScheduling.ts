@@ -1,8 +1,9 @@
-import { group } from 'd3-array'
+import { group, range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
+import { chartAxisFromZero, defineMetricCurve, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
-import { valueAboveLimitError } from '../parameterErrors.ts'
+import { validateAtMostRoundedDown } from '../parameterErrors.ts'
 import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
@@ -54,7 +55,7 @@ type Values = ParameterValuesOf<typeof PARAMETERS>
  * stores its input. Several Hadoop frameworks share the cluster, and their files are spread over all agents. The
  * settings follow the Mesos paper.
  */
-export const delaySchedulingExperiment = defineExperiment({
+export default defineExperiment({
   name: 'mesos/delay-scheduling',
   title: 'Delay scheduling',
   summary:
@@ -72,9 +73,9 @@ export const delaySchedulingExperiment = defineExperiment({
       title: 'Data locality vs. waiting time',
       parameter: 'wait_s',
       values: WAITS_s,
-      figures: [{ figure: 'local', name: 'measured' }],
-      x: { label: 'Maximum wait for data locality (s)', scale: 'linear', from: 0 },
-      y: { label: 'Fraction of tasks that are local', scale: 'linear', from: 0, to: 1 },
+      figures: [defineMetricCurve('local')],
+      x: chartAxisFromZero('Maximum wait for data locality (s)'),
+      y: fractionChartAxis('Fraction of tasks that are local'),
       // For a wait of 1 s, the paper says only "above 90%".
       reference: [
         {
@@ -90,18 +91,13 @@ export const delaySchedulingExperiment = defineExperiment({
       fixed: { scheduler: 'mesos' },
     },
   ],
-  validate(values) {
-    const maxTasks = Math.floor(SCENARIO_LIMITS.actions / values.jobs)
-    return values.tasks > maxTasks
-      ? [valueAboveLimitError('tasks', `${maxTasks} tasks per job with this number of jobs`, values.tasks)]
-      : []
-  },
+  validate: ({ tasks, jobs }) =>
+    validateAtMostRoundedDown('tasks', tasks, SCENARIO_LIMITS.actions / jobs, 'tasks per job with this number of jobs'),
   async run(values, yieldControl) {
     const tasks = workload(values)
     const scenario = mesosExperimentScenario(clusterOf(values), tasks, values.seed)
-    const attemptByTask = new Map<string, TimedTaskAttempt>()
-    for (const attempt of await runAndCollectTaskAttempts(scenario, tasks.length, yieldControl))
-      attemptByTask.set(attempt.task, attempt)
+    const attempts = await runAndCollectTaskAttempts(scenario, tasks.length, yieldControl)
+    const attemptByTask = new Map(attempts.map((attempt) => [attempt.task, attempt]))
     const runOf = ({ task }: (typeof tasks)[number]) => attemptByTask.get(task.name) as TimedTaskAttempt
     const jobs_s = [...group(tasks, ({ task }) => task.job).values()].map(
       (all) => Math.max(...all.map((item) => runOf(item).ended_s)) - (all[0]?.at_ms ?? 0) / 1000,
@@ -116,7 +112,7 @@ export const delaySchedulingExperiment = defineExperiment({
   },
 })
 
-const frameworkNames = (values: Values) => Array.from({ length: values.frameworks }, (_, i) => `Hadoop ${i + 1}`)
+const frameworkNames = (values: Values) => range(values.frameworks).map((i) => `Hadoop ${i + 1}`)
 
 function clusterOf(values: Values) {
   const { wait_s } = values
@@ -142,9 +138,9 @@ function workload(values: Values) {
     while (agents.size < REPLICAS) agents.add(`S${random.below(nodes) + 1}`)
     return [...agents]
   }
-  return Array.from({ length: values.jobs }, (_, j) => {
+  return range(values.jobs).flatMap((j) => {
     const framework = names[random.below(names.length)] as string
-    return Array.from({ length: tasks }, (_, t) => ({
+    return range(tasks).map((t) => ({
       do: 'submit' as const,
       at_ms: Math.round(1000 * (1 + j * between_s)),
       framework,
@@ -158,5 +154,5 @@ function workload(values: Values) {
         prefers: holders(),
       },
     }))
-  }).flat()
+  })
 }

@@ -1,5 +1,6 @@
-import { group } from 'd3-array'
+import { group, sum } from 'd3-array'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
+import { chartAxisFromZero, defineMetricCurve, log10ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { unmetRequirementError } from '../parameterErrors.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -21,7 +22,7 @@ const TASK_DURATIONS_s = [10, 20, 50, 100, 200]
  * Compares coarse-grained with fine-grained sharing. The same jobs are divided into a few long tasks or many short
  * tasks (CS162 slide 52).
  */
-export const taskGranularityExperiment = defineExperiment({
+export default defineExperiment({
   name: 'mesos/grain',
   title: 'Coarse-grained vs. fine-grained sharing',
   summary:
@@ -65,20 +66,20 @@ export const taskGranularityExperiment = defineExperiment({
       parameter: 'task_s',
       values: TASK_DURATIONS_s,
       figures: [
-        { figure: 'meanSmall_s', name: 'until it is done', label: 'until the job finishes' },
-        { figure: 'meanWait_s', name: 'until its first task starts', label: 'until the first task starts' },
+        defineMetricCurve('meanSmall_s', 'until it is done', 'until the job finishes'),
+        defineMetricCurve('meanWait_s', 'until its first task starts', 'until the first task starts'),
       ],
-      x: { label: 'Task duration in large jobs (s)', scale: 'log10' },
-      y: { label: 'Mean time after arrival (s)', scale: 'linear', from: 0 },
+      x: log10ChartAxis('Task duration in large jobs (s)'),
+      y: chartAxisFromZero('Mean time after arrival (s)'),
       reference: [],
     },
     {
       title: 'Work lost in crashes vs. task granularity',
       parameter: 'task_s',
       values: TASK_DURATIONS_s,
-      figures: [{ figure: 'lost_s', name: 'measured' }],
-      x: { label: 'Task duration in large jobs (s)', scale: 'log10' },
-      y: { label: 'Lost work (CPU-seconds)', scale: 'linear', from: 0 },
+      figures: [defineMetricCurve('lost_s')],
+      x: log10ChartAxis('Task duration in large jobs (s)'),
+      y: chartAxisFromZero('Lost work (CPU-seconds)'),
       reference: [],
     },
   ],
@@ -97,7 +98,7 @@ export const taskGranularityExperiment = defineExperiment({
       frameworks: [{ name: LARGE_JOB_FRAMEWORK }, { name: SMALL_JOB_FRAMEWORK }],
     }
     const scenario = mesosExperimentScenario(cluster, granularityWorkloadToActions(load), values.seed)
-    const tasks = [...large, ...small].reduce((sum, job) => sum + job.tasks, 0)
+    const tasks = sum([...large, ...small], (job) => job.tasks)
     const attempts = await runAndCollectTaskAttempts(scenario, tasks, yieldControl)
     const byJob = group(attempts, ({ task }) => task.slice(0, task.indexOf('.')))
     const timesOf = (jobs: readonly GranularityWorkloadJob[], at: (all: readonly TimedTaskAttempt[]) => number) =>

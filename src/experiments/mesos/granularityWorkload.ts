@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { range, sum } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { MesosActionInput, TimedTaskAttempt } from './runCluster.ts'
 
@@ -26,12 +26,12 @@ export interface GranularityWorkloadJob {
   readonly task_s: number
 }
 
-/** Returns the large jobs. Their total work is the same at every granularity. */
+/** Returns the large jobs. Shorter tasks (`task_s`) mean more tasks per job, so the total work stays the same. */
 function largeJobs(values: WorkloadValues): GranularityWorkloadJob[] {
   const { job_s } = values
   const work_s = job_s * values.agents * TASK_SLOTS_PER_AGENT
   const tasks = Math.max(1, Math.round(work_s / values.task_s))
-  return Array.from({ length: values.jobs }, (_, i) => ({
+  return range(values.jobs).map((i) => ({
     name: `large ${i + 1}`,
     framework: LARGE_JOB_FRAMEWORK,
     at_s: 1 + i * job_s * JOB_INTERVAL_FACTOR,
@@ -57,7 +57,7 @@ interface Crash {
 }
 
 /** The jobs that arrive at the cluster, and the agent crashes. */
-export interface GranularityWorkload {
+interface GranularityWorkload {
   readonly large: readonly GranularityWorkloadJob[]
   readonly small: readonly GranularityWorkloadJob[]
   readonly crashes: readonly Crash[]
@@ -72,7 +72,7 @@ export function createGranularityWorkload(values: WorkloadValues): GranularityWo
 function crashesOf(values: WorkloadValues, end_s: number): Crash[] {
   const random = new RandomStream(values.seed, 'workload')
   const count = values.crashes
-  return Array.from({ length: count }, (_, i) => ({
+  return range(count).map((i) => ({
     agent: `S${random.below(values.agents) + 1}`,
     at_s: Math.round(((i + 0.5) * end_s) / count),
   }))

@@ -1,12 +1,11 @@
 import * as v from 'valibot'
-import type { World } from '../../engine/kernel/world.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
-import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
+import { mesosOperationsOf } from '../../protocols/mesos/result.ts'
 import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/scenario/config.ts'
 import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
-import type { MesosNodeState } from '../../protocols/mesos/state.ts'
+import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
 
 /** The cluster settings that an experiment specifies. Omitted settings get the same defaults as in a scenario file. */
@@ -49,12 +48,9 @@ export async function runAndCollectTaskAttempts(
   return collectAttempts(run.kernel)
 }
 
-function collectAttempts({ operations }: World<MesosNodeState>): TimedTaskAttempt[] {
-  return operations.flatMap(({ description, invoked_us, returned_us }) => {
-    const operation = description as MesosOperationDescription
-    if (operation.of !== 'task') return []
-    const { framework, task, agent } = operation
-    const ended_s = returned_us === undefined ? Number.POSITIVE_INFINITY : returned_us / 1e6
-    return [{ framework, task, agent, started_s: invoked_us / 1e6, ended_s }]
+function collectAttempts(world: MesosWorld): TimedTaskAttempt[] {
+  return mesosOperationsOf(world, 'task').map(({ description, invoked_us, returned_us = Number.POSITIVE_INFINITY }) => {
+    const { framework, task, agent } = description
+    return { framework, task, agent, started_s: invoked_us / 1e6, ended_s: returned_us / 1e6 }
   })
 }

@@ -1,11 +1,13 @@
 import { sum } from 'd3-array'
 import type { Microseconds } from '../../engine/kernel/time.ts'
+import type { UserOperation } from '../../engine/kernel/world.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
-import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
+import { jobOfTask } from '../../protocols/mesos/framework/placement.ts'
+import { mesosOperationsOf } from '../../protocols/mesos/result.ts'
 import type { MesosConfig, SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
-import { toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
-import type { FrameworkState } from '../../protocols/mesos/state.ts'
+import { namesOf, toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
+import { frameworkStateOf } from '../../protocols/mesos/world.ts'
 import {
   getSchedulerJobMix,
   jobArrivalTimes,
@@ -50,7 +52,7 @@ export interface SchedulerRunResult {
   readonly load: SchedulerWorkload['load']
   readonly machines: readonly string[]
   readonly tasks: readonly TaskExecutionInterval[]
-  /** The tasks that count toward the mean waiting time. */
+  /** The tasks that count toward the mean waiting time: all tasks except those of a large batch job. */
   readonly awaited: readonly TaskExecutionInterval[]
   /** The intervals during which a machine is in an offer and unavailable to other frameworks. */
   readonly locked: readonly MachineInterval[]
@@ -81,32 +83,32 @@ export function runSchedulerWorkload(
   const run = new ScenarioRun(narratedMesosProtocol, scenario)
   run.toEnd()
   const arrivals = jobArrivalTimes(workload)
-  const tasks: TaskExecutionInterval[] = []
+  const spanOf = ({ invoked_us, returned_us = run.kernel.now_us }: UserOperation) => ({
+    from_us: invoked_us,
+    to_us: returned_us,
+  })
+  const tasks = mesosOperationsOf(run.kernel, 'task').map((operation) => {
+    const { agent, framework, task } = operation.description
+    const arrived_us = arrivals.get(jobOfTask(frameworkStateOf(run.kernel, framework), task)) ?? 0
+    return { machine: agent, framework, arrived_us, ...spanOf(operation) }
+  })
   const locked: MachineInterval[] = []
   const conflicts: PlacementConflict[] = []
   let answers = 0
-  for (const { description, invoked_us, returned_us, result } of run.kernel.operations) {
-    const operation = description as MesosOperationDescription
-    const span = { from_us: invoked_us, to_us: returned_us ?? run.kernel.now_us }
-    if (operation.of === 'task') {
-      const framework = run.kernel.state(operation.framework) as FrameworkState
-      const arrived_us = arrivals.get(framework.tasks[operation.task]?.job ?? '') ?? 0
-      tasks.push({ machine: operation.agent, framework: operation.framework, arrived_us, ...span })
-    } else if (operation.of === 'offer') {
-      const answer = result as { conflicts?: readonly { agent: string }[] } | undefined
-      if (answer !== undefined) answers++
-      for (const { agent } of answer?.conflicts ?? [])
-        conflicts.push({ machine: agent, framework: operation.framework, at_us: span.to_us })
-      if (scheduler === 'mesos' && span.to_us > span.from_us)
-        for (const machine of Object.keys(operation.resources))
-          locked.push({ machine, framework: operation.framework, ...span })
-    }
+  for (const offer of mesosOperationsOf(run.kernel, 'offer')) {
+    const { framework, resources } = offer.description
+    const span = spanOf(offer)
+    const answer = offer.result as { conflicts?: readonly { agent: string }[] } | undefined
+    if (answer !== undefined) answers++
+    for (const { agent } of answer?.conflicts ?? []) conflicts.push({ machine: agent, framework, at_us: span.to_us })
+    if (scheduler === 'mesos' && span.to_us > span.from_us)
+      for (const machine of Object.keys(resources)) locked.push({ machine, framework, ...span })
   }
   const jobs = new Set(tasks.map(({ framework, arrived_us }) => `${framework} ${arrived_us}`)).size
   const decisions = { static: jobs, global: 1, mesos: answers, sharedState: answers }[scheduler]
   const { batch } = getSchedulerJobMix(workload.load)
   const awaited = tasks.filter(({ framework }) => framework !== batch)
-  const machines = toAgentSpecs((scenario.config as MesosConfig).agents).map(({ name }) => name)
+  const machines = namesOf(toAgentSpecs((scenario.config as MesosConfig).agents))
   return {
     scheduler,
     load: workload.load,

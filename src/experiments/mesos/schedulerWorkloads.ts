@@ -1,6 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { typedKeys } from '../../engine/text/collections.ts'
 import type { SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
 import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
 
@@ -26,10 +27,11 @@ interface Load {
    */
   readonly batch?: WorkloadFramework
   /**
-   * The random variation of task durations. A random whole number of seconds is added to `least_s`: 0, 1 or 2 if this
-   * value is 3.
+   * The random variation of task durations. A job's shortest duration grows by a random whole number of seconds below
+   * this value.
    */
   readonly varies_s: number
+  /** The time that each framework's scheduler needs for one decision. */
   readonly thinks_s: PerFramework<number>
   readonly bursts: readonly Burst[]
 }
@@ -57,7 +59,7 @@ export const SCHEDULER_JOB_MIXES = {
 } as const satisfies Readonly<Record<string, Load>>
 
 export type SchedulerJobMixName = keyof typeof SCHEDULER_JOB_MIXES
-export const SCHEDULER_JOB_MIX_NAMES = Object.keys(SCHEDULER_JOB_MIXES) as SchedulerJobMixName[]
+export const SCHEDULER_JOB_MIX_NAMES = typedKeys(SCHEDULER_JOB_MIXES)
 
 /** A fixed amount of Hadoop work divided into `tasks` equal tasks, plus occasional small MPI jobs (CS162 slide 52). */
 const loadWithTaskCount = (tasks: number): Load => ({

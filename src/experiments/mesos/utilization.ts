@@ -1,6 +1,7 @@
 import type { SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
+import { chartAxisFromZero, defineLineChart, fractionChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import type { ExperimentSeries } from '../experiment.ts'
+import type { CurvePoints } from '../experiment.ts'
 import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES, type SchedulerRunResult } from './runScheduler.ts'
 import { SCHEDULER_JOB_MIX_NAMES } from './schedulerWorkloads.ts'
@@ -9,7 +10,7 @@ import { SCHEDULER_JOB_MIX_NAMES } from './schedulerWorkloads.ts'
  * Compares static partitioning, a global scheduler, resource offers and shared state on the same workload (CS162 slides
  * 48 to 57).
  */
-export const utilizationExperiment = defineExperiment({
+export default defineExperiment({
   name: 'mesos/utilization',
   title: 'Utilization of four scheduler architectures',
   summary:
@@ -39,13 +40,12 @@ export const utilizationExperiment = defineExperiment({
     conflicts: 'Number of task placements that failed because another framework had taken the machine.',
   },
   charts: [
-    {
-      title: 'Utilization over time',
-      x: { label: 'Time since the first tasks arrived (s)', scale: 'linear', from: 0 },
-      y: { label: 'Fraction of machines that are busy', scale: 'linear', from: 0, to: 1 },
-      kind: 'line',
-      shows: SCHEDULER_ARCHITECTURES,
-    },
+    defineLineChart(
+      'Utilization over time',
+      chartAxisFromZero('Time since the first tasks arrived (s)'),
+      fractionChartAxis('Fraction of machines that are busy'),
+      SCHEDULER_ARCHITECTURES,
+    ),
   ],
   async run(values, yieldControl) {
     const { load, nodes, seed } = values
@@ -63,8 +63,8 @@ export const utilizationExperiment = defineExperiment({
 })
 
 /** Returns the fraction of machines that are running a task, at each time when it changes. */
-function utilizationOverTime({ tasks, machines }: SchedulerRunResult): ExperimentSeries['points'] {
-  const changes = new Map<number, number>([[0, 0]])
+function utilizationOverTime({ tasks, machines }: SchedulerRunResult): CurvePoints {
+  const changes = new Map([[0, 0]])
   const add = (at_us: number, by: number) => changes.set(at_us, (changes.get(at_us) ?? 0) + by)
   for (const { from_us, to_us } of tasks) {
     add(from_us, 1)

@@ -16,7 +16,7 @@ export interface DhtSentMessage {
 
 /** The result of one lookup. */
 export interface DhtLookupOutcome {
-  /** Null if the lookup gave up. `hops` is then null too. */
+  /** The node that the lookup returned as the key's owner. If the lookup failed, `owner` and `hops` are null. */
   readonly owner: DhtId | null
   readonly hops: number | null
   /** The correct owner. Undefined if no live node is responsible, as in the zone of a failed CAN node. */

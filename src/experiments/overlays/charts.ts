@@ -1,14 +1,16 @@
+import { range } from 'd3-array'
+import { chartAxisFromZero, defineLineChart, log2ChartAxis } from '../chartSpecs.ts'
 import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
 import { COMPARED_DHTS, type ComparedDhtName, comparedDhtTitle } from './dhtAdapters.ts'
 
-const SIZES = Array.from({ length: 9 }, (_, i) => 2 ** (i + 4))
+const SIZES = range(9).map((i) => 2 ** (i + 4))
 
-/** A formula from a paper, as a function of the swept parameter. */
+/** A formula from a paper that predicts a metric. `at(x)` is the prediction for the value x of the varied parameter. */
 export interface TheoreticalCurve {
   readonly name: string
   readonly label?: string
-  /** The overlays whose measured metric is compared with this formula. */
-  readonly overlays?: readonly ComparedDhtName[]
+  /** The DHT whose measured metric is compared with this formula. */
+  readonly dht?: ComparedDhtName
   readonly source: string
   at(x: number): number
 }
@@ -22,20 +24,15 @@ export const describeMetricsPerDht = (meanings: Readonly<Record<string, string>>
     COMPARED_DHTS.flatMap((name) => Object.entries(meanings).map(([figure, meaning]) => [name + figure, meaning])),
   )
 
-export const dhtComparisonChart = (title: string, x: ExperimentAxis, share: string): ExperimentChartSpec => ({
-  title,
-  x,
-  y: { label: share, scale: 'linear', from: 0 },
-  kind: 'line',
-  shows: COMPARED_DHTS.map(comparedDhtTitle),
-})
+export const dhtComparisonChart = (title: string, x: ExperimentAxis, share: string): ExperimentChartSpec =>
+  defineLineChart(title, x, chartAxisFromZero(share), COMPARED_DHTS.map(comparedDhtTitle))
 
 export type SweptParameter = Pick<ParameterSweep, 'parameter' | 'x'> & { readonly values: readonly number[] }
 
 export const NODE_COUNT_SWEEP: SweptParameter = {
   parameter: 'nodes',
   values: SIZES,
-  x: { label: 'Number of nodes', scale: 'log2' },
+  x: log2ChartAxis('Number of nodes'),
 }
 
 /** Defines a sweep that plots one metric for all five DHTs. */
@@ -51,7 +48,7 @@ export function dhtComparisonSweep(
     title,
     y,
     figures: COMPARED_DHTS.map((name) => {
-      const index = formulas.findIndex(({ overlays }) => overlays?.includes(name))
+      const index = formulas.findIndex(({ dht }) => dht === name)
       return { figure: name + figure, name: comparedDhtTitle(name), referenceIndex: index < 0 ? undefined : index }
     }),
     reference: formulas.map(({ name, label, source, at }) => ({

@@ -1,5 +1,6 @@
+import { max } from 'd3-array'
+import { chartAxisFromZero, fractionChartAxis, linearChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import type { ExperimentAxis } from '../experiment.ts'
 import { decimalParameter, integerParameter } from '../parameters.ts'
 import {
   describeMetricsPerDht,
@@ -15,13 +16,13 @@ import { dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
 
 /** The length of Chord's successor list. It equals the size of Pastry's leaf set, so that the comparison is fair. */
 const SUCCESSORS = 8
-/** Every curve extends to at least this many hops, because readers compare the curves' final values. */
+/** Every DHT's curve extends to at least this many hops, so that the ends of the curves are easy to compare. */
 const MIN_SHOWN_HOPS = 40
-const CORRECT_AXIS: ExperimentAxis = { label: 'Fraction of lookups that are correct', scale: 'linear', from: 0, to: 1 }
+const CORRECT_AXIS = fractionChartAxis('Fraction of lookups that are correct')
 const FAILED_SWEEP: SweptParameter = {
   parameter: 'failed',
   values: [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7],
-  x: { label: 'Fraction of nodes that crash, p', scale: 'linear' },
+  x: linearChartAxis('Fraction of nodes that crash, p'),
 }
 const FORMULAS: readonly TheoreticalCurve[] = [
   {
@@ -40,7 +41,7 @@ const FORMULAS: readonly TheoreticalCurve[] = [
 ]
 
 /** Measures lookups after the same nodes have crashed in all five DHTs, without any repair. */
-export const dhtFailuresExperiment = defineExperiment({
+export default defineExperiment({
   name: 'overlays/failures',
   title: 'Lookups after many nodes crash',
   summary:
@@ -68,34 +69,28 @@ export const dhtFailuresExperiment = defineExperiment({
     SUCCESSORS,
   ),
   charts: [
-    dhtComparisonChart(
-      'Lookups that are correct within x hops',
-      { label: 'Hops', scale: 'linear', from: 0 },
-      'Fraction of all lookups',
-    ),
+    dhtComparisonChart('Lookups that are correct within x hops', chartAxisFromZero('Hops'), 'Fraction of all lookups'),
   ],
   sweeps: [
     dhtComparisonSweep('Correct lookups vs. fraction of crashed nodes', 'Right', CORRECT_AXIS, FAILED_SWEEP, FORMULAS),
     dhtComparisonSweep(
       'Timeouts vs. fraction of crashed nodes',
       'Timeouts',
-      { label: 'Mean timeouts per lookup', scale: 'linear', from: 0 },
+      chartAxisFromZero('Mean timeouts per lookup'),
       FAILED_SWEEP,
     ),
     dhtComparisonSweep('Correct lookups vs. number of nodes', 'Right', CORRECT_AXIS, NODE_COUNT_SWEEP),
   ],
   validate: validateDhtWorkload,
-  async run(values, yieldControl) {
-    const work = { lookups: values.lookups, failedPercent: 100 * values.failed }
-    return measureEachDht(values, work, yieldControl, async (testbed, lookups, yieldControl) => {
+  run: (values, yieldControl) =>
+    measureEachDht(values, yieldControl, async (testbed, lookups, yieldControl) => {
       const { right, hops, timeouts, messages, rightPaths } = await collectLookupStats(testbed, lookups, yieldControl)
       return {
         figures: { Right: right, Hops: hops, Timeouts: timeouts, Messages: messages },
-        points: Array.from(
-          { length: 1 + rightPaths.reduce((a, b) => Math.max(a, b), MIN_SHOWN_HOPS) },
-          (_, maxHops) => [maxHops, rightPaths.filter((path) => path <= maxHops).length / lookups.length],
-        ),
+        points: Array.from({ length: 1 + Math.max(max(rightPaths) ?? 0, MIN_SHOWN_HOPS) }, (_, maxHops) => [
+          maxHops,
+          rightPaths.filter((path) => path <= maxHops).length / lookups.length,
+        ]),
       }
-    })
-  },
+    }),
 })

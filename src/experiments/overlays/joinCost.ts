@@ -1,3 +1,4 @@
+import { log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter } from '../parameters.ts'
 import { arithmeticMean, cumulativeDistribution } from '../statistics.ts'
@@ -14,20 +15,20 @@ import { dhtExperimentParameters, toDhtWorkload, validateDhtWorkload } from './p
 const FORMULAS: readonly TheoreticalCurve[] = [
   {
     name: 'Chord: (log2 N)²',
-    overlays: ['chord'],
+    dht: 'chord',
     source: 'Stoica et al. 2001: a join takes O(log² N) messages. The curve shows exactly (log2 N)²',
     at: (n) => Math.log2(n) ** 2,
   },
   {
     name: 'Pastry: 12 log4 N',
-    overlays: ['pastry'],
+    dht: 'pastry',
     source: 'Rowstron and Druschel 2001, section 2.4: about 3 × 2^b messages per row, with b = 2',
     at: (n) => 6 * Math.log2(n),
   },
 ]
 
 /** Measures how many messages it takes to add one node. */
-export const dhtJoinCostExperiment = defineExperiment({
+export default defineExperiment({
   name: 'overlays/join-cost',
   title: 'Messages per join',
   summary:
@@ -53,17 +54,13 @@ export const dhtJoinCostExperiment = defineExperiment({
     ),
   ]),
   charts: [
-    dhtComparisonChart(
-      'Messages per join',
-      { label: 'Messages', scale: 'log2' },
-      'Fraction of joins with at most x messages',
-    ),
+    dhtComparisonChart('Messages per join', log2ChartAxis('Messages'), 'Fraction of joins with at most x messages'),
   ],
   sweeps: [
     dhtComparisonSweep(
       'Messages per join vs. number of nodes',
       'Messages',
-      { label: 'Mean messages per join', scale: 'log2' },
+      log2ChartAxis('Mean messages per join'),
       NODE_COUNT_SWEEP,
       FORMULAS,
     ),
@@ -71,21 +68,26 @@ export const dhtJoinCostExperiment = defineExperiment({
   validate: validateDhtWorkload,
   async run(values, yieldControl) {
     const size = 2 ** toDhtWorkload(values).bits
-    const work = { lookups: values.joins }
-    return measureEachDht(values, work, yieldControl, async (testbed, newcomers, yieldControl) => {
-      const messages: number[] = []
-      const nodes: number[] = []
-      for (const { from: via, key: hash } of newcomers) {
-        let id = hash
-        while (testbed.tables.has(id)) id = (id + 1) % size
-        const sent = testbed.join(id, via)
-        messages.push(sent.length)
-        nodes.push(new Set(sent.map(({ to }) => to).filter((to) => to !== id)).size)
-        await yieldControl(messages.length / newcomers.length)
-      }
-      // Keep one point per message count, and drop the point at 0, which a logarithmic axis cannot show.
-      const points = [...new Map(cumulativeDistribution(messages, 0).slice(1))]
-      return { figures: { Messages: arithmeticMean(messages), Nodes: arithmeticMean(nodes) }, points }
-    })
+    // Each random lookup gives one new node: its key is the node's ID, and its start is the member that the node
+    // contacts.
+    return measureEachDht(
+      { ...values, lookups: values.joins },
+      yieldControl,
+      async (testbed, newcomers, yieldControl) => {
+        const messages: number[] = []
+        const nodes: number[] = []
+        for (const { from: via, key: hash } of newcomers) {
+          let id = hash
+          while (testbed.tables.has(id)) id = (id + 1) % size
+          const sent = testbed.join(id, via)
+          messages.push(sent.length)
+          nodes.push(new Set(sent.map(({ to }) => to).filter((to) => to !== id)).size)
+          await yieldControl(messages.length / newcomers.length)
+        }
+        // Keep one point per message count, and drop the point at 0, which a logarithmic axis cannot show.
+        const points = [...new Map(cumulativeDistribution(messages, 0).slice(1))]
+        return { figures: { Messages: arithmeticMean(messages), Nodes: arithmeticMean(nodes) }, points }
+      },
+    )
   },
 })

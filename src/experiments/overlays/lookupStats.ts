@@ -3,7 +3,7 @@ import { arithmeticMean } from '../statistics.ts'
 import type { DhtTestbed } from './DhtTestbed.ts'
 import type { DhtLookupRequest } from './workload.ts'
 
-/** Averages over many lookups. */
+/** The results of many lookups in one DHT. `messages` and `timeouts` are averages per lookup. */
 export interface DhtLookupStats {
   /** The fraction of lookups that returned the responsible live node. */
   readonly right: number
@@ -11,8 +11,7 @@ export interface DhtLookupStats {
   readonly hops: number
   readonly messages: number
   readonly timeouts: number
-  /** The number of hops of each answered lookup. */
-  readonly paths: readonly number[]
+
   /** The number of hops of each correct lookup. */
   readonly rightPaths: readonly number[]
 }
@@ -40,7 +39,6 @@ export async function collectLookupStats(
     hops,
     messages: messages / count,
     timeouts: timeouts / count,
-    paths,
     rightPaths,
   }
 }

@@ -1,5 +1,5 @@
 import type { ExperimentMeasurement } from '../defineExperiment.ts'
-import type { ExperimentSeries, ParameterValues, YieldToEventLoop } from '../experiment.ts'
+import type { CurvePoints, ExperimentSeries, ParameterValues, YieldToEventLoop } from '../experiment.ts'
 import { buildDhtNodeStates } from './buildTables.ts'
 import { DhtTestbed } from './DhtTestbed.ts'
 import { COMPARED_DHTS, comparedDhtTitle, createDhtAdapter } from './dhtAdapters.ts'
@@ -8,15 +8,17 @@ import { type DhtLookupRequest, generateLookupRequests, workloadNodeIds } from '
 
 /** The results for one DHT. */
 export interface DhtMeasurement {
-  /** The metrics by suffix. The summary adds the DHT's name as a prefix, so `Hops` becomes `canHops`. */
+  /** The metrics by name. The experiment's summary puts the DHT's name in front, so `Hops` becomes `chordHops`. */
   readonly figures: Readonly<Record<string, number>>
-  readonly points: ExperimentSeries['points']
+  readonly points: CurvePoints
 }
 
-/** Builds each DHT in turn from the same nodes, and measures it with the same lookups. */
+/**
+ * Builds each DHT in turn from the same nodes, crashes the fraction `failed` of them, and measures it with the same
+ * `lookups` random lookups.
+ */
 export async function measureEachDht(
-  values: ParameterValues,
-  { lookups: count = 0, failedPercent = 0 }: { readonly lookups?: number; readonly failedPercent?: number },
+  values: ParameterValues & { readonly lookups?: number; readonly failed?: number },
   yieldControl: YieldToEventLoop,
   measure: (
     testbed: DhtTestbed,
@@ -24,6 +26,7 @@ export async function measureEachDht(
     yieldControl: YieldToEventLoop,
   ) => Promise<DhtMeasurement>,
 ): Promise<ExperimentMeasurement> {
+  const { lookups: count = 0, failed = 0 } = values
   const workload = toDhtWorkload(values)
   const ids = workloadNodeIds(workload)
   const names = COMPARED_DHTS.filter((name) => values.overlay === 'all' || values.overlay === name)
@@ -36,7 +39,7 @@ export async function measureEachDht(
       (share) =>
         yieldControl((i + (which + share) / 2) / names.length)
     const adapter = createDhtAdapter(name, workload)
-    const testbed = new DhtTestbed(adapter, await buildDhtNodeStates(adapter, ids, workload, half(0)), failedPercent)
+    const testbed = new DhtTestbed(adapter, await buildDhtNodeStates(adapter, ids, workload, half(0)), 100 * failed)
     lookups ??= generateLookupRequests(workload, testbed.live, count)
     const { figures, points } = await measure(testbed, lookups, half(1))
     for (const [figure, value] of Object.entries(figures)) summary[name + figure] = value

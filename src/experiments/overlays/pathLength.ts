@@ -1,4 +1,5 @@
 import { simulateDhtLookup } from '../../protocols/dht/simulateLookup.ts'
+import { chartAxisFromZero, log2ChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter } from '../parameters.ts'
 import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
@@ -17,40 +18,40 @@ import type { DhtLookupRequest } from './workload.ts'
 const FORMULAS: readonly TheoreticalCurve[] = [
   {
     name: 'Chord: ½ log2 N + 1',
-    overlays: ['chord'],
+    dht: 'chord',
     source: 'Stoica et al. 2003, section V-C, plus the last hop',
     at: (n) => Math.log2(n) / 2 + 1,
   },
   {
     name: 'CAN: ½ √N',
-    overlays: ['can'],
+    dht: 'can',
     source: 'Ratnasamy et al. 2001, section 2.1: (d/4) N^(1/d) for equal zones, with d = 2',
     at: (n) => Math.sqrt(n) / 2,
   },
   {
     name: 'Pastry, Tapestry: log4 N',
     label: 'Pastry: log4 N',
-    overlays: ['pastry'],
+    dht: 'pastry',
     source: 'Rowstron and Druschel 2001: the expected number of hops for N nodes, with b = 2',
     at: (n) => Math.log2(n) / 2,
   },
   {
     name: `Tapestry: at most ${DEFAULT_DIGITS_PER_ID}`,
-    overlays: ['tapestry'],
+    dht: 'tapestry',
     source:
       'Zhao et al. 2004, section III: a route takes at most one hop per digit, for any number of nodes. A 32-bit ID has 16 digits in base 4',
     at: () => DEFAULT_DIGITS_PER_ID,
   },
   {
     name: 'Kademlia: log2 N',
-    overlays: ['kademlia'],
+    dht: 'kademlia',
     source: 'Maymounkov and Mazières 2002, section 3: most lookups take at most log2 N hops plus a constant',
     at: Math.log2,
   },
 ]
 
 /** Measures the path length of the same lookups in all five DHTs. */
-export const dhtPathLengthExperiment = defineExperiment({
+export default defineExperiment({
   name: 'overlays/path-length',
   title: 'Path length in five DHTs',
   summary:
@@ -69,20 +70,19 @@ export const dhtPathLengthExperiment = defineExperiment({
       100_000,
     ),
   ]),
-  charts: [dhtComparisonChart('Hops per lookup', { label: 'Hops', scale: 'linear', from: 0 }, 'Fraction of lookups')],
+  charts: [dhtComparisonChart('Hops per lookup', chartAxisFromZero('Hops'), 'Fraction of lookups')],
   sweeps: [
     dhtComparisonSweep(
       'Mean path length vs. number of nodes',
       'Hops',
-      { label: 'Mean hops', scale: 'log2' },
+      log2ChartAxis('Mean hops'),
       NODE_COUNT_SWEEP,
       FORMULAS,
     ),
   ],
   validate: validateDhtWorkload,
-  async run(values, yieldControl) {
-    const work = { lookups: values.lookups }
-    return measureEachDht(values, work, yieldControl, async (testbed, lookups, yieldControl) => {
+  run: (values, yieldControl) =>
+    measureEachDht(values, yieldControl, async (testbed, lookups, yieldControl) => {
       const paths: number[] = []
       for (const lookup of lookups) await yieldControl(paths.push(hopsOf(testbed, lookup)) / lookups.length)
       const Hops = arithmeticMean(paths)
@@ -90,8 +90,7 @@ export const dhtPathLengthExperiment = defineExperiment({
         figures: { Hops, ...(testbed.adapter.name === 'chord' && { Forwardings: Hops - 1 }) },
         points: relativeFrequencies(paths),
       }
-    })
-  },
+    }),
 })
 
 function hopsOf(testbed: DhtTestbed, lookup: DhtLookupRequest): number {

@@ -1,10 +1,13 @@
+import { range } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { hashNameToId } from '../../protocols/dht/nameHashing.ts'
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
 import { getOverlayJoinOrder } from '../../protocols/overlays/population.ts'
 
-/** The input that all five DHTs share, and the settings for each of them. */
+/**
+ * The settings for comparing five DHTs: the nodes that they all use, and the parameters that are specific to each DHT.
+ */
 export interface DhtWorkload
   extends Pick<OverlayConfig, 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'> {
   readonly nodes: number
@@ -33,7 +36,7 @@ export function generateLookupRequests(
   // Use `seed + 1`, so that the lookups are independent of the random numbers that chose the nodes, their tables and
   // the failures.
   const random = new RandomStream(seed + 1, 'workload')
-  return Array.from({ length: count }, (_, i) => ({
+  return range(count).map((i) => ({
     from: live[random.below(live.length)] as DhtId,
     key: hashNameToId(`key ${seed}.${i}`, bits),
   }))

@@ -1,16 +1,24 @@
 import { cumsum } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
+import { integersBetween } from '../../engine/text/collections.ts'
+import {
+  defineLineChart,
+  defineMetricCurve,
+  fractionChartAxis,
+  linearChartAxis,
+  log10ChartAxis,
+} from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
+import { createQuorumReference, createQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { validateParameterLimit } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 5000
 
 /** Measures how often enough replicas are up, and the load on each replica (Naor and Wool 1998). */
-export const quorumAvailabilityExperiment = defineExperiment({
+export default defineExperiment({
   name: 'quorum/availability',
   title: 'Quorum availability',
   summary:
@@ -31,29 +39,27 @@ export const quorumAvailabilityExperiment = defineExperiment({
     tolerates: 'Number of replicas that can be down while a quorum is still available: n − q.',
   },
   charts: [
-    {
-      title: 'Availability and load vs. quorum size',
-      x: { label: 'Quorum size, q', scale: 'linear', from: 1 },
-      y: { label: 'Availability or load', scale: 'linear', from: 0, to: 1 },
-      kind: 'line',
-      shows: [QUORUM_SERIES_NAMES.availability, QUORUM_SERIES_NAMES.load, QUORUM_SERIES_NAMES.simulated],
-    },
-    {
-      title: 'Unavailability vs. failure probability',
-      x: { label: 'Probability that a replica is down, p', scale: 'log10' },
-      y: { label: 'Probability that no quorum is up', scale: 'log10', from: 1e-9, to: 1 },
-      kind: 'line',
-      shows: [QUORUM_SERIES_NAMES.unavailability, QUORUM_SERIES_NAMES.oneReplica],
-    },
+    defineLineChart(
+      'Availability and load vs. quorum size',
+      { label: 'Quorum size, q', scale: 'linear', from: 1 },
+      fractionChartAxis('Availability or load'),
+      [QUORUM_SERIES_NAMES.availability, QUORUM_SERIES_NAMES.load, QUORUM_SERIES_NAMES.simulated],
+    ),
+    defineLineChart(
+      'Unavailability vs. failure probability',
+      log10ChartAxis('Probability that a replica is down, p'),
+      { label: 'Probability that no quorum is up', scale: 'log10', from: 1e-9, to: 1 },
+      [QUORUM_SERIES_NAMES.unavailability, QUORUM_SERIES_NAMES.oneReplica],
+    ),
   ],
   sweeps: [
     {
       title: 'Unavailability of majority quorums vs. number of replicas',
       parameter: 'n',
       values: [3, 4, 5, 6, 7, 8, 9],
-      figures: [{ figure: 'majority', name: 'no majority is up' }],
-      x: { label: 'Number of replicas, n', scale: 'linear' },
-      y: { label: 'Probability', scale: 'log10' },
+      figures: [defineMetricCurve('majority', 'no majority is up')],
+      x: linearChartAxis('Number of replicas, n'),
+      y: log10ChartAxis('Probability'),
       reference: [],
       fixed: { q: 1, trials: 1 },
     },
@@ -62,7 +68,7 @@ export const quorumAvailabilityExperiment = defineExperiment({
   async run(values, yieldControl) {
     const { n, q, p, trials } = values
     const random = new RandomStream(values.seed, 'choices')
-    const counts = Array.from({ length: n + 1 }, () => 0)
+    const counts = Array<number>(n + 1).fill(0)
     for (let trial = 0; trial < trials; trial++) {
       let up = 0
       for (let i = 0; i < n; i++) if (random.float() >= p) up++
@@ -71,7 +77,7 @@ export const quorumAvailabilityExperiment = defineExperiment({
     }
     // simulated[i] is the fraction of trials in which at least i replicas were up.
     const simulated = [0, ...cumsum(counts)].map((below) => (trials - below) / trials)
-    const sizes = Array.from({ length: n }, (_, i) => i + 1)
+    const sizes = integersBetween(1, n)
     return {
       summary: {
         probability: probabilityOfAtLeastKSuccesses(q, n, 1 - p),
@@ -82,29 +88,28 @@ export const quorumAvailabilityExperiment = defineExperiment({
         tolerates: n - q,
       },
       series: [
-        {
-          name: QUORUM_SERIES_NAMES.availability,
-          points: tabulateFunction(sizes, (size) => probabilityOfAtLeastKSuccesses(size, n, 1 - p)),
-        },
-        { name: QUORUM_SERIES_NAMES.load, points: tabulateFunction(sizes, (size) => size / n) },
-        {
-          ...quorumSeriesNameAndLabel('simulated'),
-          points: tabulateFunction(sizes, (size) => simulated[size] as number),
-        },
-        {
-          name: QUORUM_SERIES_NAMES.unavailability,
-          points: tabulateFunction(PROBABILITIES, (down) => unavailable(q, n, down)),
-        },
+        createQuorumSeries(
+          'availability',
+          tabulateFunction(sizes, (size) => probabilityOfAtLeastKSuccesses(size, n, 1 - p)),
+        ),
+        createQuorumSeries(
+          'load',
+          tabulateFunction(sizes, (size) => size / n),
+        ),
+        createQuorumSeries(
+          'simulated',
+          tabulateFunction(sizes, (size) => simulated[size] as number),
+        ),
+        createQuorumSeries(
+          'unavailability',
+          tabulateFunction(PROBABILITIES, (down) => unavailable(q, n, down)),
+        ),
       ],
       reference: [
-        {
-          name: QUORUM_SERIES_NAMES.oneReplica,
-          source: 'a system with one replica is down whenever that replica is down',
-          points: [
-            [0.001, 0.001],
-            [0.5, 0.5],
-          ],
-        },
+        createQuorumReference('oneReplica', 'a system with one replica is down whenever that replica is down', [
+          [0.001, 0.001],
+          [0.5, 0.5],
+        ]),
       ],
     }
   },

@@ -1,17 +1,18 @@
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ReferenceSeries } from '../experiment.ts'
-import { valueAboveLimitError } from '../parameterErrors.ts'
+import { validateAtMostRoundedDown } from '../parameterErrors.ts'
 import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutCharts.ts'
 import { type FanOutSamples, SHARD_LATENCY_MODELS, simulateFanOut } from './fanOutTrials.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
+import { createQuorumReference, createQuorumSeries } from './seriesNames.ts'
+import { exponentialRateParameter } from './sizeParameters.ts'
 
-/** The limit for the number of shards times the number of trials. */
+/** Limits the running time: the number of shards times the number of trials may not exceed this value. */
 const MAX_WORK = 1e8
 
 /** Shows that a request to many shards must wait for the slowest shard, and that hedged requests reduce this wait. */
-export const fanOutExperiment = defineExperiment({
+export default defineExperiment({
   name: 'quorum/fan-out',
   title: 'Fan-out and tail latency',
   summary:
@@ -24,15 +25,10 @@ export const fanOutExperiment = defineExperiment({
       'exponential',
       SHARD_LATENCY_MODELS,
     ),
-    {
-      kind: 'number',
-      name: 'rate',
-      meaning: 'Speed of one shard: 1 divided by its mean latency in ms. Used only with the exponential distribution.',
-      only: { parameter: 'fit', value: 'exponential' },
-      default: 0.1,
-      min: 0.001,
-      max: 1000,
-    },
+    exponentialRateParameter(
+      'rate',
+      'Speed of one shard: 1 divided by its mean latency in ms. Used only with the exponential distribution.',
+    ),
     decimalParameter(
       'hedge',
       'How long to wait before sending a second (hedged) request to a slow shard. For example, 0.95 waits for the shard’s 95th percentile latency. The value 1 turns hedging off.',
@@ -60,11 +56,8 @@ export const fanOutExperiment = defineExperiment({
   },
   charts: FAN_OUT_CHARTS,
   sweeps: FAN_OUT_SWEEPS,
-  validate(values) {
-    const { shards, trials } = values
-    const maxTrials = Math.floor(MAX_WORK / shards)
-    return trials > maxTrials ? [valueAboveLimitError('trials', `${maxTrials} with ${shards} shards`, trials)] : []
-  },
+  validate: ({ shards, trials }) =>
+    validateAtMostRoundedDown('trials', trials, MAX_WORK / shards, `with ${shards} shards`),
   async run(values, yieldControl) {
     const { shards, rate, hedge } = values
     const model = { shards, service: values.fit, rate, hedge }
@@ -74,12 +67,12 @@ export const fanOutExperiment = defineExperiment({
     return {
       summary: {
         ...summaryOf(samples),
-        ...(exponential ? { theory_ms: meanSlowestShardLatency(shards, rate, hedge) } : {}),
+        ...(exponential && { theory_ms: meanSlowestShardLatency(shards, rate, hedge) }),
       },
       series: [
-        { name: QUORUM_SERIES_NAMES.oneShard, points: samples.shard_ms.curveAt(xs) },
-        { name: QUORUM_SERIES_NAMES.slowestShard, points: samples.plain_ms.curveAt(xs) },
-        { ...quorumSeriesNameAndLabel('slowestHedged'), points: samples.hedged_ms.curveAt(xs) },
+        createQuorumSeries('oneShard', samples.shard_ms.curveAt(xs)),
+        createQuorumSeries('slowestShard', samples.plain_ms.curveAt(xs)),
+        createQuorumSeries('slowestHedged', samples.hedged_ms.curveAt(xs)),
       ],
       reference: exponential ? [exactSlowest(xs, shards, rate)] : [],
     }
@@ -114,8 +107,9 @@ export function meanSlowestShardLatency(shards: number, rate: number, hedge: num
   return sum
 }
 
-const exactSlowest = (xs: readonly number[], shards: number, rate: number): ReferenceSeries => ({
-  ...quorumSeriesNameAndLabel('exactSlowestShard'),
-  source: '(1 − exp(−rate x))^k',
-  points: tabulateFunction(xs, (x) => (-Math.expm1(-rate * x)) ** shards),
-})
+const exactSlowest = (xs: readonly number[], shards: number, rate: number): ReferenceSeries =>
+  createQuorumReference(
+    'exactSlowestShard',
+    '(1 − exp(−rate x))^k',
+    tabulateFunction(xs, (x) => (-Math.expm1(-rate * x)) ** shards),
+  )

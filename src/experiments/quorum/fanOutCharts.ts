@@ -1,20 +1,28 @@
+import { sum } from 'd3-array'
+import { integersBetween } from '../../engine/text/collections.ts'
+import {
+  chartAxisFromZero,
+  defineLineChart,
+  defineMetricCurve,
+  fractionChartAxis,
+  log10ChartAxis,
+} from '../chartSpecs.ts'
 import type { ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
 import { QUORUM_SERIES_NAMES } from './seriesNames.ts'
 
 /** The charts for a single run of the fan-out experiment. */
 export const FAN_OUT_CHARTS: readonly ExperimentChartSpec[] = [
-  {
-    title: 'Requests completed within x ms',
-    x: { label: 'Latency (ms)', scale: 'log10' },
-    y: { label: 'Fraction of requests', scale: 'linear', from: 0, to: 1 },
-    kind: 'line',
-    shows: [
+  defineLineChart(
+    'Requests completed within x ms',
+    log10ChartAxis('Latency (ms)'),
+    fractionChartAxis('Fraction of requests'),
+    [
       QUORUM_SERIES_NAMES.oneShard,
       QUORUM_SERIES_NAMES.slowestShard,
       QUORUM_SERIES_NAMES.slowestHedged,
       QUORUM_SERIES_NAMES.exactSlowestShard,
     ],
-  },
+  ),
 ]
 
 const SHARDS = [1, 2, 5, 10, 20, 50, 100]
@@ -24,20 +32,20 @@ const HEDGES = [0.5, 0.8, 0.9, 0.95, 0.99, 1]
  * Returns 1 + 1/2 + … + 1/k. The slowest of k exponential delays is, on average, this many times as long as a single
  * delay.
  */
-const harmonic = (k: number) => Array.from({ length: k }, (_, i) => 1 / (i + 1)).reduce((a, b) => a + b, 0)
+const harmonic = (k: number) => sum(integersBetween(1, k), (i) => 1 / i)
 
-/** Sweeps over the number of shards and over the hedging threshold. */
+/** The sweeps vary the number of shards, or how long a request waits before it asks a slow shard again (hedging). */
 export const FAN_OUT_SWEEPS: readonly ParameterSweep[] = [
   {
     title: 'Mean latency vs. number of shards',
     parameter: 'shards',
     values: SHARDS,
     figures: [
-      { figure: 'plainMean_ms', name: 'slowest shard', label: 'without hedging' },
-      { figure: 'mean_ms', name: 'with second requests', label: 'with hedging' },
+      defineMetricCurve('plainMean_ms', 'slowest shard', 'without hedging'),
+      defineMetricCurve('mean_ms', 'with second requests', 'with hedging'),
     ],
-    x: { label: 'Number of shards, k (mean shard latency 10 ms)', scale: 'log10' },
-    y: { label: 'Mean latency (ms)', scale: 'linear', from: 0 },
+    x: log10ChartAxis('Number of shards, k (mean shard latency 10 ms)'),
+    y: chartAxisFromZero('Mean latency (ms)'),
     reference: [
       {
         name: 'H(k) / rate',
@@ -52,20 +60,20 @@ export const FAN_OUT_SWEEPS: readonly ParameterSweep[] = [
     parameter: 'hedge',
     values: HEDGES,
     figures: [
-      { figure: 'p99_ms', name: 'with second requests', label: 'with hedging' },
-      { figure: 'plain99_ms', name: 'without', label: 'without hedging' },
+      defineMetricCurve('p99_ms', 'with second requests', 'with hedging'),
+      defineMetricCurve('plain99_ms', 'without', 'without hedging'),
     ],
     x: { label: 'Hedging threshold (quantile of shard latency)', scale: 'linear', to: 1 },
-    y: { label: 'Latency (ms)', scale: 'linear', from: 0 },
+    y: chartAxisFromZero('Latency (ms)'),
     reference: [],
   },
   {
     title: 'Extra load vs. hedging threshold',
     parameter: 'hedge',
     values: HEDGES,
-    figures: [{ figure: 'extraLoad', name: 'second requests', label: 'hedged requests' }],
+    figures: [defineMetricCurve('extraLoad', 'second requests', 'hedged requests')],
     x: { label: 'Hedging threshold (quantile of shard latency)', scale: 'linear', to: 1 },
-    y: { label: 'Hedged requests per original request', scale: 'linear', from: 0 },
+    y: chartAxisFromZero('Hedged requests per original request'),
     reference: [
       {
         name: '1 − share',

@@ -7,13 +7,16 @@ import { quorumDelayModelForPreset } from './latencyFits.ts'
 export const SHARD_LATENCY_MODELS = ['exponential', 'SSD', 'YMMR'] as const
 type ShardLatencyModel = (typeof SHARD_LATENCY_MODELS)[number]
 
-/** The settings for requests that go to many shards. */
+/** The settings for simulating requests that each query many shards in parallel and wait for the slowest. */
 export interface FanOutModel {
   readonly shards: number
   readonly service: ShardLatencyModel
   /** The rate of the exponential latency model, per millisecond. */
   readonly rate: number
-  /** The quantile of the shard latency after which a hedged request is sent. 1 means never. */
+  /**
+   * When to send a second (hedged) request to a slow shard. 0.95 means after the 95th percentile of the shard's
+   * latency, and 1 means never.
+   */
   readonly hedge: number
 }
 

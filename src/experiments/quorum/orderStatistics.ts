@@ -1,16 +1,18 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
+import { integersBetween } from '../../engine/text/collections.ts'
+import { chartAxisFromZero, defineLineChart, defineMetricCurve, linearChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integrateToInfinity } from '../integrate.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { tabulateFunction } from './samplePoints.ts'
-import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
+import { createQuorumReference, createQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { validateParameterLimit } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 2000
 
 /** Measures how long an operation takes if it waits for the k-th of n replies. */
-export const orderStatisticsExperiment = defineExperiment({
+export default defineExperiment({
   name: 'quorum/order-statistics',
   title: 'Waiting for the k-th reply',
   summary:
@@ -32,25 +34,21 @@ export const orderStatisticsExperiment = defineExperiment({
     simulated: 'Mean time until the k-th reply in the simulation. The unit is the mean one-way message delay.',
   },
   charts: [
-    {
-      title: 'Mean wait for the k-th reply',
-      x: { label: 'Replies to wait for, k', scale: 'linear', from: 1 },
-      y: { label: 'Mean wait (one-way delays)', scale: 'linear', from: 0 },
-      kind: 'line',
-      shows: [QUORUM_SERIES_NAMES.simulated, QUORUM_SERIES_NAMES.exact],
-    },
+    defineLineChart(
+      'Mean wait for the k-th reply',
+      { label: 'Replies to wait for, k', scale: 'linear', from: 1 },
+      chartAxisFromZero('Mean wait (one-way delays)'),
+      [QUORUM_SERIES_NAMES.simulated, QUORUM_SERIES_NAMES.exact],
+    ),
   ],
   sweeps: [
     {
       title: 'Wait for the first reply vs. number of replicas',
       parameter: 'n',
       values: [1, 2, 3, 5, 7, 10],
-      figures: [
-        { figure: 'mean', name: 'exact' },
-        { figure: 'simulated', name: 'drawn', label: 'simulated' },
-      ],
-      x: { label: 'Number of replicas, n', scale: 'linear' },
-      y: { label: 'Mean wait (one-way delays)', scale: 'linear', from: 0 },
+      figures: [defineMetricCurve('mean', 'exact'), defineMetricCurve('simulated', 'drawn', 'simulated')],
+      x: linearChartAxis('Number of replicas, n'),
+      y: chartAxisFromZero('Mean wait (one-way delays)'),
       reference: [],
       fixed: { k: 1, legs: 2 },
     },
@@ -67,21 +65,21 @@ export const orderStatisticsExperiment = defineExperiment({
       for (let i = 0; i < n; i++) sums[i] = (sums[i] as number) + (trips[i] as number)
       if (trial % TRIALS_PER_YIELD === 0) await yieldControl(trial / trials)
     }
-    const ranks = Array.from({ length: n }, (_, i) => i + 1)
+    const ranks = integersBetween(1, n)
     return {
       summary: { mean: meanTimeOfKthReply(k, n, legs), simulated: (sums[k - 1] as number) / trials },
       series: [
-        {
-          ...quorumSeriesNameAndLabel('simulated'),
-          points: tabulateFunction(ranks, (rank) => (sums[rank - 1] as number) / trials),
-        },
+        createQuorumSeries(
+          'simulated',
+          tabulateFunction(ranks, (rank) => (sums[rank - 1] as number) / trials),
+        ),
       ],
       reference: [
-        {
-          name: QUORUM_SERIES_NAMES.exact,
-          source: 'the integral of the probability that fewer than k replies have arrived',
-          points: tabulateFunction(ranks, (rank) => meanTimeOfKthReply(rank, n, legs)),
-        },
+        createQuorumReference(
+          'exact',
+          'the integral of the probability that fewer than k replies have arrived',
+          tabulateFunction(ranks, (rank) => meanTimeOfKthReply(rank, n, legs)),
+        ),
       ],
     }
   },

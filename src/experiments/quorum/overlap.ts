@@ -1,22 +1,28 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
+import { integersBetween } from '../../engine/text/collections.ts'
 import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { wilsonConfidenceInterval95 } from '../statistics.ts'
 import { QUORUM_OVERLAP_CHARTS, QUORUM_OVERLAP_SWEEPS } from './overlapCharts.ts'
-import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
+import { tabulateFunction } from './samplePoints.ts'
+import { createQuorumReference, createQuorumSeries } from './seriesNames.ts'
 import { quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
 import { countStaleQuorumPairs, estimateRareMissProbability, simulateQuorumMisses } from './staleReads.ts'
 import { probabilityOfReadingLastKVersions } from './versionStaleness.ts'
 
-/** Up to this N, all pairs of quorums are enumerated. */
+/**
+ * With at most this many replicas, stale reads are counted by trying every pair of a write quorum and a read quorum.
+ */
 const MAX_ENUMERATED_N = 7
 /**
  * The largest allowed N. With a much larger N, the number of (write quorum, read quorum) pairs would overflow a
  * floating-point number.
  */
 const MAX_REPLICAS = 500
-/** The chart shows at most this many lost replicas, because each point needs its own simulation. */
+/**
+ * The chart's x axis counts the replicas that lose a write. It ends here, because each point needs its own simulation.
+ */
 const MAX_CHARTED_LOSSES = 50
 /** The largest k in the chart of reads that return one of the last k versions. */
 const MAX_VERSIONS = 10
@@ -25,7 +31,7 @@ const MAX_VERSIONS = 10
  * Measures how often a read quorum contains no replica with the latest write. The model assumes that a write reaches
  * only its write quorum, and never spreads to the other replicas.
  */
-export const quorumOverlapExperiment = defineExperiment({
+export default defineExperiment({
   name: 'quorum/subsets',
   title: 'Overlap of write and read quorums',
   summary:
@@ -57,8 +63,7 @@ export const quorumOverlapExperiment = defineExperiment({
     ...validateParameterLimit(values, ['w', 'r'], 'n'),
     ...validateParameterLimit(values, ['lost'], 'w'),
   ],
-  async run(values, yieldControl) {
-    const { n, w, r, lost, trials, seed } = values
+  async run({ n, w, r, lost, trials, seed }, yieldControl) {
     const random = new RandomStream(seed, 'choices')
     const held = w - lost
     const probability = quorumMissProbability(n, held, r)
@@ -69,7 +74,7 @@ export const quorumOverlapExperiment = defineExperiment({
     const stepwise = await estimateRareMissProbability(n, held, r, trials, random, (share) =>
       yieldControl(0.5 + 0.3 * share),
     )
-    const losses = Array.from({ length: Math.min(w, MAX_CHARTED_LOSSES) + 1 }, (_, k) => k)
+    const losses = integersBetween(0, Math.min(w, MAX_CHARTED_LOSSES))
     const drawn: [number, number][] = []
     const draws = Math.ceil(trials / losses.length)
     for (const k of losses) {
@@ -78,6 +83,7 @@ export const quorumOverlapExperiment = defineExperiment({
       )
       drawn.push([k, missed / draws])
     }
+    const withinLast = (versions: number) => probabilityOfReadingLastKVersions({ n, w: held, r }, versions)
     return {
       summary: {
         stale,
@@ -88,28 +94,22 @@ export const quorumOverlapExperiment = defineExperiment({
         simulatedHigh,
         stepwise: stepwise.probability,
         stepwiseError: stepwise.error,
-        within2: probabilityOfReadingLastKVersions({ n, w: held, r }, 2),
-        within3: probabilityOfReadingLastKVersions({ n, w: held, r }, 3),
-        within5: probabilityOfReadingLastKVersions({ n, w: held, r }, 5),
-        within10: probabilityOfReadingLastKVersions({ n, w: held, r }, 10),
+        within2: withinLast(2),
+        within3: withinLast(3),
+        within5: withinLast(5),
+        within10: withinLast(10),
       },
       series: [
-        { ...quorumSeriesNameAndLabel('simulated'), points: drawn },
-        {
-          ...quorumSeriesNameAndLabel('withinVersions'),
-          points: versionsOf((k) => probabilityOfReadingLastKVersions({ n, w: held, r }, k)),
-        },
+        createQuorumSeries('simulated', drawn),
+        createQuorumSeries('withinVersions', tabulateFunction(integersBetween(1, MAX_VERSIONS), withinLast)),
       ],
       reference: [
-        {
-          name: QUORUM_SERIES_NAMES.staleFormula,
-          source: 'Bailis et al. 2012, section 3.1, with W − k replicas',
-          points: losses.map((k) => [k, quorumMissProbability(n, w - k, r)]),
-        },
+        createQuorumReference(
+          'staleFormula',
+          'Bailis et al. 2012, section 3.1, with W − k replicas',
+          losses.map((k) => [k, quorumMissProbability(n, w - k, r)]),
+        ),
       ],
     }
   },
 })
-
-const versionsOf = (within: (k: number) => number) =>
-  Array.from({ length: MAX_VERSIONS }, (_, i): [number, number] => [i + 1, within(i + 1)])

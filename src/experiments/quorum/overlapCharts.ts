@@ -1,39 +1,43 @@
-import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
+import {
+  chartAxisFromZero,
+  defineLineChart,
+  defineMetricCurve,
+  fractionChartAxis,
+  linearChartAxis,
+} from '../chartSpecs.ts'
+import type { ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
 import { QUORUM_SERIES_NAMES } from './seriesNames.ts'
 
-const CHANCE: ExperimentAxis = { label: 'Probability of a stale read', scale: 'linear', from: 0, to: 1 }
+const CHANCE = fractionChartAxis('Probability of a stale read')
 
-/** The charts for a single run. */
 export const QUORUM_OVERLAP_CHARTS: readonly ExperimentChartSpec[] = [
-  {
-    title: 'Stale reads when k replicas lose the latest write',
-    x: { label: 'Replicas that lose the write, k', scale: 'linear', from: 0 },
-    y: CHANCE,
-    kind: 'line',
-    shows: [QUORUM_SERIES_NAMES.simulated, QUORUM_SERIES_NAMES.staleFormula],
-  },
-  {
-    title: 'Reads that return one of the last k versions',
-    x: { label: 'Number of versions, k', scale: 'linear', from: 1 },
-    y: { label: 'Fraction of reads', scale: 'linear', from: 0, to: 1 },
-    kind: 'line',
-    shows: [QUORUM_SERIES_NAMES.withinVersions],
-  },
+  defineLineChart(
+    'Stale reads when k replicas lose the latest write',
+    chartAxisFromZero('Replicas that lose the write, k'),
+    CHANCE,
+    [QUORUM_SERIES_NAMES.simulated, QUORUM_SERIES_NAMES.staleFormula],
+  ),
+  defineLineChart(
+    'Reads that return one of the last k versions',
+    { label: 'Number of versions, k', scale: 'linear', from: 1 },
+    fractionChartAxis('Fraction of reads'),
+    [QUORUM_SERIES_NAMES.withinVersions],
+  ),
 ]
 
 const FORMULA_AND_SIMULATION = [
-  { figure: 'probability', name: 'formula' },
-  { figure: 'simulated', name: 'drawn', label: 'simulated' },
+  defineMetricCurve('probability', 'formula'),
+  defineMetricCurve('simulated', 'drawn', 'simulated'),
 ] as const
 
-/** Sweeps over R and over the number of replicas that lose the write. */
+/** One sweep varies the read quorum size R. The other varies the number of replicas that lose the write. */
 export const QUORUM_OVERLAP_SWEEPS: readonly ParameterSweep[] = [
   {
     title: 'Stale reads vs. read quorum size',
     parameter: 'r',
     values: [1, 2, 3, 4, 5],
     figures: FORMULA_AND_SIMULATION,
-    x: { label: 'Read quorum size, R (N = 5, W = 2)', scale: 'linear' },
+    x: linearChartAxis('Read quorum size, R (N = 5, W = 2)'),
     y: CHANCE,
     reference: [],
     fixed: { n: 5, w: 2, lost: 0 },
@@ -43,7 +47,7 @@ export const QUORUM_OVERLAP_SWEEPS: readonly ParameterSweep[] = [
     parameter: 'lost',
     values: [0, 1, 2, 3, 4],
     figures: FORMULA_AND_SIMULATION,
-    x: { label: 'Replicas that lose the write (N = 5, W = 4, R = 3)', scale: 'linear' },
+    x: linearChartAxis('Replicas that lose the write (N = 5, W = 4, R = 3)'),
     y: CHANCE,
     reference: [],
     fixed: { n: 5, w: 4, r: 3 },

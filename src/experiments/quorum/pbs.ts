@@ -1,37 +1,32 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import type { ExperimentSeries, ReferenceSeries } from '../experiment.ts'
-import { valueAboveLimitError } from '../parameterErrors.ts'
-import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { validateAtMostRoundedDown } from '../parameterErrors.ts'
+import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { computeExactStaleness, type ExactStalenessDistributions } from './exactWars.ts'
-import { type ExponentialDelayRates, LATENCY_PRESETS, quorumDelayModelForPreset } from './latencyFits.ts'
+import { LATENCY_PRESETS, quorumDelayModelForPreset } from './latencyFits.ts'
 import { BOUNDED_STALENESS_CHARTS, BOUNDED_STALENESS_SWEEPS } from './pbsCharts.ts'
 import { PUBLISHED_STALENESS_METRICS, STALENESS_METRIC_DESCRIPTIONS } from './pbsMetrics.ts'
 import { logarithmicallySpacedValues, quadraticallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
-import { quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
+import { createQuorumReference, createQuorumSeries } from './seriesNames.ts'
+import { exponentialRateParameter, quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
 import { probabilityOfReadingLastKVersions, simulateVersionStaleness } from './versionStaleness.ts'
 import { type QuorumStalenessSamples, simulateQuorumStaleness } from './wars.ts'
 
-/** The limit for the number of replicas times the number of trials. This much work takes minutes. */
+/** Limits the running time to minutes: the number of replicas times the number of trials may not exceed this value. */
 const MAX_WORK = 2e8
 /**
- * The number of simulated gets for the chart of reads that return one of the last k versions. `MAX_VERSIONS` is the
- * largest k.
+ * One chart shows how many reads return one of the last k versions. It simulates this many reads, for k up to
+ * `MAX_VERSIONS`.
  */
 const VERSION_TRIALS = 50_000
 const MAX_VERSIONS = 10
 
-const rateParameter = <Name extends string>(name: Name, meaning: string) => ({
-  ...decimalParameter(
+const rateParameter = <Name extends string>(name: Name, meaning: string) =>
+  exponentialRateParameter(
     name,
     `${meaning}: 1 divided by their mean delay in ms. Used only with the exponential distribution.`,
-    0.1,
-    1000,
-    0.001,
-  ),
-  only: { parameter: 'fit', value: 'exponential' },
-})
+  )
 
 const PARAMETERS = [
   ...quorumSizeParameters(50),
@@ -48,13 +43,12 @@ const PARAMETERS = [
   integerParameter('trials', 'Number of simulated writes, each followed by a read.', 100_000, 10_000_000),
   SEED_PARAMETER,
 ] as const
-type Values = ParameterValuesOf<typeof PARAMETERS>
 
 /**
  * Measures how likely a read is to be fresh t ms after a write, when the read and write quorums need not overlap. This
  * is called probabilistically bounded staleness (Bailis et al., VLDB 2012).
  */
-export const boundedStalenessExperiment = defineExperiment({
+export default defineExperiment({
   name: 'quorum/pbs',
   title: 'Probabilistically bounded staleness',
   summary:
@@ -64,45 +58,36 @@ export const boundedStalenessExperiment = defineExperiment({
   published: PUBLISHED_STALENESS_METRICS,
   charts: BOUNDED_STALENESS_CHARTS,
   sweeps: BOUNDED_STALENESS_SWEEPS,
-  validate(values) {
-    const { n, trials } = values
-    const maxTrials = Math.floor(MAX_WORK / n)
-    const tooMany =
-      trials > maxTrials ? [valueAboveLimitError('trials', `${maxTrials} with ${n} replicas`, trials)] : []
-    return [...validateParameterLimit(values, ['w', 'r'], 'n'), ...tooMany]
-  },
+  validate: (values) => [
+    ...validateParameterLimit(values, ['w', 'r'], 'n'),
+    ...validateAtMostRoundedDown('trials', values.trials, MAX_WORK / values.n, `with ${values.n} replicas`),
+  ],
   async run(values, yieldControl) {
     const { n, w, r, seed } = values
     const sizes = { n, w, r }
-    const model = { ...sizes, ...quorumDelayModelForPreset(values.fit, ratesOf(values)) }
+    const rates = { W: values.rateW, A: values.rateA, R: values.rateR, S: values.rateS }
+    const model = { ...sizes, ...quorumDelayModelForPreset(values.fit, rates) }
     const samples = await simulateQuorumStaleness(model, values.trials, seed, (share) => yieldControl(0.9 * share))
     const random = new RandomStream(seed, 'choices')
     const versions = await simulateVersionStaleness(sizes, MAX_VERSIONS, VERSION_TRIALS, random, (share) =>
       yieldControl(0.9 + 0.1 * share),
     )
-    const exact = values.fit === 'exponential' ? computeExactStaleness(sizes, ratesOf(values)) : undefined
+    const exact = values.fit === 'exponential' ? computeExactStaleness(sizes, rates) : undefined
     const grids = gridsOf(samples)
     return {
-      summary: { ...summaryOf(samples), ...(exact ? { exactFreshAt0: exact.fresh(0) } : {}) },
-      series: [
-        ...measuredSeries(grids, samples),
-        { ...quorumSeriesNameAndLabel('withinVersions'), points: versions.map(toVersionPoint) },
-      ],
+      summary: { ...summaryOf(samples), ...(exact && { exactFreshAt0: exact.fresh(0) }) },
+      series: [...measuredSeries(grids, samples), createQuorumSeries('withinVersions', versions.map(toVersionPoint))],
       reference: [
         ...(exact ? exactReferences(grids, exact) : []),
-        {
-          ...quorumSeriesNameAndLabel('withinVersionsFormula'),
-          source: 'Bailis et al. 2012, section 3.1',
-          points: versions.map((_, i) => toVersionPoint(probabilityOfReadingLastKVersions(sizes, i + 1), i)),
-        },
+        createQuorumReference(
+          'withinVersionsFormula',
+          'Bailis et al. 2012, section 3.1',
+          versions.map((_, i) => toVersionPoint(probabilityOfReadingLastKVersions(sizes, i + 1), i)),
+        ),
       ],
     }
   },
 })
-
-function ratesOf(values: Values): ExponentialDelayRates {
-  return { W: values.rateW, A: values.rateA, R: values.rateR, S: values.rateS }
-}
 
 function summaryOf({ freshAfter_ms, read_ms, write_ms }: QuorumStalenessSamples) {
   return {
@@ -136,17 +121,17 @@ function gridsOf({ freshAfter_ms, read_ms, write_ms }: QuorumStalenessSamples): 
 }
 
 const measuredSeries = ({ t_ms, latency_ms }: Grids, samples: QuorumStalenessSamples): ExperimentSeries[] => [
-  { name: QUORUM_SERIES_NAMES.freshness, points: samples.freshAfter_ms.curveAt(t_ms) },
-  { name: QUORUM_SERIES_NAMES.readLatency, points: samples.read_ms.curveAt(latency_ms) },
-  { name: QUORUM_SERIES_NAMES.writeLatency, points: samples.write_ms.curveAt(latency_ms) },
+  createQuorumSeries('freshness', samples.freshAfter_ms.curveAt(t_ms)),
+  createQuorumSeries('readLatency', samples.read_ms.curveAt(latency_ms)),
+  createQuorumSeries('writeLatency', samples.write_ms.curveAt(latency_ms)),
 ]
 
 function exactReferences({ t_ms, latency_ms }: Grids, exact: ExactStalenessDistributions): ReferenceSeries[] {
   const source = 'derived from the WARS model with exponential delays (Bailis et al. 2012, section 4)'
   return [
-    { name: QUORUM_SERIES_NAMES.exactFreshness, source, points: tabulateFunction(t_ms, exact.fresh) },
-    { name: QUORUM_SERIES_NAMES.exactReadLatency, source, points: tabulateFunction(latency_ms, exact.read) },
-    { name: QUORUM_SERIES_NAMES.exactWriteLatency, source, points: tabulateFunction(latency_ms, exact.write) },
+    createQuorumReference('exactFreshness', source, tabulateFunction(t_ms, exact.fresh)),
+    createQuorumReference('exactReadLatency', source, tabulateFunction(latency_ms, exact.read)),
+    createQuorumReference('exactWriteLatency', source, tabulateFunction(latency_ms, exact.write)),
   ]
 }
 

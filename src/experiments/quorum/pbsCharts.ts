@@ -1,3 +1,11 @@
+import {
+  chartAxisFromZero,
+  defineLineChart,
+  defineMetricCurve,
+  fractionChartAxis,
+  linearChartAxis,
+  log10ChartAxis,
+} from '../chartSpecs.ts'
 import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
 import { QUORUM_SERIES_NAMES } from './seriesNames.ts'
 
@@ -5,47 +13,41 @@ const SHARE_OF_GETS: ExperimentAxis = { label: 'Fraction of reads', scale: 'line
 
 /** The charts for a single run of the PBS (probabilistically bounded staleness) experiment. */
 export const BOUNDED_STALENESS_CHARTS: readonly ExperimentChartSpec[] = [
-  {
-    title: 'Fresh reads t ms after a write returns',
-    x: { label: 'Time after the write, t (ms)', scale: 'linear', from: 0 },
-    y: SHARE_OF_GETS,
-    kind: 'line',
-    shows: [QUORUM_SERIES_NAMES.freshness, QUORUM_SERIES_NAMES.exactFreshness],
-  },
-  {
-    title: 'Reads and writes completed within x ms',
-    x: { label: 'Latency (ms)', scale: 'log10' },
-    y: { label: 'Fraction of operations', scale: 'linear', from: 0, to: 1 },
-    kind: 'line',
-    shows: [
+  defineLineChart(
+    'Fresh reads t ms after a write returns',
+    chartAxisFromZero('Time after the write, t (ms)'),
+    SHARE_OF_GETS,
+    [QUORUM_SERIES_NAMES.freshness, QUORUM_SERIES_NAMES.exactFreshness],
+  ),
+  defineLineChart(
+    'Reads and writes completed within x ms',
+    log10ChartAxis('Latency (ms)'),
+    fractionChartAxis('Fraction of operations'),
+    [
       QUORUM_SERIES_NAMES.readLatency,
       QUORUM_SERIES_NAMES.writeLatency,
       QUORUM_SERIES_NAMES.exactReadLatency,
       QUORUM_SERIES_NAMES.exactWriteLatency,
     ],
-  },
-  {
-    title: 'Reads that return one of the last k versions, if each write reaches only W replicas',
-    x: { label: 'Number of versions, k', scale: 'linear', from: 1 },
-    y: { ...SHARE_OF_GETS, from: 0 },
-    kind: 'line',
-    shows: [QUORUM_SERIES_NAMES.withinVersions, QUORUM_SERIES_NAMES.withinVersionsFormula],
-  },
+  ),
+  defineLineChart(
+    'Reads that return one of the last k versions, if each write reaches only W replicas',
+    { label: 'Number of versions, k', scale: 'linear', from: 1 },
+    { ...SHARE_OF_GETS, from: 0 },
+    [QUORUM_SERIES_NAMES.withinVersions, QUORUM_SERIES_NAMES.withinVersionsFormula],
+  ),
 ]
 
 const UNIT_RATES = { fit: 'exponential', rateA: 1, rateR: 1, rateS: 1, trials: 100_000 }
 
-/** Sweeps over the write rate, over N and over R. */
+/** The three sweeps vary the speed of writes, the number of replicas N, and the read quorum size R. */
 export const BOUNDED_STALENESS_SWEEPS: readonly ParameterSweep[] = [
   {
     title: 'Fresh reads right after a write vs. write speed',
     parameter: 'rateW',
     values: [0.1, 0.2, 0.5, 1, 2, 4],
-    figures: [
-      { figure: 'freshAt0', name: 'fresh at t = 0' },
-      { figure: 'exactFreshAt0', name: 'exact' },
-    ],
-    x: { label: 'Write speed (1 / mean delay); other delays: 1 ms', scale: 'log10' },
+    figures: [defineMetricCurve('freshAt0', 'fresh at t = 0'), defineMetricCurve('exactFreshAt0', 'exact')],
+    x: log10ChartAxis('Write speed (1 / mean delay); other delays: 1 ms'),
     y: { ...SHARE_OF_GETS, from: 0 },
     reference: [
       {
@@ -65,11 +67,11 @@ export const BOUNDED_STALENESS_SWEEPS: readonly ParameterSweep[] = [
     parameter: 'n',
     values: [2, 3, 5, 7, 10],
     figures: [
-      { figure: 't99_ms', name: '99 % fresh', label: '99% fresh' },
-      { figure: 't999_ms', name: '99.9 % fresh', label: '99.9% fresh' },
+      defineMetricCurve('t99_ms', '99 % fresh', '99% fresh'),
+      defineMetricCurve('t999_ms', '99.9 % fresh', '99.9% fresh'),
     ],
-    x: { label: 'Number of replicas, N (W = R = 1)', scale: 'linear' },
-    y: { label: 'Time after the write (ms)', scale: 'linear', from: 0 },
+    x: linearChartAxis('Number of replicas, N (W = R = 1)'),
+    y: chartAxisFromZero('Time after the write (ms)'),
     reference: [],
     fixed: { w: 1, r: 1, trials: 100_000 },
   },
@@ -78,11 +80,11 @@ export const BOUNDED_STALENESS_SWEEPS: readonly ParameterSweep[] = [
     parameter: 'r',
     values: [1, 2, 3, 4, 5],
     figures: [
-      { figure: 't999_ms', name: '99.9 % fresh', label: 'time until 99.9% fresh' },
-      { figure: 'read999_ms', name: 'slowest get in 1,000', label: '99.9th percentile read latency' },
+      defineMetricCurve('t999_ms', '99.9 % fresh', 'time until 99.9% fresh'),
+      defineMetricCurve('read999_ms', 'slowest get in 1,000', '99.9th percentile read latency'),
     ],
-    x: { label: 'Read quorum size, R (N = 5, W = 1)', scale: 'linear' },
-    y: { label: 'Time (ms)', scale: 'linear', from: 0 },
+    x: linearChartAxis('Read quorum size, R (N = 5, W = 1)'),
+    y: chartAxisFromZero('Time (ms)'),
     reference: [],
     fixed: { n: 5, w: 1, trials: 100_000 },
   },

@@ -13,7 +13,9 @@ export const STALENESS_METRIC_DESCRIPTIONS: Readonly<Record<string, string>> = {
   write999_ms: '99.9th percentile write latency.',
 }
 
-/** The paper uses N = 3 and R = 1. */
+/**
+ * Returns the parameter values for a result of Bailis et al. 2012, who use N = 3 replicas and a read quorum of R = 1.
+ */
 const paperSettings = (fit: string, w: number) => ({ n: 3, w, r: 1, fit })
 const fresh = (fit: string, value: number): PublishedMetric => ({
   figure: 'freshAt0',

@@ -1,5 +1,5 @@
 /** The distribution of the sum of two exponential delays with rates a and b, such as a request and its reply. */
-export interface RoundTripDistribution {
+interface RoundTripDistribution {
   /** Returns the probability that the round trip takes longer than x. */
   longerThan(x: number): number
   density(x: number): number

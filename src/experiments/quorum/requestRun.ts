@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { Recorder } from '../../engine/record/recorder.ts'
 import { eventNames } from '../../engine/run/eventNames.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
@@ -23,7 +24,7 @@ export type QuorumListEntry =
   | { readonly do: 'put'; readonly value: string; readonly level?: QuorumLevel | undefined }
   | { readonly do: 'get'; readonly level?: QuorumLevel | undefined; readonly from?: readonly string[] | undefined }
 
-/** The result of one put or get, as the engine ran it. */
+/** The result of one simulated put or get. */
 export interface QuorumRequestOutcome {
   readonly request: QuorumRequest
   readonly isOk: boolean
@@ -32,9 +33,9 @@ export interface QuorumRequestOutcome {
   readonly value: string | null
   /** The replicas whose replies the client used. */
   readonly repliedBy: readonly string[]
-  /** Each replica at the moment at which the request returned. */
+  /** The status and the stored value of each replica at the moment at which the request returned. */
   readonly replicas: readonly { readonly name: string; readonly isUp: boolean; readonly value: string | null }[]
-  /** The step in which the request returned, in the form of a key step's `at`. */
+  /** The name of the step in which the request returned. A scenario's key step can refer to the step by this name. */
   readonly at: string
 }
 
@@ -46,7 +47,7 @@ export interface QuorumRequestRun {
 
 const KEY = 'x'
 
-export const numberedReplicaNames = (count: number): string[] => Array.from({ length: count }, (_, i) => `N${i + 1}`)
+export const numberedReplicaNames = (count: number): string[] => range(count).map((i) => `N${i + 1}`)
 
 /** Returns the entries for a put that reaches only some replicas, because the others are down during the put. */
 export function putReachingOnly(reached: readonly string[], all: readonly string[], value: string): QuorumListEntry[] {
@@ -101,7 +102,7 @@ export function runQuorumRequests(
   return { outcomes, scenario: { ...document, beats: outcomes.map(toKeyStep) } }
 }
 
-/** Returns the run with other headlines for some key steps. `claims` maps a key step's `at` to its headline. */
+/** Replaces the headlines of some key steps. `claims` maps the name of a step to its new headline. */
 export function withQuorumKeyStepClaims(run: QuorumRequestRun, claims: ReadonlyMap<string, string>): QuorumRequestRun {
   const keySteps = run.scenario.beats.map((step) => ({ ...step, claim: claims.get(step.at) ?? step.claim }))
   return { ...run, scenario: { ...run.scenario, beats: keySteps } }

@@ -1,3 +1,5 @@
+import type { CurvePoints } from '../experiment.ts'
+
 /** The number of points per curve, enough for a wide screen. */
 const POINTS = 240
 
@@ -12,6 +14,6 @@ export function logarithmicallySpacedValues(from: number, to: number): number[] 
 }
 
 /** Returns the points (x, f(x)) for the given x values. */
-export function tabulateFunction(xs: readonly number[], f: (x: number) => number): [x: number, y: number][] {
+export function tabulateFunction(xs: readonly number[], f: (x: number) => number): CurvePoints {
   return xs.map((x) => [x, f(x)])
 }

@@ -1,3 +1,5 @@
+import type { CurvePoints, ExperimentSeries, ReferenceSeries } from '../experiment.ts'
+
 /** Charts and other programs select series by these names. To reword a legend, change `LABELS` below instead. */
 export const QUORUM_SERIES_NAMES = {
   freshness: 'freshness',
@@ -21,17 +23,26 @@ export const QUORUM_SERIES_NAMES = {
   exactSlowestShard: 'exact slowest shard',
 } as const
 
-/** The legend text for those series whose name in `QUORUM_SERIES_NAMES` is not shown to readers. */
-const LABELS = {
+/** The legend texts. A series without an entry here shows its name in the legend. */
+const LABELS: Readonly<Partial<Record<SeriesKey, string>>> = {
   withinVersions: 'one of the last k versions',
   withinVersionsFormula: '1 − P(stale)^k',
   simulated: 'simulated',
   slowestHedged: 'slowest shard, with hedging',
   exactSlowestShard: 'slowest shard, exact',
-} as const
+}
 
-/** Returns the name and the label of a series that has both. */
-export const quorumSeriesNameAndLabel = (key: keyof typeof LABELS) => ({
+type SeriesKey = keyof typeof QUORUM_SERIES_NAMES
+
+/** Returns a measured series, with the name and the legend text that belong to `key`. */
+export const createQuorumSeries = (key: SeriesKey, points: CurvePoints): ExperimentSeries => ({
   name: QUORUM_SERIES_NAMES[key],
-  label: LABELS[key],
+  ...(key in LABELS && { label: LABELS[key] }),
+  points,
 })
+
+/** Returns a theoretical curve, with the name and the legend text that belong to `key`. */
+export function createQuorumReference(key: SeriesKey, source: string, curve: CurvePoints): ReferenceSeries {
+  const { points, ...names } = createQuorumSeries(key, curve)
+  return { ...names, source, points }
+}

@@ -34,7 +34,7 @@ export async function simulateVersionStaleness(
   random: RandomStream,
   yieldControl: YieldToEventLoop,
 ): Promise<number[]> {
-  const foundAt = Array.from({ length: maxVersions }, () => 0)
+  const foundAt = Array<number>(maxVersions).fill(0)
   for (let get = 0; get < gets; get++) {
     let behind = 0
     while (behind < maxVersions && doesRandomQuorumMiss(n, w, r, random)) behind++

@@ -1,10 +1,13 @@
+import { sum } from 'd3-array'
+import { integersBetween } from '../../engine/text/collections.ts'
+
 /**
  * `readWrite` requires R + W > N, so that every read overlaps every write. `both` also requires W > N/2, so that any
  * two writes overlap (Gifford 1979). With weighted voting, N is the total number of votes.
  */
 export type QuorumPairRule = 'readWrite' | 'both'
 
-export const sumOfVotes = (votes: readonly number[]): number => votes.reduce((sum, count) => sum + count, 0)
+export const sumOfVotes = (votes: readonly number[]): number => sum(votes)
 
 /** Returns the first condition that a pair of quorum sizes violates, or undefined if the pair is legal. */
 export function findViolatedQuorumCondition(
@@ -19,7 +22,7 @@ export function findViolatedQuorumCondition(
 
 /** Returns the legal values of R for each W from 1 to `total`. */
 export function listLegalQuorumPairs(total: number, rule: QuorumPairRule): { w: number; reads: number[] }[] {
-  const sizes = Array.from({ length: total }, (_, i) => i + 1)
+  const sizes = integersBetween(1, total)
   return sizes.map((w) => ({ w, reads: sizes.filter((r) => !findViolatedQuorumCondition(total, w, r, rule)) }))
 }
 
@@ -72,8 +75,8 @@ export function countToleratedVoterFailures(votes: readonly number[], need: numb
 export function findLightestQuorum(votes: readonly number[], need: number): number[] {
   const setsByVotes = new Map<number, number[]>([[0, []]])
   votes.forEach((count, i) => {
-    for (const [sum, set] of new Map(setsByVotes))
-      if (!setsByVotes.has(sum + count)) setsByVotes.set(sum + count, [...set, i])
+    for (const [total, set] of new Map(setsByVotes))
+      if (!setsByVotes.has(total + count)) setsByVotes.set(total + count, [...set, i])
   })
-  return setsByVotes.get(Math.min(...[...setsByVotes.keys()].filter((sum) => sum >= need))) ?? []
+  return setsByVotes.get(Math.min(...[...setsByVotes.keys()].filter((total) => total >= need))) ?? []
 }

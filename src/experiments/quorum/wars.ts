@@ -11,10 +11,10 @@ export interface QuorumSystemSizes {
   readonly r: number
 }
 
-/** The inputs of a trial: N, W, R and the message delays. */
+/** The settings for simulating stale reads: the number of replicas, the quorum sizes and the message delays. */
 export type QuorumStalenessModel = QuorumSystemSizes & QuorumDelayModel
 
-/** The results of many trials. */
+/** The results of simulating many puts, each followed by a get. */
 export interface QuorumStalenessSamples {
   /** The earliest time after the put returns at which a get can start and be fresh, in milliseconds. */
   readonly freshAfter_ms: EmpiricalDistribution
@@ -24,9 +24,9 @@ export interface QuorumStalenessSamples {
   readonly write_ms: EmpiricalDistribution
 }
 
-/** This many trials take a few milliseconds. */
+/** The number of trials to run before yielding to the event loop. They take a few milliseconds. */
 const TRIALS_PER_YIELD = 4096
-/** The fraction of the progress that is spent on the trials. The rest is spent on grouping the results. */
+/** The fraction of the progress bar that the trials fill. Building the distributions of the results fills the rest. */
 const SIMULATION_SHARE = 0.8
 
 /**
@@ -97,7 +97,7 @@ function createTrialRunner(
     for (let trial = from; trial < end; trial++) {
       drawRoundTrips(writeSamplers, random, delays)
       for (let i = 0; i < n; i++) {
-        // The put comes from the site of replica 0.
+        // The writer is at the same site as replica 0, so only the other replicas have the extra delay between sites.
         const extraDelay = i === 0 ? 0 : remote_ms
         const written = (delays[2 * i] as number) + extraDelay
         gap[i] = written

@@ -1,4 +1,11 @@
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
+import {
+  chartAxisFromZero,
+  defineLineChart,
+  defineMetricCurve,
+  linearChartAxis,
+  log10ChartAxis,
+} from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterSweep } from '../experiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -11,15 +18,15 @@ import { type AvailabilityTrialResult, createAvailabilityTrial } from './outages
 const MAJORITY = { name: 'chance of a majority', label: 'probability that a majority is up' }
 const CURVES = {
   figures: [
-    { figure: 'served', name: 'served' },
-    { figure: 'led', name: 'found a leader', label: 'sent while a leader exists' },
+    defineMetricCurve('served', 'served'),
+    defineMetricCurve('led', 'found a leader', 'sent while a leader exists'),
     { figure: 'formula', ...MAJORITY },
   ],
   y: { label: 'Fraction of requests', scale: 'linear', to: 1 },
   reference: [],
 } satisfies Partial<ParameterSweep>
 
-export const raftAvailabilityExperiment = defineExperiment({
+export default defineExperiment({
   name: 'raft/availability',
   title: 'Availability while servers crash',
   summary:
@@ -48,13 +55,10 @@ export const raftAvailabilityExperiment = defineExperiment({
     led: 'Fraction of requests sent while a majority is up and has a leader.',
   },
   charts: [
-    {
-      title: 'Requests served within t ms',
-      kind: 'line',
-      x: { label: 'Time, t (ms)', scale: 'linear', from: 0 },
-      y: { ...CURVES.y, from: 0 },
-      shows: ['served', MAJORITY.name],
-    },
+    defineLineChart('Requests served within t ms', chartAxisFromZero('Time, t (ms)'), { ...CURVES.y, from: 0 }, [
+      'served',
+      MAJORITY.name,
+    ]),
   ],
   sweeps: [
     {
@@ -62,21 +66,21 @@ export const raftAvailabilityExperiment = defineExperiment({
       title: 'Availability vs. number of servers',
       parameter: 'servers',
       values: [1, 3, 5, 7],
-      x: { label: 'Number of servers', scale: 'linear' },
+      x: linearChartAxis('Number of servers'),
     },
     {
       ...CURVES,
       title: 'Availability vs. server downtime',
       parameter: 'down',
       values: [0.05, 0.1, 0.2, 0.35, 0.5, 0.7],
-      x: { label: 'Fraction of the time that each server is down', scale: 'linear' },
+      x: linearChartAxis('Fraction of the time that each server is down'),
     },
     {
       ...CURVES,
       title: 'Many short outages vs. a few long outages',
       parameter: 'repair_s',
       values: [0.1, 0.3, 1, 10, 100],
-      x: { label: 'Mean time to recover (s)', scale: 'log10' },
+      x: log10ChartAxis('Mean time to recover (s)'),
     },
   ],
   async run(values, yieldControl) {

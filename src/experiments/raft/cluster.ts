@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import * as v from 'valibot'
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
@@ -46,7 +47,7 @@ export type RaftExperimentParameterValues = ParameterValuesOf<ReturnType<typeof 
 }
 
 export const raftExperimentServerNames = (values: RaftExperimentParameterValues): string[] =>
-  Array.from({ length: values.servers }, (_, i) => `S${i + 1}`)
+  range(values.servers).map((i) => `S${i + 1}`)
 
 /** Returns a function that creates a running cluster for a seed. The cluster uses the same roles as the Raft lab. */
 export function raftClusterFactory(

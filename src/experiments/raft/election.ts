@@ -2,6 +2,13 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
 import type { RaftServerState } from '../../protocols/raft/state.ts'
+import {
+  defineLineChart,
+  defineMetricCurve,
+  fractionChartAxis,
+  linearChartAxis,
+  log10ChartAxis,
+} from '../chartSpecs.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
 import type { ParameterSweep } from '../experiment.ts'
 import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -15,7 +22,7 @@ import {
 } from './cluster.ts'
 import { trialCompletionCurve } from './completionCurve.ts'
 
-/** A trial is stopped after this time, as in the paper. */
+/** A trial stops if no leader has been elected after this time, as in the Raft paper's experiment. */
 const MAX_LEADERLESS_TIME_ms = 10_000
 
 interface LeaderCrashResult {
@@ -58,12 +65,9 @@ function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
 
 const source = 'Ongaro and Ousterhout 2014, section 9.3'
 const PAPER_SETTINGS = { servers: 5, logs: 'different', ...RAFT_DELAYS_FITTED_TO_PAPER }
-const TIME = { label: 'Time without a leader (ms)', scale: 'log10' } as const
+const TIME = log10ChartAxis('Time without a leader (ms)')
 const CURVES = {
-  figures: [
-    { figure: 'median_ms', name: 'median' },
-    { figure: 'p99_ms', name: '99th percentile' },
-  ],
+  figures: [defineMetricCurve('median_ms', 'median'), defineMetricCurve('p99_ms', '99th percentile')],
   y: TIME,
   fixed: { trials: 300 },
   reference: [],
@@ -84,7 +88,7 @@ const PARAMETERS = [
 ] as const
 type Values = ParameterValuesOf<typeof PARAMETERS>
 
-export const raftElectionExperiment = defineExperiment({
+export default defineExperiment({
   name: 'raft/election',
   title: 'Time without a leader',
   summary:
@@ -125,13 +129,12 @@ export const raftElectionExperiment = defineExperiment({
     },
   ],
   charts: [
-    {
-      title: 'Trials that elect a leader within a given time',
-      kind: 'line',
-      x: { ...TIME, scale: 'linear', from: 0 },
-      y: { label: 'Fraction of trials', scale: 'linear', from: 0, to: 1 },
-      shows: ['elected'],
-    },
+    defineLineChart(
+      'Trials that elect a leader within a given time',
+      { ...TIME, scale: 'linear', from: 0 },
+      fractionChartAxis('Fraction of trials'),
+      ['elected'],
+    ),
   ],
   sweeps: [
     {
@@ -139,7 +142,7 @@ export const raftElectionExperiment = defineExperiment({
       title: 'Election time vs. randomness of the timeout',
       parameter: 'spread_ms',
       values: [0, 1, 5, 25, 50, 150],
-      x: { label: 'Maximum random extra timeout (ms)', scale: 'linear' },
+      x: linearChartAxis('Maximum random extra timeout (ms)'),
     },
     {
       ...CURVES,
@@ -147,14 +150,14 @@ export const raftElectionExperiment = defineExperiment({
       parameter: 'timeout_ms',
       values: [6, 12, 25, 50, 100, 150],
       fixed: { ...CURVES.fixed, spread_ms: 12 },
-      x: { label: 'Minimum election timeout (ms)', scale: 'linear' },
+      x: linearChartAxis('Minimum election timeout (ms)'),
     },
     {
       ...CURVES,
       title: 'Election time vs. network delay',
       parameter: 'delay_ms',
       values: [0.25, 0.5, 1, 2, 4, 8],
-      x: { label: 'One-way delay (ms)', scale: 'linear' },
+      x: linearChartAxis('One-way delay (ms)'),
     },
   ],
   async run(values, yieldControl) {

@@ -12,9 +12,9 @@ import {
 
 const CLIENT = 'A'
 const PUT = { do: 'request', asked: { do: 'put', key: 'x', value: '1' }, via: null } as const
-/** This many attempts let a client try every server of the largest cluster before its deadline. */
+/** The client divides its deadline into this many attempts, so that it can try every server of the largest cluster. */
 const CLIENT_ATTEMPTS = 10
-/** The request is sent after this many maximum election timeouts, so that the initial election is not measured. */
+/** Each trial waits for this many election timeouts before it sends its request, so that the first election is over. */
 const WARM_UP_TIMEOUTS = 5
 
 type OutageValues = RaftExperimentParameterValues &

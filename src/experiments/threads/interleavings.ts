@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { formatThreadsOutcome } from '../../narration/threads/outcomeText.ts'
@@ -6,12 +7,13 @@ import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from 
 import { formatThreadRange, threadsScenarioFormat } from '../../protocols/threads/format.ts'
 import { threadInterleavingsOf } from '../../protocols/threads/interleavings.ts'
 import { parseThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
+import { chartAxisFromZero, defineLineChart, linearChartAxis } from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterValues } from '../experiment.ts'
 import { unmetRequirementError } from '../parameterErrors.ts'
 import { choiceParameter, integerParameter } from '../parameters.ts'
 
-/** This many states take about half a gigabyte of memory. */
+/** The search stops after this many states, because they take about half a gigabyte of memory. */
 const MAX_STATES = 500_000
 
 function scenarioOf({ program: both, threads, rounds }: ParameterValues): ScenarioParseResult {
@@ -24,7 +26,7 @@ function scenarioOf({ program: both, threads, rounds }: ParameterValues): Scenar
 }
 
 /** Counts the interleavings of a multithreaded program, grouped by their outcome. */
-export const interleavingsExperiment = defineExperiment({
+export default defineExperiment({
   name: 'threads/orders',
   title: 'All interleavings of a program',
   summary: 'Counts the interleavings of a multithreaded program, and how many of them end in an error or a deadlock.',
@@ -54,13 +56,12 @@ export const interleavingsExperiment = defineExperiment({
     wrongByChance: 'Probability of an error or a deadlock if the scheduler picks threads at random.',
   },
   charts: [
-    {
-      title: 'Reachable states by distance from the start',
-      x: { label: 'Lines executed (shortest path)', scale: 'linear' },
-      y: { label: 'States', scale: 'linear', from: 0 },
-      kind: 'line',
-      shows: ['states'],
-    },
+    defineLineChart(
+      'Reachable states by distance from the start',
+      linearChartAxis('Lines executed (shortest path)'),
+      chartAxisFromZero('States'),
+      ['states'],
+    ),
   ],
   validate(values) {
     if (scenarioOf(values).ok) return []
@@ -86,8 +87,8 @@ export const interleavingsExperiment = defineExperiment({
     const wrong = all.results.filter(({ isWrong }) => isWrong)
     const counted = all.count !== undefined && {
       orders: Number(all.count),
-      wrongOrders: wrong.reduce((sum, one) => sum + Number(one.count), 0),
-      wrongByChance: wrong.reduce((sum, one) => sum + Number(one.chance), 0),
+      wrongOrders: sum(wrong, ({ count }) => Number(count)),
+      wrongByChance: sum(wrong, ({ chance }) => Number(chance)),
     }
     const results = all.results.map(
       (result) =>

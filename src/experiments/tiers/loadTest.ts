@@ -24,7 +24,7 @@ export interface MultiTierLoadTestConfig {
   readonly down?: readonly Address[]
 }
 
-/** The results of the requests so far. */
+/** The statistics of the requests that a load test has sent so far. */
 export interface MultiTierLoadTestStats extends TiersCacheStats {
   readonly sent: number
   readonly answered: number

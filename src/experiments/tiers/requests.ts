@@ -1,17 +1,25 @@
 import { createTiersConfig, TIERS_LIMITS } from '../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../protocols/tiers/latencies.ts'
+import {
+  chartAxisFromZero,
+  defineLineChart,
+  defineMetricCurve,
+  fractionChartAxis,
+  linearChartAxis,
+  log10ChartAxis,
+} from '../chartSpecs.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { valueAboveLimitError } from '../parameterErrors.ts'
+import { validateAtMostRoundedDown } from '../parameterErrors.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { DATA_CENTER_NETWORK, slowRequestProbability, startMultiTierLoadTest } from './loadTest.ts'
 
-/** The limit for the fan-out times the number of requests. */
+/** Limits the running time: the fan-out times the number of requests may not exceed this value. */
 const MAX_WORK = 5e7
 const source = 'Dean and Barroso 2013, The Tail at Scale'
 const FAN_OUTS = [1, 3, 10, 30, 100, 300]
-const SHARE = { label: 'Fraction of requests', scale: 'linear', from: 0, to: 1 } as const
+const SHARE = fractionChartAxis('Fraction of requests')
 
-export const multiTierRequestsExperiment = defineExperiment({
+export default defineExperiment({
   name: 'tiers/requests',
   title: 'Tail latency, cache hits and shard load',
   summary:
@@ -69,18 +77,12 @@ export const multiTierRequestsExperiment = defineExperiment({
     { figure: 'slowShare', value: 0.18, source, when: { k: 2000, slow: 0.0001, hedge: 0, cache: 100 } },
   ],
   charts: [
-    {
-      title: 'Distribution of request latency',
-      kind: 'line',
-      x: { label: 'Latency (ms)', scale: 'linear', from: 0 },
-      y: SHARE,
-      shows: ['done'],
-    },
+    defineLineChart('Distribution of request latency', chartAxisFromZero('Latency (ms)'), SHARE, ['done']),
     {
       title: 'Load on each shard',
       kind: 'bars',
-      x: { label: 'Shard', scale: 'linear' },
-      y: { label: 'Fraction of cache lookups', scale: 'linear', from: 0 },
+      x: linearChartAxis('Shard'),
+      y: chartAxisFromZero('Fraction of cache lookups'),
       shows: ['load'],
     },
   ],
@@ -90,8 +92,8 @@ export const multiTierRequestsExperiment = defineExperiment({
       parameter: 'k',
       values: FAN_OUTS,
       fixed: { requests: 2000 },
-      figures: [{ figure: 'slowShare', name: 'measured' }],
-      x: { label: 'Fan-out (shards per request)', scale: 'log10' },
+      figures: [defineMetricCurve('slowShare')],
+      x: log10ChartAxis('Fan-out (shards per request)'),
       y: SHARE,
       reference: [
         {
@@ -106,35 +108,25 @@ export const multiTierRequestsExperiment = defineExperiment({
       parameter: 'cache',
       values: [1, 5, 10, 20, 50, 100],
       fixed: { k: 8, requests: 2000 },
-      figures: [{ figure: 'hitRate', name: 'hits', label: 'hit rate' }],
-      x: { label: 'Cache size (keys)', scale: 'linear' },
+      figures: [defineMetricCurve('hitRate', 'hits', 'hit rate')],
+      x: linearChartAxis('Cache size (keys)'),
       y: { ...SHARE, label: 'Fraction of cache lookups' },
       reference: [],
     },
   ],
-  validate(values) {
-    const maxRequests = Math.floor(MAX_WORK / values.k)
-    return values.requests > maxRequests
-      ? [valueAboveLimitError('requests', `${maxRequests} with k = ${values.k}`, values.requests)]
-      : []
-  },
-  async run(values, yieldControl) {
+  validate: ({ requests, k }) => validateAtMostRoundedDown('requests', requests, MAX_WORK / k, `with k = ${k}`),
+  async run({ k, shards, replicas, cache, skew, slow: slowChance, hedge, requests, seed }, yieldControl) {
     const config = createTiersConfig({
-      fanOut: values.k,
-      shards: Math.max(values.k, values.shards),
-      replicas: values.replicas,
-      cacheSize: values.cache,
-      skew: values.skew,
-      slow: values.slow,
-      hedge_ms: values.hedge,
+      fanOut: k,
+      shards: Math.max(k, shards),
+      replicas,
+      cacheSize: cache,
+      skew,
+      slow: slowChance,
+      hedge_ms: hedge,
     })
-    const loadTest = startMultiTierLoadTest({
-      config,
-      network: DATA_CENTER_NETWORK,
-      seed: values.seed,
-      requests: values.requests,
-    })
-    for (let sent = 0; loadTest.next(); sent++) await yieldControl(sent / values.requests)
+    const loadTest = startMultiTierLoadTest({ config, network: DATA_CENTER_NETWORK, seed, requests })
+    for (let sent = 0; loadTest.next(); sent++) await yieldControl(sent / requests)
     const { slow, answered, incomplete, hits, misses, load, percentiles_ms } = loadTest.tally()
     const cacheLookups = hits + misses
     return {

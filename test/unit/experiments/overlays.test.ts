@@ -5,7 +5,7 @@ import { buildDhtNodeStates } from '../../../src/experiments/overlays/buildTable
 import { DhtTestbed } from '../../../src/experiments/overlays/DhtTestbed.ts'
 import { COMPARED_DHTS, createDhtAdapter } from '../../../src/experiments/overlays/dhtAdapters.ts'
 import { toDhtWorkload } from '../../../src/experiments/overlays/parameters.ts'
-import { dhtPathLengthExperiment } from '../../../src/experiments/overlays/pathLength.ts'
+import dhtPathLengthExperiment from '../../../src/experiments/overlays/pathLength.ts'
 import { generateLookupRequests, workloadNodeIds } from '../../../src/experiments/overlays/workload.ts'
 import { defaultParameterValues } from '../../../src/experiments/parameterValues.ts'
 import { experimentErrors, runExperiment } from '../../support/experiments.ts'

@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest'
 import type { LatencyDistribution } from '../../../../src/engine/network/latency.ts'
 import { validateCliParameters } from '../../../../src/experiments/parameterValues.ts'
 import { quorumDelayModelForPreset } from '../../../../src/experiments/quorum/latencyFits.ts'
-import { boundedStalenessExperiment } from '../../../../src/experiments/quorum/pbs.ts'
+import boundedStalenessExperiment from '../../../../src/experiments/quorum/pbs.ts'
 import { buildReadFreshnessChart, buildReadLatencyChart } from '../../../../src/labs/quorum/panes/plots/charts.ts'
 import {
   type StalenessSimulationInput,

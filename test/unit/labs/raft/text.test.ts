@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { raftElectionExperiment } from '../../../../src/experiments/raft/election.ts'
+import raftElectionExperiment from '../../../../src/experiments/raft/election.ts'
 import { buildExperimentCharts } from '../../../../src/labs/experiments/model/charts.ts'
 import { describeRaftViolation } from '../../../../src/labs/raft/model/describeViolation.ts'
 import { narratedRaftProtocol } from '../../../../src/narration/raft/protocol.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { dhtPathLengthExperiment } from '../../../../src/experiments/overlays/pathLength.ts'
-import { dhtTableSizeExperiment } from '../../../../src/experiments/overlays/tableSize.ts'
+import dhtPathLengthExperiment from '../../../../src/experiments/overlays/pathLength.ts'
+import dhtTableSizeExperiment from '../../../../src/experiments/overlays/tableSize.ts'
 import { defaultParameterValues } from '../../../../src/experiments/parameterValues.ts'
 import { findPublishedValues } from '../../../../src/labs/experiments/model/publishedValues.ts'
 import { overlayResult } from '../../../support/overlays.ts'
