@@ -1,8 +1,8 @@
 import { Fragment, type ReactNode } from 'react'
-import type { World } from '../../engine/kernel/world.ts'
-import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
+import { isMesosLeaderUp } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
-import type { MesosNodeState } from '../../protocols/mesos/state.ts'
+import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
+import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainView } from '../../store/view.ts'
@@ -20,7 +20,7 @@ import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { openOfferAnswerEditor } from './answer/draft.ts'
 import styles from './MesosActionBar.module.css'
-import { createDeclineAction, findOffersAwaitingUser } from './model/openOffers.ts'
+import { findOffersAwaitingUser } from './model/openOffers.ts'
 import { getMesosParticipants } from './model/participants.ts'
 import { MESOS_TOGGLES } from './toggles.ts'
 import { useMesosRun } from './typedRun.ts'
@@ -28,15 +28,15 @@ import { useMesosRun } from './typedRun.ts'
 /** The suggested names for frameworks that the user adds. */
 const FRAMEWORKS = ['Hadoop', 'MPI', 'Spark', 'Storm', 'HBase'] as const
 
+function findFreeFrameworkName(world: MesosWorld): string {
+  return FRAMEWORKS.find((name) => world.status(name) === undefined) ?? findFreeNumberedName(world, 'F')
+}
+
 /** Returns the first name in a series such as S1, S2, … that no node has ever had. */
-function findFreeNumberedName(world: World<unknown>, letter: string): string {
+function findFreeNumberedName(world: MesosWorld, letter: string): string {
   let number = 1
   while (world.status(`${letter}${number}`) !== undefined) number++
   return `${letter}${number}`
-}
-
-function findFreeFrameworkName(world: World<unknown>): string {
-  return FRAMEWORKS.find((name) => world.status(name) === undefined) ?? findFreeNumberedName(world, 'F')
 }
 
 const AMOUNT_RANGE = [1, 1000] as const
@@ -52,13 +52,13 @@ const POLICIES: readonly ActionFieldOption[] = [
   { value: 'delay', text: 'Delay: wait for data locality' },
   { value: 'manual', text: 'Manual: you answer the offers' },
 ]
-/** The most agents that the task form lists. A larger cluster gets a "Find an agent" form instead. */
+/** The maximum number of agents that the task form lists. A larger cluster gets a "Find an agent" form instead. */
 const MAX_LISTED_AGENTS = 8
 
 type Values = Readonly<Record<string, string>>
 
 /** An Answer and a Decline button for each manual framework that has an open offer. */
-export function OfferAnswerButtons({ world }: { world: World<MesosNodeState> }) {
+export function OfferAnswerButtons({ world }: { world: MesosWorld }) {
   return findOffersAwaitingUser(world).map((answer) => (
     <Fragment key={answer.framework}>
       <Button weight="solid" onClick={() => openOfferAnswerEditor(answer)}>
@@ -66,7 +66,7 @@ export function OfferAnswerButtons({ world }: { world: World<MesosNodeState> }) 
       </Button>
       <Button
         title={`Decline everything offered to ${answer.framework}, so that other frameworks can use it`}
-        onClick={() => performAction(createDeclineAction(answer))}
+        onClick={() => performAction({ do: 'decline', framework: answer.framework })}
       >
         Decline all
       </Button>
@@ -84,7 +84,7 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
   const world = opened.frame
   const { agents, frameworks } = getMesosParticipants(world)
   const live = frameworks.filter((name) => world.status(name) === 'up')
-  const names = agents.map(({ name }) => name)
+  const names = namesOf(agents)
   // Whether an offer is waiting for the user's answer. The Answer and Decline buttons then need the space, so the agent
   // actions move into the overflow menu.
   const isAnswering = children !== undefined && findOffersAwaitingUser(world).length > 0
@@ -129,7 +129,7 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
             performAction({
               do: 'submit',
               framework: framework as string,
-              task: { ...parseTask(values), ...parsePreferredAgents(prefers) },
+              task: { ...parseTask(values), ...(prefers && { prefers: prefers.split(',') }) },
             })
           }
         />
@@ -156,9 +156,7 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
             })
           }
         />
-        {world.status(mesosLeaderOf(world)) === 'up' && (
-          <Button onClick={() => performAction({ do: 'allocate' })}>Allocate now</Button>
-        )}
+        {isMesosLeaderUp(world) && <Button onClick={() => performAction({ do: 'allocate' })}>Allocate now</Button>}
       </MoreActionsMenu>
     </ActionBar>
   )
@@ -185,8 +183,4 @@ function preferredField(agents: readonly string[]): ActionFormField[] {
   return agents.length === 0 || agents.length > MAX_LISTED_AGENTS
     ? []
     : [checkboxesField('prefers', 'Agents that store the input', agents)]
-}
-
-function parsePreferredAgents(agents: string | undefined): { prefers?: string[] } {
-  return agents === undefined || agents === '' ? {} : { prefers: agents.split(',') }
 }

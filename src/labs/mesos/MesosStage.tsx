@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import type { Frame } from '../../engine/record/frame.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
-import type { FrameworkState, MesosNodeState } from '../../protocols/mesos/state.ts'
+import { namesOf } from '../../protocols/mesos/scenario/specs.ts'
 import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
+import type { Point } from '../../scene/graphics/geometry.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../ui/stage/fitFigure.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
@@ -25,10 +25,10 @@ import { layOutMesosStage } from './layout/stageLayout.ts'
 import bar from './MesosActionBar.module.css'
 import { MesosActionBar, OfferAnswerButtons } from './MesosActionBar.tsx'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import { getMesosParticipants } from './model/participants.ts'
+import { findManualFramework, getMesosParticipants } from './model/participants.ts'
 import { getMesosNodeMenu } from './nodeActions.ts'
 import { MESOS_TOGGLES } from './toggles.ts'
-import { useMesosRun } from './typedRun.ts'
+import { type MesosFrame, useMesosRun } from './typedRun.ts'
 
 /** The height reserved for the actions below the figure, in pixels. */
 const ACTION_BAR_HEIGHT = 68
@@ -38,7 +38,7 @@ const ANSWER_BAR_HEIGHT = 60
 /** Shows the cluster. While the user answers an offer, shows the editor for that answer instead. */
 export function MesosStage() {
   const frame = useMesosRun()?.frame
-  const draft = useOfferAnswerDraft((answering) => answering.draft)
+  const draft = useOfferAnswerDraft().draft
   const answer = useMemo(() => frame && findOfferAnsweredByDraft(draft, frame), [draft, frame])
   const isWaitingForUser = frame !== undefined && findOffersAwaitingUser(frame).length > 0
   return (
@@ -61,21 +61,19 @@ export function MesosStage() {
 /**
  * Draws the frameworks at the top, the master in the middle, the agents at the bottom, and the messages between them.
  */
-function ClusterStage({ frame }: { frame: Frame<MesosNodeState> }) {
+function ClusterStage({ frame }: { frame: MesosFrame }) {
   const stage = useStage(MESOS_TOGGLES)
   const { size, zoom, presenting, chosen, toggles } = stage
-  const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
+  const [menu, setMenu] = useState<{ message: MessageId; at: Point }>()
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const layout = useMemo(() => {
     if (size === undefined) return undefined
     const narrow = size.width < STAGE_PHONE_BREAKPOINT_px
-    const participants = getMesosParticipants(frame)
-    // If any framework is manual, reserve space for the answer buttons at every step.
-    const hasManualFrameworks = participants.frameworks.some(
-      (name) => (frame.state(name) as FrameworkState).policy === 'manual',
-    )
+
+    // If the user answers a framework's offers, always reserve space for the buttons, so that the figure does not move.
+    const hasManualFrameworks = findManualFramework(frame) !== undefined
     const bottomSpace = narrow ? (hasManualFrameworks ? ANSWER_BAR_HEIGHT : 8) : presenting ? 12 : ACTION_BAR_HEIGHT
-    return layOutMesosStage(participants, size, narrow ? Math.min(0.9, zoom) : zoom, bottomSpace)
+    return layOutMesosStage(getMesosParticipants(frame), size, narrow ? Math.min(0.9, zoom) : zoom, bottomSpace)
   }, [frame, size, zoom, presenting])
   const shapes = useMemo(
     () => layout && buildMesosShapes(frame, focus, layout, chosen, toggles),
@@ -84,7 +82,7 @@ function ClusterStage({ frame }: { frame: Frame<MesosNodeState> }) {
 
   const { frameworks, agents } = getMesosParticipants(frame)
   const leader = mesosLeaderOf(frame)
-  const ids = [...frameworks, leader, ...agents.map(({ name }) => name)]
+  const ids = [...frameworks, leader, ...namesOf(agents)]
   const squares = layout?.map
   return (
     <StageFigure

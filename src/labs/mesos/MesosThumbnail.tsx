@@ -41,7 +41,7 @@ function layOutMesosThumbnail(
 }
 
 const ZOOM = 0.75
-/** The placeholder lines that represent the text of an offer. */
+/** A thumbnail has no text, so its offer card shows three gray lines instead. */
 const LINES = [0, 1, 2] as const
 
 /** A small drawing of the agents, the master and an offer, without text. */

@@ -1,14 +1,17 @@
-import type { World } from '../../engine/kernel/world.ts'
-import type { FrameworkState, MesosNodeState } from '../../protocols/mesos/state.ts'
+import type { FrameworkState } from '../../protocols/mesos/state.ts'
+import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 import { editFrameworkSettings } from './parameters/frameworkSettings.ts'
 
 /** Returns the menu items that are currently available for a node. */
-export function getMesosNodeMenu(node: string, world: World<MesosNodeState>): MenuItem[] {
+export function getMesosNodeMenu(node: string, world: MesosWorld): MenuItem[] {
   const state = world.status(node) === 'up' ? world.state(node) : undefined
   const buttons = getMesosNodeButtons(node, world)
-  if (state?.role === 'framework') return [...getOfferItems(node, state), ...buttons]
+  if (state?.role === 'framework' && state.offers.length > 0) {
+    const hint = 'Return all offered resources to the master'
+    return [createActionMenuItem('Decline offer', hint, { do: 'decline', framework: node }), ...buttons]
+  }
   return state?.role === 'master' ? [ALLOCATE, ...buttons] : buttons
 }
 
@@ -22,7 +25,7 @@ const ALLOCATE: MenuItem = createActionMenuItem(
  * Returns the buttons that the inspector shows for a node, such as Crash and Remove. The node's menu has these items
  * too, and adds the actions that also appear below the figure.
  */
-export function getMesosNodeButtons(node: string, world: World<MesosNodeState>): MenuItem[] {
+export function getMesosNodeButtons(node: string, world: MesosWorld): MenuItem[] {
   const state = world.state(node)
   if (state === undefined) return []
   return buildNodeMenu(world, node, NODE_HINTS[state.role], (crash) => {
@@ -50,13 +53,6 @@ const NODE_HINTS = {
     crash: 'Tasks keep running, but no offers are made without a leading master',
     recover: 'The master restarts and rebuilds its state from the agents and frameworks',
   },
-}
-
-function getOfferItems(framework: string, { offers }: FrameworkState): MenuItem[] {
-  if (offers.length === 0) return []
-  return [
-    createActionMenuItem('Decline offer', 'Return all offered resources to the master', { do: 'decline', framework }),
-  ]
 }
 
 /**

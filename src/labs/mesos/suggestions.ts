@@ -13,11 +13,6 @@ import { openOfferAnswerEditor } from './answer/draft.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import type { MesosRun } from './typedRun.ts'
 
-function keySteps() {
-  const { opened } = mainSession.getState()
-  return opened === undefined ? [] : keyStepsOfRun(opened)
-}
-
 /**
  * Changes the configuration and runs the scenario again. Then shows the step at which the first tasks have been placed.
  * The last step would be less useful, because all agents are empty by then.
@@ -38,7 +33,8 @@ function firstTasksPlacedStep({ steps }: Recording<unknown>): number {
  * Does nothing if the run has no such key step.
  */
 export function performActionAtKeyStep(at: string, action: ScenarioAction): void {
-  const found = keySteps().find(({ definition }) => definition.at === at)
+  const { opened } = mainSession.getState()
+  const found = opened && keyStepsOfRun(opened).find(({ definition }) => definition.at === at)
   if (found === undefined) return
   usePlayer.getState().seek(found.step)
   performAction(action)

@@ -1,9 +1,15 @@
+import { group } from 'd3-array'
 import { formatCount } from '../../engine/text/plural.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { formatResources, resourceKindsOf } from '../../protocols/mesos/resources.ts'
 import type { AllocatorName } from '../../protocols/mesos/scenario/config.ts'
-import type { AgentState, AllocationDecision, FrameworkState, FrameworkTask } from '../../protocols/mesos/state.ts'
+import {
+  type AgentState,
+  type AllocationDecision,
+  type FrameworkState,
+  isTaskActive,
+} from '../../protocols/mesos/state.ts'
 import { type FrameworkStyle, formatMesosTaskLabel } from './model/frameworkStyle.ts'
 
 /** Summarizes a framework's status in one line, such as "2 tasks: H1 on S1, H2 on S2". */
@@ -14,27 +20,23 @@ export function describeFrameworkStatus(
   isAgentDown: (agent: string) => boolean,
 ): string {
   if (offers.length > 0) return policy === 'manual' ? 'waiting for your answer' : 'deciding on an offer'
-  // The framework learns of a crash only when the master marks the agent dead.
-  const lost = Object.values(tasks).flatMap(({ state, agent }) =>
-    isPlaced(state) && agent && isAgentDown(agent) ? agent : [],
-  )
+  const active = Object.entries(tasks).filter(([, task]) => isTaskActive(task))
+  const hosts = active.flatMap(([, { agent }]) => agent ?? [])
+  // The framework counts these tasks as running until the master marks their agent dead, but the figure shows the
+  // truth.
+  const lost = hosts.filter(isAgentDown)
   if (lost.length > 0) {
     const agents = new Set(lost).size
     return `${formatCount(lost.length, 'task')} lost: ${agents === 1 ? `${lost[0]} is` : `${agents} agents are`} down`
   }
-  const placed = Object.entries(tasks)
-    .filter(([, { state }]) => isPlaced(state))
-    .map(([name, { agent }]) => `${formatMesosTaskLabel(style, name)} on ${agent}`)
+  const placed = active.map(([name, { agent }]) => `${formatMesosTaskLabel(style, name)} on ${agent}`)
   const [first] = queue
   const next = first === undefined ? undefined : tasks[first]
   if (placed.length > 3) {
-    const agents = new Set(
-      Object.values(tasks).flatMap(({ state, agent }) => (isPlaced(state) && agent ? [agent] : [])),
-    )
     const rest = queue.length === 0 ? '' : `, ${queue.length} waiting`
     const jobs = formatJobCounts(tasks)
     if (jobs !== undefined) return `${jobs}${rest}`
-    return `${placed.length} tasks on ${formatShortList([...agents])}${rest}`
+    return `${placed.length} tasks on ${formatShortList([...new Set(hosts)])}${rest}`
   }
   if (placed.length > 0 && queue.length === 0)
     return `${formatCount(placed.length, 'task')}: ${formatShortList(placed)}`
@@ -56,16 +58,10 @@ export function describeFrameworkStatus(
  * no job.
  */
 function formatJobCounts(tasks: FrameworkState['tasks']): string | undefined {
-  const counts = new Map<string, number>()
-  for (const { job, state } of Object.values(tasks)) {
-    if (!isPlaced(state)) continue
-    if (job === null) return undefined
-    counts.set(job, (counts.get(job) ?? 0) + 1)
-  }
-  return formatShortList([...counts].map(([job, count]) => `${job}: ${formatCount(count, 'task')}`))
+  const byJob = group(Object.values(tasks).filter(isTaskActive), ({ job }) => job)
+  if (byJob.has(null)) return undefined
+  return formatShortList([...byJob].map(([job, { length }]) => `${job}: ${formatCount(length, 'task')}`))
 }
-
-const isPlaced = (state: FrameworkTask['state']) => state === 'staging' || state === 'running'
 
 /** Returns the short label that is drawn on a message in the figure. */
 export function formatShortMesosMessage(message: MesosMessage): string {
@@ -73,16 +69,9 @@ export function formatShortMesosMessage(message: MesosMessage): string {
     case 'registerAgent':
     case 'registerFramework':
       return 'register'
-    case 'report':
-      return 'report'
-    case 'accept': {
-      const [first] = message.launches
-      return message.launches.length === 1
-        ? `accept ${first?.task}`
-        : `accept ${formatCount(message.launches.length, 'task')}`
-    }
-    case 'decline':
-      return 'decline'
+
+    case 'accept':
+      return `accept ${message.launches.length === 1 ? message.launches[0]?.task : `${message.launches.length} tasks`}`
     case 'runTask':
       return `run ${message.launch.task}`
     case 'statusUpdate':
@@ -102,11 +91,9 @@ export function formatShortMesosMessage(message: MesosMessage): string {
 
 /** Describes the tasks on an agent: "Hadoop’s task 1", or the number of tasks. */
 export function describeRunningTasks(tasks: AgentState['tasks']): string {
-  if (tasks.length === 0) return 'no tasks'
   const [first] = tasks
-  return tasks.length === 1 && first !== undefined
-    ? `${first.framework}’s ${first.task}`
-    : formatCount(tasks.length, 'task')
+  if (first === undefined) return 'no tasks'
+  return tasks.length === 1 ? `${first.framework}’s ${first.task}` : `${tasks.length} tasks`
 }
 
 /** Lists the tasks of each executor on an agent: "Hadoop: task 1, task 4; MPI: idle". */
@@ -118,20 +105,20 @@ export function describeAgentExecutors({ executors, tasks }: AgentState): string
   return parts.join('; ') || 'none'
 }
 
+const TASK_STATE_LABELS = {
+  waiting: 'waiting',
+  staging: 'starting',
+  running: 'running',
+  finished: 'done',
+  killed: 'lost',
+  failed: 'lost',
+}
+
 /** Counts a framework's tasks by state: "1 waiting, 2 starting, 3 done". */
 export function formatFrameworkTaskCounts(tasks: FrameworkState['tasks']): string {
-  const count = (...states: readonly FrameworkTask['state'][]) =>
-    Object.values(tasks).filter(({ state }) => states.includes(state)).length
-  const [waiting, starting, running] = [count('waiting'), count('staging'), count('running')]
-  const [done, failed] = [count('finished'), count('killed', 'failed')]
-  const parts = [
-    waiting > 0 && `${waiting} waiting`,
-    starting > 0 && `${starting} starting`,
-    running > 0 && `${running} running`,
-    done > 0 && `${done} done`,
-    failed > 0 && `${failed} lost`,
-  ].filter((part) => part !== false)
-  return parts.length === 0 ? 'none' : parts.join(', ')
+  const byLabel = group(Object.values(tasks), ({ state }) => TASK_STATE_LABELS[state])
+  const labels = [...new Set(Object.values(TASK_STATE_LABELS))].filter((label) => byLabel.has(label))
+  return labels.map((label) => `${byLabel.get(label)?.length} ${label}`).join(', ') || 'none'
 }
 
 /** The labels for the reasons why the master skipped a framework, as shown in the offer log. */
@@ -151,16 +138,14 @@ export function describeOfferDecision(
   allocator: AllocatorName,
 ): string {
   const module = ALLOCATION_MODULES[allocator]
-  const own = standings
-    .filter(({ framework }) => framework === picked)
-    .map(({ figure }) => module.formatSortKey(figure))
+  const own = standings.find(({ framework }) => framework === picked)
   const others = standings
     .filter(({ framework }) => framework !== picked)
     .map((standing) => {
       const because = passed.find(({ framework }) => framework === standing.framework)?.because
       return `${standing.framework} ${because === undefined ? module.formatSortKey(standing.figure) : FRAMEWORK_SKIP_REASON_LABELS[because]}`
     })
-  const to = [`to ${picked}`, ...own.map((share) => `(${share})`)].join(' ')
+  const to = own === undefined ? `to ${picked}` : `to ${picked} (${module.formatSortKey(own.figure)})`
   return others.length === 0 ? to : `${to}; ${formatShortList(others)}`
 }
 

@@ -1,2 +1,2 @@
-/** The optional layers of the figure, in the order of the View menu. */
+/** The toggles of the View menu, which show or hide optional parts of the figure. */
 export const MESOS_TOGGLES = [{ name: 'files', label: 'Input files', on: true }] as const

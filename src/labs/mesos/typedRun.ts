@@ -1,3 +1,4 @@
+import type { Frame } from '../../engine/record/frame.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
@@ -7,6 +8,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useTypedLabRun, useTypedLabScenario } from '../../ui/hooks/useTypedLabRun.ts'
 
 export type MesosScenario = Scenario<MesosConfig>
+export type MesosFrame = Frame<MesosNodeState>
 export type MesosRun = LoadedRun<MesosNodeState, MesosConfig>
 
 export const useMesosRun = useTypedLabRun<MesosNodeState, MesosConfig>

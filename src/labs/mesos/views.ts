@@ -1,9 +1,9 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
+import { mesosNodesWithRole } from '../../protocols/mesos/world.ts'
 import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
@@ -43,7 +43,7 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
   glossary: mesosGlossary,
   legend: mesosLegend,
   lanes: getLanes,
-  laneState(frame: Frame<MesosNodeState>, address: Address) {
+  laneState(frame, address) {
     const status = frame.status(address)
     if (status === undefined || status === 'stopped') return 'absent'
     if (status === 'crashed') return 'down'
@@ -54,10 +54,6 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
   },
 })
 
-function addressesOf(frame: Frame<MesosNodeState>, role: MesosNodeState['role']): Address[] {
-  return frame.addresses.filter((address) => frame.state(address)?.role === role)
-}
-
 /**
  * Returns the nodes that get a row in the timeline: the frameworks, the masters, and the agents that take part in at
  * least one step.
@@ -65,7 +61,6 @@ function addressesOf(frame: Frame<MesosNodeState>, role: MesosNodeState['role'])
 function getLanes(recording: Recording<MesosNodeState>, length: number): readonly Address[] {
   const frame = recording.frame(length)
   const involved = new Set(recording.steps.slice(0, length).map((step) => nodeOfStep(recording, step)))
-  const agents = addressesOf(frame, 'agent').filter((address) => involved.has(address))
-  const masters = addressesOf(frame, 'master')
-  return [...addressesOf(frame, 'framework'), ...masters, ...agents]
+  const namesWith = (role: MesosNodeState['role']) => mesosNodesWithRole(frame, role).map(([name]) => name)
+  return [...namesWith('framework'), ...namesWith('master'), ...namesWith('agent').filter((name) => involved.has(name))]
 }

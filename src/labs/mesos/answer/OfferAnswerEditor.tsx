@@ -1,7 +1,6 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
-import type { World } from '../../../engine/kernel/world.ts'
 import { isSameData } from '../../../engine/record/difference.ts'
-import type { FrameworkState, MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import { useView } from '../../../store/view.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
@@ -24,14 +23,14 @@ import { TaskPlacementList } from './TaskPlacementList.tsx'
 import { useTaskDrag } from './useTaskDrag.ts'
 import { TaskResourceBars, WaitingTaskTray } from './WaitingTaskTray.tsx'
 
-/** In a smaller space, the tasks are shown as a list and the offer is not drawn. */
+/** The smallest size in pixels at which the editor draws the offered agents. A smaller editor shows a list of tasks. */
 const MIN_DRAWING_SIZE = { width: 700, height: 370 } as const
 
 /**
  * Lets the user act as the framework's scheduler, by dragging or clicking tasks onto the offered agents. The editor
  * replaces the cluster figure while it is open.
  */
-export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerProps & { world: World<MesosNodeState> }) {
+export function OfferAnswerEditor({ world, answer, draft }: Omit<OfferAnswerProps, 'labelOf'> & { world: MesosWorld }) {
   const { framework, waiting } = answer
   const identity = useMemo(() => getActiveFrameworkStyles(world).get(framework) as FrameworkStyle, [world, framework])
   const zoom = useFigureZoom()
@@ -41,7 +40,7 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerProps & {
   const [scale, setScale] = useState<ResourceBarScale>({})
   const feedback = formatPlacementFeedback(checkPlacementConditions(world, framework, draft.places))
   const say = useView((view) => view.overrideNarration)
-  // The narration describes the draft while the sheet is open.
+  // While the editor is open, the narration describes the user's unsent answer instead of the current step.
   useEffect(() => {
     say(narrateOfferDraft(answer, draft, (task) => labelIn(answer, identity, task), feedback))
   }, [answer, draft, identity, feedback, say])
@@ -63,7 +62,7 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerProps & {
     focusOn(next === undefined ? '[data-send]' : taskButtonSelector(next))
   }
   const placeRemaining = () =>
-    releaseHeldTask({ places: placeRemainingTasks(answer, draft.places, world.state(framework) as FrameworkState) })
+    releaseHeldTask({ places: placeRemainingTasks(answer, draft.places, frameworkStateOf(world, framework)) })
   const drag = useTaskDrag(dragImage, placeTask)
   const handleEscape = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return
@@ -77,12 +76,14 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerProps & {
   }
   const draggedTask = waiting.find(([name]) => name === drag.carried)
   const labelOf = (task: string) => labelIn(answer, identity, task)
-  const summary = <OfferAnswerSummary answer={answer} draft={draft} labelOf={labelOf} />
+  const shared = { answer, draft, labelOf }
+  const appearance = { identity, scale, zoom }
+  const summary = <OfferAnswerSummary {...shared} />
   const sheetProps = { ref: sheet, 'aria-label': `Answer for ${framework}`, onKeyDown: handleEscape }
   if (size && (size.width < MIN_DRAWING_SIZE.width * zoom || size.height < MIN_DRAWING_SIZE.height * zoom))
     return (
       <section {...sheetProps} className={`${styles.sheet} ${styles.small}`}>
-        <TaskPlacementList answer={answer} draft={draft} labelOf={labelOf} />
+        <TaskPlacementList {...shared} />
         {summary}
       </section>
     )
@@ -90,28 +91,17 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerProps & {
     <section {...sheetProps} className={styles.sheet}>
       <div className={styles.ticket}>
         <OfferedAgents
+          {...shared}
           world={world}
-          answer={answer}
-          draft={draft}
           zoom={zoom}
           onPlace={placeTask}
           onScale={(found) => setScale((known) => (isSameData(known, found) ? known : found))}
         />
-        <WaitingTaskTray
-          answer={answer}
-          draft={draft}
-          identity={identity}
-          scale={scale}
-          zoom={zoom}
-          drag={drag}
-          onPlaceRemaining={placeRemaining}
-        />
+        <WaitingTaskTray {...shared} {...appearance} drag={drag} onPlaceRemaining={placeRemaining} />
         {summary}
       </div>
       <div ref={dragImage} className={styles.hand} aria-hidden="true">
-        {draggedTask && (
-          <TaskResourceBars name={draggedTask[0]} task={draggedTask[1]} identity={identity} scale={scale} zoom={zoom} />
-        )}
+        {draggedTask && <TaskResourceBars name={draggedTask[0]} task={draggedTask[1]} {...appearance} />}
       </div>
     </section>
   )

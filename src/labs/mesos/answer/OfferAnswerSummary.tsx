@@ -1,3 +1,4 @@
+import { sort } from 'd3-array'
 import { formatResources, NO_RESOURCES, resourcesEqual, sumResources } from '../../../protocols/mesos/resources.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -6,25 +7,24 @@ import {
   getRemainingResources,
   type OfferAnswerProps,
   offerDraftToAction,
-  previewTaskPlacement,
+  previewHeldTask,
   updateOfferAnswerDraft,
 } from './draft.ts'
 import styles from './OfferAnswerEditor.module.css'
 
-/** With more agents, the table shows only their total. */
+/** If the offer has more agents than this, the table of declined resources shows one row with their total. */
 const MAX_ROWS = 4
 
 /**
  * Summarizes the user's answer to an offer, and shows the button that sends it. The summary lists the tasks to launch,
  * the resources to decline, and how long the master should not offer those resources again.
  */
-export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerProps & { labelOf(task: string): string }) {
-  const { places, held, over, refuse_s } = draft
+export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerProps) {
+  const { places, over, refuse_s } = draft
   const launches = Object.entries(places)
   const left = [...getRemainingResources(answer, places)]
-  const preview =
-    held === undefined || over === undefined ? undefined : previewTaskPlacement(answer, places, held, over)
-  const times = [...new Set([0, answer.refuse_s, 60])].sort((a, b) => a - b)
+  const preview = previewHeldTask(answer, draft)
+  const times = sort(new Set([0, answer.refuse_s, 60]))
   return (
     <div className={styles.stub}>
       <h2>Your answer</h2>

@@ -1,13 +1,11 @@
-import { useLayoutEffect, useMemo, useRef } from 'react'
-import type { World } from '../../../engine/kernel/world.ts'
+import { useLayoutEffect, useRef } from 'react'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES, sumResources } from '../../../protocols/mesos/resources.ts'
-import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
+import type { MesosWorld } from '../../../protocols/mesos/world.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { AgentBars } from '../components/AgentBars.tsx'
 import { layOutAgentsWithLargeBars } from '../layout/stageLayout.ts'
-import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import {
   closeOfferAnswerEditor,
   getRemainingResources,
@@ -22,11 +20,11 @@ import { buildOfferedAgentShapes, getResourceBarScale, type ResourceBarScale } f
 const MIN_COLUMN_WIDTH = 78
 /** The space between an agent's bars and its frame, in pixels. */
 const AGENT_PADDING = 8
-/** Above this height, the unit captions below the bars get their full spacing. */
+/** In a drawing taller than this many pixels, the labels "CPU" and "GB" below the bars get more space. */
 const MIN_HEIGHT_FOR_WIDE_CAPTIONS = 190
 
 interface OfferedAgentsProps extends OfferAnswerProps {
-  world: World<MesosNodeState>
+  world: MesosWorld
   zoom: number
   onPlace(task: string, agent: string): void
   /** Reports the scale of the bars, so that tasks can be drawn to the same scale. */
@@ -38,8 +36,7 @@ export function OfferedAgents({ world, answer, draft, zoom, onPlace, onScale }: 
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const { offered, framework } = answer
-  const names = useMemo(() => [...offered.keys()], [offered])
-  const identities = useMemo(() => getAllFrameworkStyles(world), [world])
+  const names = [...offered.keys()]
   const total = (agent: string) => leadingMasterState(world).agents[agent]?.total ?? NO_RESOURCES
   const width = Math.max(size?.width ?? 0, names.length * MIN_COLUMN_WIDTH * zoom)
   const height = size?.height ?? 0
@@ -67,7 +64,7 @@ export function OfferedAgents({ world, answer, draft, zoom, onPlace, onScale }: 
         {size && (
           <>
             <svg width={width} height={height} aria-hidden="true">
-              {buildOfferedAgentShapes(world, answer, draft, positions, identities, zoom).map((shape) => (
+              {buildOfferedAgentShapes(world, answer, draft, positions, zoom).map((shape) => (
                 <AgentBars key={shape.name} mark={shape} layout={{ large: true, zoom }} />
               ))}
             </svg>

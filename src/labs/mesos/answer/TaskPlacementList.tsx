@@ -1,17 +1,17 @@
 import { formatResources } from '../../../protocols/mesos/resources.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { closeOfferAnswerEditor, type OfferAnswerProps, previewTaskPlacement, updateOfferAnswerDraft } from './draft.ts'
-import styles from './TaskPlacementList.module.css'
+import styles from './OfferAnswerEditor.module.css'
 
 /** The maximum number of agent buttons per task. Agents on which the task fits come first. */
 const MAX_AGENTS = 12
 
 /** Lists the tasks with a button for each agent. Used when there is no space to draw the offer, as on a phone. */
-export function TaskPlacementList({ answer, draft, labelOf }: OfferAnswerProps & { labelOf(task: string): string }) {
+export function TaskPlacementList({ answer, draft, labelOf }: OfferAnswerProps) {
   const { places } = draft
   return (
     <div className={styles.list}>
-      <div className={styles.head}>
+      <div className={styles.listHead}>
         <h2>Choose an agent for each task</h2>
         <Button weight="quiet" onClick={closeOfferAnswerEditor}>
           Back
@@ -30,7 +30,7 @@ export function TaskPlacementList({ answer, draft, labelOf }: OfferAnswerProps &
                 <b>{labelOf(task)}</b> {formatResources(needs)}
                 {needs.prefers.length > 0 && `, input on ${needs.prefers.join(', ')}`}
               </span>
-              <span className={styles.agents} role="group" aria-label={`Agent for ${task}`}>
+              <span className={styles.agentChoices} role="group" aria-label={`Agent for ${task}`}>
                 {shown.map(({ agent, isPossible }) => (
                   <button
                     key={agent}

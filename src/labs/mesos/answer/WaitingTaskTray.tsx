@@ -1,26 +1,33 @@
 import { flushSync } from 'react-dom'
-import { formatResourceAmounts } from '../../../protocols/mesos/resources.ts'
+import {
+  formatResourceAmounts,
+  nonzeroResourceKinds,
+  type ResourceKind,
+  resourceAmount,
+} from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ResourceSegment } from '../components/AgentBars.tsx'
-import { type FrameworkStyle, formatMesosTaskLabel } from '../model/frameworkStyle.ts'
+import type { ResourceBarSegment } from '../layout/agentShapes.ts'
+import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   findAgentsThatFit,
   getRemainingResources,
+  getWaitingTask,
   type OfferAnswerDraft,
   type OfferAnswerProps,
-  previewTaskPlacement,
+  previewHeldTask,
   updateOfferAnswerDraft,
 } from './draft.ts'
 import styles from './OfferAnswerEditor.module.css'
-import { layOutTaskResourceBars, type ResourceBarScale } from './previewShapes.ts'
+import type { ResourceBarScale } from './previewShapes.ts'
 import type { useTaskDrag } from './useTaskDrag.ts'
 
 /** The maximum number of unplaced tasks to show. More appear as these are placed. */
 const MAX_TASKS = 24
-/** The width and the maximum height of a task's bar, in pixels. */
-const BAR = { width: 30, most: 66 } as const
+/** The width and the maximum height of a task's bars, and the gap between them, in pixels. */
+const BAR = { width: 30, most: 66, gap: 6 } as const
 
 /** The settings with which a task's bars are drawn. */
 interface TaskAppearance {
@@ -35,8 +42,14 @@ interface WaitingTaskTrayProps extends OfferAnswerProps, TaskAppearance {
 }
 
 /** Shows the waiting tasks. The user picks a task here and places it on an agent. */
-export function WaitingTaskTray({ answer, draft, drag, onPlaceRemaining, ...appearance }: WaitingTaskTrayProps) {
-  const { identity, zoom } = appearance
+export function WaitingTaskTray({
+  answer,
+  draft,
+  labelOf,
+  drag,
+  onPlaceRemaining,
+  ...appearance
+}: WaitingTaskTrayProps) {
   const { places, held } = draft
   const placed = Object.keys(places).length
   const shown = answer.waiting.slice(0, MAX_TASKS + placed)
@@ -62,7 +75,7 @@ export function WaitingTaskTray({ answer, draft, drag, onPlaceRemaining, ...appe
               className={styles.task}
               // The height must not depend on the task's bars. The bars use the scale of the agents above, and that
               // scale depends on the height that this row leaves free.
-              style={{ height: BAR.most * zoom + 14 }}
+              style={{ height: BAR.most * appearance.zoom + 14 }}
               data-task={name}
               data-placed={places[name]}
               aria-pressed={held === name}
@@ -81,10 +94,10 @@ export function WaitingTaskTray({ answer, draft, drag, onPlaceRemaining, ...appe
                 <TaskResourceBars name={name} task={task} {...appearance} />
               </span>
               <span className={styles.about}>
-                <b>{formatMesosTaskLabel(identity, name, task.job)}</b>
+                <b>{labelOf(name)}</b>
                 <span className="visually-hidden">{name}</span>
                 {formatResourceAmounts(task)}
-                <small>{describePlacement(answer, draft, name, task, left)}</small>
+                <small>{describePlacement(answer, draft, name, findAgentsThatFit(task, left))}</small>
               </span>
             </button>
           </li>
@@ -95,46 +108,54 @@ export function WaitingTaskTray({ answer, draft, drag, onPlaceRemaining, ...appe
   )
 }
 
-/** Returns a hint about where a task is placed or could be placed. */
+/** Returns a hint about where a task is placed or could be placed. `agents` are the agents on which the task fits. */
 function describePlacement(
   answer: OfferAwaitingUser,
-  { places, held, over }: OfferAnswerDraft,
+  draft: OfferAnswerDraft,
   name: string,
-  task: FrameworkTask,
-  left: ReturnType<typeof getRemainingResources>,
+  agents: readonly string[],
 ) {
-  const agent = places[name]
+  const agent = draft.places[name]
   if (agent !== undefined) return `on ${agent}`
-  const agents = findAgentsThatFit(task, left)
   if (agents.length === 0) return 'fits on no agent'
-  const wouldNotFit =
-    held !== undefined &&
-    over !== undefined &&
-    held !== name &&
-    previewTaskPlacement(answer, places, held, over).stranded.includes(name)
-  if (wouldNotFit)
+  if (previewHeldTask(answer, draft)?.stranded.includes(name))
     return (
       <mark>
         fits on <s>{agents.length === 1 ? agents[0] : `${agents.length} agents`}</s> → none
       </mark>
     )
-  return task.prefers.length > 0 ? `input on ${task.prefers.join(', ')}` : ''
+  const { prefers } = getWaitingTask(answer, name)
+  return prefers.length > 0 ? `input on ${prefers.join(', ')}` : ''
 }
 
-interface TaskResourceBarsProps extends TaskAppearance {
-  name: string
-  task: FrameworkTask
-}
-
-/** Draws a task as it would appear in the agents' bars. */
-export function TaskResourceBars({ name, task, identity, scale, zoom }: TaskResourceBarsProps) {
-  const bar = { width: BAR.width * zoom, most: BAR.most * zoom }
-  const { segments, width, height } = layOutTaskResourceBars(task, name, identity, scale, bar)
+/** Draws a task on its own, with one bar per resource at the same scale as the agents' bars. */
+export function TaskResourceBars({
+  name,
+  task,
+  identity,
+  scale,
+  zoom,
+}: TaskAppearance & { name: string; task: FrameworkTask }) {
+  const kinds = nonzeroResourceKinds(task)
+  const width = BAR.width * zoom
+  const heightOf = (kind: ResourceKind) =>
+    Math.max(4, Math.min(BAR.most * zoom, resourceAmount(task, kind) * (scale[kind] ?? 0)))
+  const fullHeight = Math.max(18, ...kinds.map(heightOf))
   return (
-    <svg width={width} height={height} aria-hidden="true">
-      {segments.map((segment) => (
-        <ResourceSegment key={segment.id} segment={segment} zoom={zoom} large />
-      ))}
+    <svg width={kinds.length * (width + BAR.gap) - BAR.gap} height={fullHeight} aria-hidden="true">
+      {kinds.map((kind, i) => {
+        const height = heightOf(kind)
+        const segment: ResourceBarSegment = {
+          id: `${name} ${kind}`,
+          kind: 'task',
+          box: { x: i * (width + BAR.gap), y: fullHeight - height, width, height },
+          fill: getFrameworkFill(identity),
+          label: height >= 17 ? formatMesosTaskLabel(identity, name, task.job) : '',
+          staging: false,
+          fresh: false,
+        }
+        return <ResourceSegment key={segment.id} segment={segment} zoom={zoom} large />
+      })}
     </svg>
   )
 }

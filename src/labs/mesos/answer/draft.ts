@@ -1,25 +1,28 @@
 import { create } from 'zustand'
-import type { World } from '../../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { planTaskLaunches } from '../../../protocols/mesos/framework/placement.ts'
 import {
   NO_RESOURCES,
+  nonzeroResourceKinds,
   type Resources,
   resourceAmount,
-  resourceKindsOf,
   resourcesFit,
   subtractResources,
+  toAgentResources,
 } from '../../../protocols/mesos/resources.ts'
-import type { FrameworkState, FrameworkTask, MesosNodeState } from '../../../protocols/mesos/state.ts'
-import { createDeclineAction, findOffersAwaitingUser, type OfferAwaitingUser } from '../model/openOffers.ts'
+import type { FrameworkState, FrameworkTask } from '../../../protocols/mesos/state.ts'
+import type { MesosWorld } from '../../../protocols/mesos/world.ts'
+import { findOffersAwaitingUser, type OfferAwaitingUser } from '../model/openOffers.ts'
+
+/** Maps each task that the user has placed to its agent, in the order in which the tasks were placed. */
+export type DraftTaskPlacements = Readonly<Record<string, string>>
 
 /** The user's unfinished answer to an offer. It does not affect the run until it is sent. */
 export interface OfferAnswerDraft {
   readonly framework: string
-  /** The ids of the offers that this draft answers. */
+  /** The IDs of the offers that this draft answers, joined into one string so that they are easy to compare. */
   readonly offers: string
-  /** Maps each placed task to its agent, in the order in which the tasks were placed. */
-  readonly places: Readonly<Record<string, string>>
+  readonly places: DraftTaskPlacements
   /**
    * `held` is the task that the user is dragging or has clicked. `over` is the agent on which the user is about to
    * place it.
@@ -30,10 +33,12 @@ export interface OfferAnswerDraft {
   readonly refuse_s: number
 }
 
-/** The props that all parts of the answer sheet receive. */
+/** The props that all parts of the answer editor receive. */
 export interface OfferAnswerProps {
   answer: OfferAwaitingUser
   draft: OfferAnswerDraft
+  /** Returns the short label of a task, such as "H1". */
+  labelOf(task: string): string
 }
 
 /** The store for the current draft. The draft is kept while the user views another step. */
@@ -63,7 +68,7 @@ export function closeOfferAnswerEditor(): void {
 /** Returns the offers that a draft answers, or undefined if they are not open in this world. */
 export function findOfferAnsweredByDraft(
   draft: OfferAnswerDraft | undefined,
-  world: World<MesosNodeState>,
+  world: MesosWorld,
 ): OfferAwaitingUser | undefined {
   if (draft === undefined) return undefined
   return findOffersAwaitingUser(world).find(
@@ -74,7 +79,7 @@ export function findOfferAnsweredByDraft(
 /** Returns each agent's offered resources minus the placed tasks. These resources go back to the master. */
 export function getRemainingResources(
   { offered, waiting }: OfferAwaitingUser,
-  placements: OfferAnswerDraft['places'],
+  placements: DraftTaskPlacements,
 ): Map<string, Resources> {
   const left = new Map(offered)
   for (const [name, task] of waiting) {
@@ -87,7 +92,7 @@ export function getRemainingResources(
 /** Returns the effect of placing a task on an agent, given the tasks that are already placed. */
 export function previewTaskPlacement(
   answer: OfferAwaitingUser,
-  placements: OfferAnswerDraft['places'],
+  placements: DraftTaskPlacements,
   name: string,
   agent: string,
 ) {
@@ -103,10 +108,8 @@ export function previewTaskPlacement(
     isPossible,
     /** The agent's remaining resources after the placement, or before it if the task does not fit. */
     left,
-    /** The resources that the task uses up on the agent. */
-    spent: isPossible
-      ? resourceKindsOf(task).filter((kind) => resourceAmount(task, kind) > 0 && resourceAmount(left, kind) === 0)
-      : [],
+    /** The resource kinds of which the agent has nothing left after the placement. */
+    spent: isPossible ? nonzeroResourceKinds(task).filter((kind) => resourceAmount(left, kind) === 0) : [],
     /** The unplaced tasks that fit on some agent now but would fit on none afterward. */
     stranded: unplaced
       .filter(([, one]) => findAgentsThatFit(one, before).length > 0 && findAgentsThatFit(one, after).length === 0)
@@ -115,6 +118,12 @@ export function previewTaskPlacement(
     others: findAgentsThatFit(task, before).filter((item) => item !== agent),
   }
 }
+
+/**
+ * Previews placing the task that the user holds on the agent under the pointer. Returns undefined if either is missing.
+ */
+export const previewHeldTask = (answer: OfferAwaitingUser, { places, held, over }: OfferAnswerDraft) =>
+  held === undefined || over === undefined ? undefined : previewTaskPlacement(answer, places, held, over)
 
 export const getWaitingTask = ({ waiting }: OfferAwaitingUser, name: string): FrameworkTask =>
   (waiting.find(([one]) => one === name) as (typeof waiting)[number])[1]
@@ -126,10 +135,10 @@ export function findAgentsThatFit(task: Resources, left: ReadonlyMap<string, Res
 /** Places the remaining tasks greedily, keeping the user's placements. */
 export function placeRemainingTasks(
   answer: OfferAwaitingUser,
-  placements: OfferAnswerDraft['places'],
+  placements: DraftTaskPlacements,
   state: FrameworkState,
-): OfferAnswerDraft['places'] {
-  const parts = [...getRemainingResources(answer, placements)].map(([agent, available]) => ({ agent, ...available }))
+): DraftTaskPlacements {
+  const parts = toAgentResources(getRemainingResources(answer, placements))
   const queue = state.queue.filter((name) => placements[name] === undefined)
   const { launches } = planTaskLaunches({ ...state, queue, policy: 'greedy', tasksPerOffer: null }, parts)
   return { ...placements, ...Object.fromEntries(launches.map(({ task, agent }) => [task, agent])) }
@@ -139,6 +148,6 @@ export function placeRemainingTasks(
 export function offerDraftToAction(answer: OfferAwaitingUser, { places, refuse_s }: OfferAnswerDraft): ScenarioAction {
   const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
   return launches.length === 0
-    ? { ...createDeclineAction(answer), refuse_s }
+    ? { do: 'decline', framework: answer.framework, refuse_s }
     : { do: 'accept', framework: answer.framework, launches, refuse_s }
 }

@@ -1,12 +1,12 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
-import type { FrameworkState, FrameworkTask, MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { type FrameworkTask, isTaskActive } from '../../../protocols/mesos/state.ts'
+import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import { formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getMesosParticipants } from '../model/participants.ts'
-import { findAgentsThatFit, type OfferAnswerDraft } from './draft.ts'
+import { type DraftTaskPlacements, findAgentsThatFit } from './draft.ts'
 
 /**
  * One condition that the user's answer to an offer should meet, such as "Place all your tasks". Includes feedback on
@@ -30,16 +30,16 @@ interface PlacedTask {
   readonly isDrafted: boolean
 }
 
-const tasksOf = (world: World<MesosNodeState>, framework: string) => (world.state(framework) as FrameworkState).tasks
+const tasksOf = (world: MesosWorld, framework: string) => frameworkStateOf(world, framework).tasks
 
 /**
  * Checks the tasks that a framework has launched together with those in the user's draft. A condition that does not
  * apply to the cluster is left out.
  */
 export function checkPlacementConditions(
-  world: World<MesosNodeState>,
+  world: MesosWorld,
   framework: string,
-  placements: OfferAnswerDraft['places'],
+  placements: DraftTaskPlacements,
 ): PlacementGoalCondition[] {
   const style = getActiveFrameworkStyles(world).get(framework)
   const tasks = Object.entries(tasksOf(world, framework)).map(([name, task]) => ({
@@ -89,9 +89,9 @@ function checkLocality(tasks: readonly PlacedTask[]): PlacementGoalCondition | u
   return { ...part, status: statusOfProgress(readers), feedback }
 }
 
-/** Whether the next waiting task of another framework still fits on an agent. */
+/** Checks that the user's tasks leave enough space for the next waiting task of another framework. */
 function checkSpaceForOthers(
-  world: World<MesosNodeState>,
+  world: MesosWorld,
   framework: string,
   tasks: readonly PlacedTask[],
 ): PlacementGoalCondition | undefined {
@@ -103,9 +103,7 @@ function checkSpaceForOthers(
     return name === framework || next === undefined ? [] : [{ name, next }]
   })
   if (competitor === undefined) return undefined
-  const running = frameworks
-    .flatMap((name) => Object.values(tasksOf(world, name)))
-    .filter(({ state }) => state === 'staging' || state === 'running')
+  const running = frameworks.flatMap((name) => Object.values(tasksOf(world, name))).filter(isTaskActive)
   const drafted = tasks.flatMap(({ task, agent, isDrafted }) => (isDrafted ? [{ ...task, agent }] : []))
   const left = new Map(agents.map(({ name, total }) => [name, total]))
   for (const task of [...running, ...drafted]) {

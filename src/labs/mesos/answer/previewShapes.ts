@@ -1,7 +1,5 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import {
-  addResources,
   formatResourceAmount,
   NO_RESOURCES,
   type ResourceKind,
@@ -9,39 +7,29 @@ import {
   resourceAmount,
   resourceKindsOf,
 } from '../../../protocols/mesos/resources.ts'
-import type {
-  AgentTrackedByMaster,
-  AllocatedTask,
-  FrameworkTask,
-  MesosNodeState,
-} from '../../../protocols/mesos/state.ts'
-import {
-  type AgentShape,
-  buildResourceBar,
-  getAgentInputFiles,
-  type ResourceBarSegment,
-} from '../layout/agentShapes.ts'
+import type { AgentTrackedByMaster, AllocatedTask } from '../../../protocols/mesos/state.ts'
+import type { MesosWorld } from '../../../protocols/mesos/world.ts'
+import { type AgentShape, buildResourceBar, getAgentInputFiles } from '../layout/agentShapes.ts'
 import type { AgentLayout } from '../layout/stageLayout.ts'
-import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
+import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
-import { getRemainingResources, getWaitingTask, type OfferAnswerDraft, previewTaskPlacement } from './draft.ts'
+import { getRemainingResources, getWaitingTask, type OfferAnswerDraft, previewHeldTask } from './draft.ts'
 
 /**
  * Returns the shapes of the offered agents, as they would look if the user's answer were sent now. If the user is
  * dragging a task over an agent, that task is shown on the agent too.
  */
 export function buildOfferedAgentShapes(
-  world: World<MesosNodeState>,
+  world: MesosWorld,
   answer: OfferAwaitingUser,
   draft: OfferAnswerDraft,
   positions: readonly AgentLayout[],
-  identities: ReadonlyMap<string, FrameworkStyle>,
   zoom: number,
 ): AgentShape[] {
   const { held, over } = draft
-  const isPreviewing =
-    held !== undefined && over !== undefined && previewTaskPlacement(answer, draft.places, held, over).isPossible
+  const isPreviewing = held !== undefined && over !== undefined && previewHeldTask(answer, draft)?.isPossible === true
   const placed = isPreviewing ? { ...draft.places, [held]: over } : draft.places
+  const identities = getAllFrameworkStyles(world)
   const left = getRemainingResources(answer, placed)
   const files = getAgentInputFiles(world)
   const { agents } = leadingMasterState(world)
@@ -54,7 +42,7 @@ export function buildOfferedAgentShapes(
     const previewEntry: AgentTrackedByMaster = {
       ...entry,
       tasks: [...entry.tasks, ...tasks],
-      allocated: tasks.reduce<Resources>(addResources, entry.allocated),
+
       offered,
       free: NO_RESOURCES,
     }
@@ -101,36 +89,4 @@ export function getResourceBarScale(
     }
   }
   return scale
-}
-
-/** The gap between the bars of a task, in pixels. */
-const GAP = 6
-
-/** Lays out a task on its own, with one bar per resource at the same scale as the agents' bars. */
-export function layOutTaskResourceBars(
-  task: FrameworkTask,
-  name: string,
-  style: FrameworkStyle,
-  scale: ResourceBarScale,
-  bar: { readonly width: number; readonly most: number },
-): { readonly segments: readonly ResourceBarSegment[]; readonly width: number; readonly height: number } {
-  const kinds = resourceKindsOf(task).filter((kind) => resourceAmount(task, kind) > 0)
-  const heights = kinds.map((kind) => Math.max(4, Math.min(bar.most, resourceAmount(task, kind) * (scale[kind] ?? 0))))
-  const height = Math.max(18, ...heights)
-  return {
-    segments: kinds.map((kind, i) => {
-      const own = heights[i] as number
-      return {
-        id: `${name} ${kind}`,
-        kind: 'task',
-        box: { x: i * (bar.width + GAP), y: height - own, width: bar.width, height: own },
-        fill: getFrameworkFill(style),
-        label: own >= 17 ? formatMesosTaskLabel(style, name, task.job) : '',
-        staging: false,
-        fresh: false,
-      }
-    }),
-    width: kinds.length * (bar.width + GAP) - GAP,
-    height,
-  }
 }

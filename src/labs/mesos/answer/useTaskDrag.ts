@@ -1,4 +1,5 @@
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
+import type { Point } from '../../../scene/graphics/geometry.ts'
 import { releaseHeldTask, updateOfferAnswerDraft } from './draft.ts'
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
@@ -14,7 +15,7 @@ export function useTaskDrag(
   dragImage: RefObject<HTMLElement | null>,
   placeTask: (task: string, agent: string) => void,
 ) {
-  const start = useRef<{ x: number; y: number }>(undefined)
+  const start = useRef<Point>(undefined)
   const moved = useRef(false)
   const [carried, setCarried] = useState<string>()
   const moveDragImage = ({ clientX, clientY }: PointerEvent) => {

@@ -3,7 +3,7 @@ import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { AgentShape, ResourceBarSegment, ResourceBarShape } from '../layout/agentShapes.ts'
-import type { MesosStageLayout } from '../layout/stageLayout.ts'
+import type { AgentLayout, MesosStageLayout } from '../layout/stageLayout.ts'
 import { CompactExecutorBoxes, ExecutorBoxes } from './Executors.tsx'
 import styles from './MesosFigure.module.css'
 import { MesosSelectionRing } from './MesosNodeFrame.tsx'
@@ -52,32 +52,32 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
   )
 })
 
-/** Returns the position to the right of the name below the bars. */
+/** Returns the position of the input file's icon: to the right of the agent's name, which is below the bars. */
 function getFileIconPosition(name: string, { x, y }: Point, zoom: number): Point {
   return { x: x + (estimateTextWidth(name, 15) / 2 + 6) * zoom, y: y - 13 * zoom }
 }
 
 /** Returns the clickable area: the bars, the gaps between them and the text. */
-function getClickTarget({ frame, port, textArea, maxTextWidth }: AgentShape['place']): PixelRect {
+function getClickTarget({ frame, port, textArea, maxTextWidth }: AgentLayout): PixelRect {
   const bottom = frame.y + frame.height
   const right = textArea === undefined ? frame.x + frame.width : textArea.x + maxTextWidth
   return { x: frame.x - 4, y: port.y, width: right - frame.x + 8, height: bottom - port.y + 22 }
 }
 
 function Bar({ bar: { box, segments, free, kind }, zoom, large }: AgentBarsOptions & { bar: ResourceBarShape }) {
-  const text = 15 * zoom
+  const rx = (large ? 4 : 2) * zoom
   return (
     <g data-bar={kind}>
-      <rect className={styles.container} {...box} rx={(large ? 4 : 2) * zoom} />
+      <rect className={styles.container} {...box} rx={rx} />
       {segments.map((segment) => (
         <ResourceSegment key={segment.id} segment={segment} zoom={zoom} large={large} />
       ))}
       {free && (
-        <text className={styles.free} x={box.x + box.width / 2} y={free.y} dy="0.34em" fontSize={text}>
+        <text className={styles.free} x={box.x + box.width / 2} y={free.y} dy="0.34em" fontSize={15 * zoom}>
           {free.text}
         </text>
       )}
-      <rect className={styles.border} {...box} rx={(large ? 4 : 2) * zoom} />
+      <rect className={styles.border} {...box} rx={rx} />
     </g>
   )
 }
@@ -142,7 +142,7 @@ export function ResourceSegment({ segment, zoom, large }: AgentBarsOptions & { s
   )
 }
 
-/** The agent's name, capacity and executors, from the top of the area down. */
+/** Draws the text beside an agent's bars: its name, then its capacity, then its executors. */
 function AgentText({ mark, area, zoom }: { mark: AgentShape; area: PixelRect; zoom: number }) {
   const { x, width } = area
   const step = 19 * zoom
@@ -150,7 +150,7 @@ function AgentText({ mark, area, zoom }: { mark: AgentShape; area: PixelRect; zo
   const used = (22 + 19 * mark.lines.length) * zoom
   return (
     <g>
-      <text className={styles.agentTitle} x={x} y={first - 6 * zoom} fontSize={19 * zoom}>
+      <text className={styles.title} x={x} y={first - 6 * zoom} fontSize={19 * zoom}>
         {truncateTextToWidth(mark.name, mark.file === undefined ? width : 31 * zoom, 19 * zoom)}
       </text>
       {mark.lines.map((line, i) => (
@@ -175,8 +175,8 @@ function AgentText({ mark, area, zoom }: { mark: AgentShape; area: PixelRect; zo
   )
 }
 
-/** A sheet with a clipped corner that represents the input of tasks. */
-function FileIcon({ at: { x, y }, zoom }: { at: { x: number; y: number }; zoom: number }) {
+/** Draws a file icon, which marks an agent that stores the input of a task. */
+function FileIcon({ at: { x, y }, zoom }: { at: Point; zoom: number }) {
   const [width, height, corner] = [16 * zoom, 20 * zoom, 6 * zoom]
   return (
     <path

@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { cumsum, sum } from 'd3-array'
 import { type MouseEvent, useLayoutEffect, useRef } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import {
@@ -26,7 +26,7 @@ interface OfferCardProps {
   mark: OfferCardShape
   zoom: number
   /** Called when the user opens the menu of an offer in flight. */
-  onOpen(message: MessageId, at: { x: number; y: number }): void
+  onOpen(message: MessageId, at: Point): void
   /** Called when the user clicks an open offer to answer it. */
   onAnswer(framework: string): void
 }
@@ -193,7 +193,7 @@ function columnEnds(kinds: readonly ResourceKind[], rows: readonly Resources[]):
     Math.max(...rows.map((part) => estimateTextWidth(formatResourceAmount(kind, resourceAmount(part, kind)), 15))),
   )
   const all = sum(widths)
-  return widths.map((_, i) => widths.slice(0, i + 1).reduce((sum, width) => sum + width, 0) / all)
+  return Array.from(cumsum(widths), (end) => end / all)
 }
 
 function getCardPosition(

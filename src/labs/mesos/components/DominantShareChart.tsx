@@ -5,7 +5,7 @@ import type { DominantShareTable, ResourceShare } from '../layout/shareTable.ts'
 import { getFrameworkFill } from '../model/frameworkStyle.ts'
 import styles from './MesosFigure.module.css'
 
-/** Sizes before zoom. */
+/** The heights of the header and of a row, and the widths of the columns, in pixels before zoom. */
 const SIZE = { header: 22, maxRow: 56, name: 60, dominant: 112, gap: 12 } as const
 
 /** The table that explains DRF. Each row has a bar for each resource and ends with the framework's dominant share. */
@@ -54,7 +54,7 @@ export function DominantShareChart({ table, box, zoom }: { table: DominantShareT
       {isEqual && (
         <>
           <path
-            className={styles.bracket}
+            className={styles.outline}
             d={`M${bracket.x} ${bracket.y}h${6 * zoom}v${bracket.height}h${-6 * zoom}`}
           />
           <text

@@ -4,7 +4,7 @@ import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { ExecutorShape } from '../layout/executorShapes.ts'
 import styles from './MesosFigure.module.css'
 
-/** The vertical distance between executor boxes with two lines and with one line, in pixels before zoom. */
+/** The distance from the top of one executor's box to the next, by the number of text lines, in pixels before zoom. */
 const PITCH = { twoLines: 38, oneLine: 22 } as const
 const MAX_WIDTH = 176
 

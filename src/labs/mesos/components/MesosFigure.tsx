@@ -66,6 +66,9 @@ const FrameworkBox = memo(function Framework({ mark, layout }: { mark: Framework
   const title = truncateTextToWidth(name, last - first, size)
   // The width that remains next to the title.
   const remainingWidth = last - first - estimateTextWidth(title, size) - 16 * zoom
+  const showsKind = wordy && box.width > 270 * zoom && remainingWidth > 60 * zoom
+  const showsStatus = !wordy && remainingWidth > MIN_STATUS_WIDTH * zoom
+  const kind = status === 'down' ? 'down' : 'framework'
   return (
     <g className={styles.box} data-node={name} data-standing={status}>
       <title>{name}</title>
@@ -82,14 +85,9 @@ const FrameworkBox = memo(function Framework({ mark, layout }: { mark: Framework
       <text className={styles.title} x={first} y={line} dy="0.34em" fontSize={size}>
         {title}
       </text>
-      {wordy && box.width > 270 * zoom && remainingWidth > 60 * zoom && (
+      {(showsKind || showsStatus) && (
         <text className={styles.kind} x={last} y={line} dy="0.34em" fontSize={13.5 * zoom}>
-          {status === 'down' ? 'down' : 'framework'}
-        </text>
-      )}
-      {!wordy && remainingWidth > MIN_STATUS_WIDTH * zoom && (
-        <text className={styles.kind} x={last} y={line} dy="0.34em" fontSize={13.5 * zoom}>
-          {truncateTextToWidth(mark.words, remainingWidth, 13.5 * zoom)}
+          {showsKind ? kind : truncateTextToWidth(mark.words, remainingWidth, 13.5 * zoom)}
         </text>
       )}
       {wordy && (

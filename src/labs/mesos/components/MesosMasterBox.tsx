@@ -16,7 +16,7 @@ export interface MesosFigureProps {
 /** Draws the master with its allocation module: each framework's share, and which framework has the open offer. */
 export const MesosMasterBox = memo(function MasterBox({ shapes, layout }: MesosFigureProps) {
   const { master: box, zoom, narrow } = layout
-  const { name, active, selected, down } = shapes.master
+  const { name, status } = shapes.master
   const pad = (narrow ? 10 : 18) * zoom
   const head = box.y + (narrow ? 17 : 24) * zoom
   const step = (box.height - (narrow ? 32 : 46) * zoom) / Math.max(1, layout.rows)
@@ -24,13 +24,13 @@ export const MesosMasterBox = memo(function MasterBox({ shapes, layout }: MesosF
   const captionWidth = box.width - 2 * pad - estimateTextWidth(title, 14.5 * zoom)
   const isShortCaptionShown =
     shapes.moreRows === 0 && estimateTextWidth(shapes.shortScheduling, 13.5 * zoom) < captionWidth
-  // The lectures do not introduce the term "dominant share", so a projected screen names the goal of DRF instead.
+  // The lectures do not introduce the term "dominant share", so presenter mode says "fair sharing" instead.
   const presenting = useView((view) => view.presenting)
   const scheduling = presenting && shapes.isFairSharing ? 'Allocation module: fair sharing' : shapes.scheduling
   const caption = box.width > 330 * zoom ? scheduling : isShortCaptionShown && shapes.shortScheduling
   return (
-    <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>
-      <MesosNodeFrame box={box} status={down ? 'down' : 'member'} active={active} selected={selected} zoom={zoom} />
+    <g className={styles.box} data-node={name} data-standing={status}>
+      <MesosNodeFrame {...shapes.master} box={box} zoom={zoom} />
       <text className={styles.title} x={box.x + pad} y={head} dy="0.34em" fontSize={(narrow ? 14.5 : 16) * zoom}>
         {title}
       </text>
@@ -64,9 +64,9 @@ export const MesosMasterBox = memo(function MasterBox({ shapes, layout }: MesosF
   )
 })
 
-/** The width at the end of a row for the old and the new share, or for the new share alone. */
+/** The width in pixels reserved for a row's percentage: `both` for "20% → 40%", and `one` for "40%" alone. */
 const VALUE_WIDTH = { both: 112, one: 52 } as const
-/** The minimum row width at which the old share is shown too. */
+/** The minimum row width in pixels at which a changed share is shown together with its value before the step. */
 const MIN_WIDTH_FOR_BOTH_VALUES = 300
 
 interface ShareProps extends PixelRect {
@@ -75,7 +75,8 @@ interface ShareProps extends PixelRect {
 }
 
 /** Draws one framework's share. The framework with the open offer is outlined. */
-function Share({ row: { identity, share, words, before, picked }, x, y, width, height, zoom }: ShareProps) {
+function Share({ row, x, y, width, height, zoom }: ShareProps) {
+  const { identity, share, picked } = row
   const text = Math.max(13, 15 * zoom)
   const names = Math.min(100 * zoom, width * 0.36)
   const showsOldValue = width >= MIN_WIDTH_FOR_BOTH_VALUES * zoom
@@ -109,7 +110,7 @@ function Share({ row: { identity, share, words, before, picked }, x, y, width, h
           <rect {...track} width={track.width * share} fill={fill} />
         </>
       )}
-      <ShareValue x={x + width} y={y} words={words} before={before} size={text} showsOldValue={showsOldValue} />
+      <ShareValue {...row} x={x + width} y={y} size={text} showsOldValue={showsOldValue} />
     </g>
   )
 }

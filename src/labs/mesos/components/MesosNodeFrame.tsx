@@ -1,5 +1,5 @@
 import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
-import type { FrameworkShape } from '../layout/shapes.ts'
+import type { MesosNodeAppearance } from '../layout/agentShapes.ts'
 import styles from './MesosFigure.module.css'
 
 /** The second outline around the selected node, as in every lab. */
@@ -8,7 +8,7 @@ export function MesosSelectionRing({ box, zoom }: { box: PixelRect; zoom: number
   return <rect className={styles.halo} {...padRect(box, gap)} rx={8 * zoom + gap} />
 }
 
-type MesosNodeFrameProps = Pick<FrameworkShape, 'box' | 'status' | 'active' | 'selected'> & { zoom: number }
+type MesosNodeFrameProps = MesosNodeAppearance & { box: PixelRect; zoom: number }
 
 /** The border of a selectable box, which shows the node's status. */
 export function MesosNodeFrame({ box, status, active, selected, zoom }: MesosNodeFrameProps) {

@@ -1,18 +1,15 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES } from '../../../protocols/mesos/resources.ts'
-import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { getMesosParticipants } from '../model/participants.ts'
 
 /** The cluster as tables, for screen readers and for reading exact values. */
-export function MesosTableView({ world }: { world: World<MesosNodeState> }) {
+export function MesosTableView({ world }: { world: MesosWorld }) {
   const master = leadingMasterState(world)
   const { agents, frameworks } = getMesosParticipants(world)
-  const hasJobs = frameworks.some((name) => {
-    const state = world.state(name)
-    return state?.role === 'framework' && Object.values(state.tasks).some(({ job }) => job !== null)
-  })
+  const tasksOf = (framework: string) => Object.entries(frameworkStateOf(world, framework).tasks)
+  const hasJobs = frameworks.flatMap(tasksOf).some(([, { job }]) => job !== null)
   return (
     <TableView>
       <DataTable
@@ -46,14 +43,12 @@ export function MesosTableView({ world }: { world: World<MesosNodeState> }) {
           { title: 'State', field: 'state' },
           'Agent',
         ]}
-        rows={frameworks.flatMap((framework) => {
-          const state = world.state(framework)
-          if (state?.role !== 'framework') return []
-          return Object.entries(state.tasks).map(([name, task]) => ({
+        rows={frameworks.flatMap((framework) =>
+          tasksOf(framework).map(([name, task]) => ({
             'data-row': `${framework} ${name}`,
             cells: [framework, name, task.job, formatResources(task), task.state, task.agent],
-          }))
-        })}
+          })),
+        )}
       />
     </TableView>
   )

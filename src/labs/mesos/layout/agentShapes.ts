@@ -1,6 +1,4 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { World } from '../../../engine/kernel/world.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import {
@@ -13,19 +11,14 @@ import {
   type AgentState,
   type AgentTrackedByMaster,
   type AllocatedTask,
-  type FrameworkState,
-  isSameAttempt,
+  findTaskAttempt,
   type MesosMasterState,
-  type MesosNodeState,
 } from '../../../protocols/mesos/state.ts'
+import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import {
-  type FrameworkStyle,
-  formatMesosTaskLabel,
-  getAllFrameworkStyles,
-  getFrameworkFill,
-} from '../model/frameworkStyle.ts'
+import { type FrameworkStylesByName, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
+import type { MesosFrame } from '../typedRun.ts'
 import { buildExecutorShapes, type ExecutorShape } from './executorShapes.ts'
 import type { AgentLayout, MesosStageLayout } from './stageLayout.ts'
 
@@ -51,15 +44,22 @@ export interface ResourceBarShape {
   readonly free: { readonly text: string; readonly y: number } | undefined
 }
 
-export interface AgentShape {
+/** `joining` if the master does not count the node as registered, and `down` if the node has crashed. */
+export type MesosNodeStatus = 'member' | 'joining' | 'down'
+
+/** The properties that determine the style of a node's border. */
+export interface MesosNodeAppearance {
+  readonly status: MesosNodeStatus
+  /** Whether the node takes part in the current step. */
+  readonly active: boolean
+  readonly selected: boolean
+}
+
+export interface AgentShape extends MesosNodeAppearance {
   readonly name: string
   readonly place: AgentLayout
   readonly bars: readonly ResourceBarShape[]
-  /** `joining` if the agent is not active at the master, and `down` if it has crashed. */
-  readonly status: 'member' | 'joining' | 'down'
-  readonly active: boolean
-  readonly selected: boolean
-  /** Its capacity and status, shown if they fit. */
+  /** The lines of text beside the bars: the agent's capacity and status. They are shown only if they fit. */
   readonly lines: readonly string[]
   readonly executors: readonly ExecutorShape[]
   /**
@@ -74,10 +74,10 @@ export interface AgentShape {
  * therefore still shows its tasks until the master detects the crash.
  */
 export function buildAgentShapes(
-  frame: Frame<MesosNodeState>,
+  frame: MesosFrame,
   focus: DisplayedStepDetails,
   layout: MesosStageLayout,
-  identities: ReadonlyMap<string, FrameworkStyle>,
+  identities: FrameworkStylesByName,
   selected: Address | undefined,
   withFiles: boolean,
 ): AgentShape[] {
@@ -91,8 +91,7 @@ export function buildAgentShapes(
     const state = frame.state(name) as AgentState
     const known = master.agents[name]
     const entry = known?.state === 'active' ? known : undefined
-    const isFresh = (task: AllocatedTask) =>
-      before[name]?.tasks.some((candidate) => isSameAttempt(candidate, task) && candidate.state === task.state) !== true
+    const isFresh = (task: AllocatedTask) => findTaskAttempt(before[name]?.tasks, task)?.state !== task.state
     const isUp = frame.status(name) === 'up'
     const earlierExecutors = findFieldChangeInDisplayedStep(focus, name, 'executors')?.before ?? state.executors
     const executors = isUp ? buildExecutorShapes(state, earlierExecutors as AgentState['executors'], identities) : []
@@ -118,14 +117,14 @@ export function buildResourceBar(
   box: PixelRect,
   total: Resources,
   entry: AgentTrackedByMaster | undefined,
-  identities: ReadonlyMap<string, FrameworkStyle>,
+  identities: FrameworkStylesByName,
   layout: Pick<MesosStageLayout, 'large' | 'zoom'>,
   isFresh: (task: AllocatedTask) => boolean,
 ): ResourceBarShape {
   if (entry === undefined) return { kind, box, segments: [], free: undefined }
   const perUnit = box.height / resourceAmount(total, kind)
   const fitsLabel = (height: number) => layout.large && height >= 17 * layout.zoom
-  // The free amount is a bare number, which needs less height than a task's tag.
+  // The free amount is drawn without a box around it, so it needs less height than a task's label.
   const fitsFreeAmount = (height: number) => layout.large && height >= 13 * layout.zoom
   let bottom = box.y + box.height
   const stack = (amount: number): PixelRect => {
@@ -142,7 +141,7 @@ export function buildResourceBar(
         id: `${task.framework} ${task.task}`,
         kind: 'task',
         box: place,
-        fill: style === undefined ? 'var(--band-b)' : getFrameworkFill(style),
+        fill: getFrameworkFill(style),
         label: fitsLabel(place.height) ? formatMesosTaskLabel(style, task.task, task.job) : '',
         staging: task.state === 'staging',
         fresh: isFresh(task),
@@ -175,10 +174,10 @@ function formatStatus(entry: AgentTrackedByMaster | undefined, isUp: boolean): s
  * Maps each agent to the input files on its disk, named after the jobs that read them. Files remain after their tasks
  * and frameworks are gone.
  */
-export function getAgentInputFiles(world: World<MesosNodeState>): Map<string, string> {
+export function getAgentInputFiles(world: MesosWorld): Map<string, string> {
   const jobs = new Map<string, Set<string>>()
-  for (const framework of getAllFrameworkStyles(world).keys()) {
-    for (const { prefers, job } of Object.values((world.state(framework) as FrameworkState).tasks)) {
+  for (const [, { tasks }] of mesosNodesWithRole(world, 'framework')) {
+    for (const { prefers, job } of Object.values(tasks)) {
       for (const agent of prefers) {
         const known = jobs.get(agent) ?? new Set()
         jobs.set(agent, job === null ? known : known.add(job))

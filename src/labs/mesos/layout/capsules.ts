@@ -1,9 +1,7 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
-import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { type BezierCurve, clamp, interpolatePoints, type Point } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
@@ -15,6 +13,7 @@ import {
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { getAgentCellBox } from '../components/agent-map/grid.ts'
 import { formatShortMesosMessage } from '../text.ts'
+import type { MesosFrame } from '../typedRun.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
 /**
@@ -46,15 +45,18 @@ const ROUTINE_MESSAGES = new Set<MesosMessage['kind']>([
  */
 const MAX_LABEL_LENGTH = { wide: 20, narrow: 14 } as const
 
-/** More arrows than these would hide the agents of a large cluster. */
+/**
+ * In a large cluster, messages to and from agents are hidden if there are more than this, because they would cover the
+ * agents.
+ */
 const MAX_AGENT_MESSAGES = 12
 
-function involvesAgent({ from, to }: MessageRecord, frame: Frame<MesosNodeState>): boolean {
-  return [from, to].some((address) => (frame.state(address) as MesosNodeState | undefined)?.role === 'agent')
+function involvesAgent({ from, to }: MessageRecord, frame: MesosFrame): boolean {
+  return [from, to].some((address) => frame.state(address)?.role === 'agent')
 }
 
-/** The number of messages in flight to and from agents, if there are too many to draw; otherwise 0. */
-export function countHiddenAgentMessages(frame: Frame<MesosNodeState>, layout: MesosStageLayout): number {
+/** Returns the number of messages in flight to and from agents if there are too many to draw, and 0 otherwise. */
+export function countHiddenAgentMessages(frame: MesosFrame, layout: MesosStageLayout): number {
   const count = layout.large ? 0 : frame.inFlight.filter((record) => involvesAgent(record, frame)).length
   return count > MAX_AGENT_MESSAGES ? count : 0
 }
@@ -66,7 +68,7 @@ export function countHiddenAgentMessages(frame: Frame<MesosNodeState>, layout: M
  * @param offerCards The messages to leave out, because they are drawn as offer cards.
  */
 export function layOutMesosMessages(
-  frame: Frame<MesosNodeState>,
+  frame: MesosFrame,
   layout: MesosStageLayout,
   offerCards: ReadonlySet<MessageId | undefined>,
 ): DrawnMessage[] {
@@ -76,7 +78,8 @@ export function layOutMesosMessages(
     shown.filter(({ record, look }) => look.tone !== 'waiting' && involvesAgent(record, frame)).length >
       MAX_AGENT_MESSAGES
   const routes = shown.flatMap(({ record, look }): MessageToPlace[] => {
-    // Thousands of agents send thousands of messages, so the agent map shows only the messages of the current step.
+    // If the cluster is so large that agents are drawn as squares, show only the messages that the current step
+    // involves.
     const isHidden =
       offerCards.has(record.id) ||
       (layout.map !== undefined && look.tone === 'waiting') ||
@@ -138,7 +141,8 @@ function getEndpoints(
   const box = frameworks.get(name)
   const inside = (x: number) => clamp(x, master.x + 36 * zoom, master.x + master.width - 36 * zoom)
   if (box !== undefined) {
-    // Attach on the side that is closest to the master, away from the path of the offer cards.
+    // Start at the point of the framework's box that is closest to the master, so that the message avoids the offer
+    // cards.
     const middle = box.x + box.width / 2
     const above = (x: number) => clamp(x, box.x + 24 * zoom, box.x + box.width - 24 * zoom)
     const x = above(inside(middle))

@@ -1,6 +1,6 @@
 import { formatResourceAmounts } from '../../../protocols/mesos/resources.ts'
 import type { AgentState } from '../../../protocols/mesos/state.ts'
-import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
+import { type FrameworkStylesByName, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
 
 /** The process that runs one framework's tasks on an agent. */
 export type ExecutorShape = ReturnType<typeof buildExecutorShapes>[number]
@@ -13,7 +13,7 @@ export type ExecutorShape = ReturnType<typeof buildExecutorShapes>[number]
 export function buildExecutorShapes(
   agent: AgentState,
   before: AgentState['executors'],
-  identities: ReadonlyMap<string, FrameworkStyle>,
+  identities: FrameworkStylesByName,
 ) {
   return Object.keys(agent.executors).map((framework) => {
     const style = identities.get(framework)
@@ -23,7 +23,7 @@ export function buildExecutorShapes(
     return {
       framework,
       letters: style?.letters ?? framework.slice(0, 1),
-      fill: style === undefined ? 'var(--band-b)' : getFrameworkFill(style),
+      fill: getFrameworkFill(style),
       /**
        * The text in the executor's box: the labels of its tasks, such as "H1, H2". For a single task, the text may also
        * include the task's resources.

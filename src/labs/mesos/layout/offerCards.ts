@@ -1,11 +1,11 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { AgentResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
-import { type MessageAppearance, type VisibleMessage, visibleMessages } from '../../../scene/visibleMessages.ts'
+import { type MessageAppearance, visibleMessages } from '../../../scene/visibleMessages.ts'
 import { getUnansweredOffers } from '../model/openOffers.ts'
+import type { MesosFrame } from '../typedRun.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
 /**
@@ -14,7 +14,7 @@ import type { MesosStageLayout } from './stageLayout.ts'
  */
 export interface OfferCardShape {
   readonly id: string
-  /** The offer message. Undefined once the offer has arrived. */
+  /** The ID of the message that carries the offer. Undefined once the offer has arrived. */
   readonly message: MessageId | undefined
   readonly framework: string
   readonly rows: readonly AgentResources[]
@@ -34,25 +34,26 @@ export interface OfferCardShape {
 }
 
 /**
- * The most offers that are drawn as cards. More cards would cover the figure, so further offers are drawn like other
+ * The maximum number of offers that are drawn as cards. More cards would cover the figure, so further offers are drawn
+ * like other
  * messages.
  */
 const MAX_OFFER_CARDS = 2
 
-const isOffer = ({ record }: VisibleMessage) => (record.message as MesosMessage).kind === 'offer'
-
 const isManual = (state: MesosNodeState | undefined) => state?.role === 'framework' && state.policy === 'manual'
 
 /** Returns cards for the offers in flight, followed by the offers that are waiting for an answer. */
-export function buildOfferCardShapes(frame: Frame<MesosNodeState>, layout: MesosStageLayout): OfferCardShape[] {
-  // Each card starts with all of its rows. The rows that do not fit are removed below.
+export function buildOfferCardShapes(frame: MesosFrame, layout: MesosStageLayout): OfferCardShape[] {
+  // At first, each card has one row for every offered agent. The rows that do not fit on the card are removed below.
   const cards: Omit<OfferCardShape, 'box' | 'start' | 'end' | 'more'>[] = []
-  for (const { record, look } of visibleMessages(frame).filter(isOffer)) {
+  for (const { record, look } of visibleMessages(frame)) {
+    const message = record.message as MesosMessage
+    if (message.kind !== 'offer') continue
     cards.push({
       id: `message ${record.id}`,
       message: record.id,
       framework: String(record.to),
-      rows: (record.message as Extract<MesosMessage, { kind: 'offer' }>).parts,
+      rows: message.parts,
       ...look,
       stays: isManual(frame.state(record.to)),
     })

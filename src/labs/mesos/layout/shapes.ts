@@ -1,30 +1,28 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import { mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
-import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
-import type { FrameworkState, MesosMasterState, MesosNodeState } from '../../../protocols/mesos/state.ts'
+import type { MesosMasterState } from '../../../protocols/mesos/state.ts'
+import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { type FrameworkStyle, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
+import { type FrameworkStyle, type FrameworkStylesByName, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getUnansweredOffers } from '../model/openOffers.ts'
-import { getPreviousFrameworkRanking } from '../model/previousRanking.ts'
+import { getSharesAroundStep } from '../model/sharesAroundStep.ts'
 import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
 import { describeFrameworkStatus } from '../text.ts'
-import { buildAgentShapes } from './agentShapes.ts'
+import type { MesosFrame } from '../typedRun.ts'
+import { buildAgentShapes, type MesosNodeAppearance } from './agentShapes.ts'
 import { countHiddenAgentMessages, layOutMesosMessages } from './capsules.ts'
 import { buildOfferCardShapes } from './offerCards.ts'
 import { buildDominantShareTable } from './shareTable.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
-export interface FrameworkShape {
+export interface FrameworkShape extends MesosNodeAppearance {
   readonly name: string
   readonly identity: FrameworkStyle
   readonly box: PixelRect
+  /** The status text in the framework's box, such as "2 tasks waiting". */
   readonly words: string
-  readonly status: 'member' | 'joining' | 'down'
-  readonly active: boolean
-  readonly selected: boolean
 }
 
 /** A framework's row in the master's box. */
@@ -32,8 +30,9 @@ export interface FrameworkShareRow {
   readonly identity: FrameworkStyle
   /** The filled fraction of the bar, from 0 to 1. */
   readonly share: number
+  /** The share as text, such as "20%". */
   readonly words: string
-  /** The value of `words` before the last step. Undefined if the step did not change it. */
+  /** The share as text before the last step. Undefined if the step did not change the share. */
   readonly before: string | undefined
   readonly picked: boolean
 }
@@ -42,7 +41,7 @@ export type MesosShapes = ReturnType<typeof buildMesosShapes>
 
 /** Returns everything that the stage draws for a frame. */
 export function buildMesosShapes(
-  frame: Frame<MesosNodeState>,
+  frame: MesosFrame,
   focus: DisplayedStepDetails,
   layout: MesosStageLayout,
   selected: Address | undefined,
@@ -52,6 +51,12 @@ export function buildMesosShapes(
   const master = frame.state(leader) as MesosMasterState
   const identities = getActiveFrameworkStyles(frame)
   const inFocus = new Set<Address>(focus.nodes)
+  const appearanceOf = (name: string, isRegistered: boolean): MesosNodeAppearance & { name: string } => ({
+    name,
+    status: frame.status(name) !== 'up' ? 'down' : isRegistered ? 'member' : 'joining',
+    active: inFocus.has(name),
+    selected: name === selected,
+  })
   const tickets = buildOfferCardShapes(frame, layout)
   const rows = buildShareRows(master, focus, identities)
   const shortScheduling =
@@ -60,22 +65,11 @@ export function buildMesosShapes(
       : SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence
   return {
     frameworks: [...layout.frameworks].map(([name, box]): FrameworkShape => {
-      const state = frame.state(name) as FrameworkState
-      const isDown = frame.status(name) !== 'up'
-      return {
-        name,
-        identity: identities.get(name) as FrameworkStyle,
-        box,
-        words: describeFrameworkStatus(
-          state,
-          getUnansweredOffers(frame, name),
-          identities.get(name) as FrameworkStyle,
-          (agent) => frame.status(agent) !== 'up',
-        ),
-        status: isDown ? 'down' : master.frameworks[name] === undefined ? 'joining' : 'member',
-        active: inFocus.has(name),
-        selected: name === selected,
-      }
+      const identity = identities.get(name) as FrameworkStyle
+      const offers = getUnansweredOffers(frame, name)
+      const isAgentDown = (agent: string) => frame.status(agent) !== 'up'
+      const words = describeFrameworkStatus(frameworkStateOf(frame, name), offers, identity, isAgentDown)
+      return { ...appearanceOf(name, master.frameworks[name] !== undefined), identity, box, words }
     }),
     agents: buildAgentShapes(frame, focus, layout, identities, selected, toggles.files),
     rows: limitRows(rows, layout.rows),
@@ -88,13 +82,7 @@ export function buildMesosShapes(
     shortScheduling,
     /** Whether the master allocates by dominant resource fairness (DRF). */
     isFairSharing: master.scheduler === undefined && master.allocator === 'drf',
-    /** The leading master. */
-    master: {
-      name: leader,
-      active: inFocus.has(leader),
-      selected: selected === leader,
-      down: frame.status(leader) !== 'up',
-    },
+    master: appearanceOf(leader, true),
     tickets,
     messages: layOutMesosMessages(frame, layout, new Set(tickets.map(({ message }) => message))),
     /** The number of messages to and from agents, if there are too many to draw; otherwise 0. */
@@ -118,14 +106,11 @@ function limitRows(rows: readonly FrameworkShareRow[], maxRows: number): readonl
 function buildShareRows(
   master: MesosMasterState,
   focus: DisplayedStepDetails,
-  identities: ReadonlyMap<string, FrameworkStyle>,
+  identities: FrameworkStylesByName,
 ): FrameworkShareRow[] {
   const module = ALLOCATION_MODULES[master.allocator]
   const picked = master.offers.at(-1)?.framework
-  const rankings = new Map(rankFrameworks(master).map((ranking) => [ranking.framework, ranking]))
-  const previousRankings = new Map(
-    getPreviousFrameworkRanking(master, focus).map((ranking) => [ranking.framework, ranking]),
-  )
+  const { now: rankings, before: previousRankings } = getSharesAroundStep(master, focus)
   // Use registration order, so that rows keep their positions when shares change.
   return Object.keys(master.frameworks).flatMap((name) => {
     const ranking = rankings.get(name)

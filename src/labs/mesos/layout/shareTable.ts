@@ -1,8 +1,8 @@
 import { dominantShare } from '../../../protocols/mesos/allocator/modules.ts'
 import { totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
-import { NO_RESOURCES, resourceAmount, resourceKindsOf } from '../../../protocols/mesos/resources.ts'
+import { NO_RESOURCES, nonzeroResourceKinds, resourceAmount } from '../../../protocols/mesos/resources.ts'
 import type { MesosMasterState } from '../../../protocols/mesos/state.ts'
-import type { FrameworkStyle } from '../model/frameworkStyle.ts'
+import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
 
 /** Each framework's share of each resource, and the largest of these shares. */
 export type DominantShareTable = NonNullable<ReturnType<typeof buildDominantShareTable>>
@@ -13,10 +13,10 @@ export type ResourceShare = DominantShareTable['rows'][number]['shares'][number]
  * Returns each framework's share of each resource, or undefined if no agent has registered yet. A framework that has
  * not registered has shares of 0.
  */
-export function buildDominantShareTable(master: MesosMasterState, identities: ReadonlyMap<string, FrameworkStyle>) {
+export function buildDominantShareTable(master: MesosMasterState, identities: FrameworkStylesByName) {
   const total = totalClusterResources(master)
   if (total.cpus === 0) return undefined
-  const kinds = resourceKindsOf(total).filter((kind) => resourceAmount(total, kind) > 0)
+  const kinds = nonzeroResourceKinds(total)
   const rows = [...identities.values()].map((identity) => {
     const allocated = master.frameworks[identity.name]?.allocated ?? NO_RESOURCES
     const { dominant, resource } = dominantShare(allocated, total)

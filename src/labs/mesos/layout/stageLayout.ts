@@ -1,3 +1,5 @@
+import { greatest } from 'd3-array'
+import { integersBetween } from '../../../engine/text/collections.ts'
 import {
   type ResourceKind,
   type Resources,
@@ -5,7 +7,8 @@ import {
   resourceKindsOf,
   sumResources,
 } from '../../../protocols/mesos/resources.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { namesOf } from '../../../protocols/mesos/scenario/specs.ts'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { layOutAgentGrid } from '../components/agent-map/grid.ts'
 
@@ -16,16 +19,16 @@ export interface AgentLayout {
   readonly bars: readonly { readonly kind: ResourceKind; readonly box: PixelRect }[]
   /** The bounding box of all bars. */
   readonly frame: PixelRect
-  /** The point at the top center where messages arrive. */
-  readonly port: { readonly x: number; readonly y: number }
+  /** The point above the agent's bars where its messages start and end. */
+  readonly port: Point
   /** The area for the text next to the bars. Undefined if there is space only for the name. */
   readonly textArea: Omit<PixelRect, 'width'> | undefined
   /** The maximum width of the text or the name. */
   readonly maxTextWidth: number
   /** The center of the name below the bars. Undefined if the name is in `textArea` or is not shown. */
-  readonly nameAt: { readonly x: number; readonly y: number } | undefined
+  readonly nameAt: Point | undefined
   /** The top center of the row of executors below the name. Undefined if the row does not fit. */
-  readonly tagsAt?: { readonly x: number; readonly y: number } | undefined
+  readonly tagsAt?: Point | undefined
 }
 
 export interface MesosStageLayout {
@@ -35,12 +38,12 @@ export interface MesosStageLayout {
   readonly rows: number
   /** The box of the first offer card. Further cards are stacked on top of it with an offset. */
   readonly ticket: PixelRect
-  /** The number of rows on an offer card. */
+  /** The number of text rows that fit on an offer card. Each row lists the resources of one agent. */
   readonly ticketRows: number
   readonly agents: readonly AgentLayout[]
   /** The grid of squares that replaces `agents` when there are too many agents to draw as named bars. */
   readonly map: AgentMapLayout | undefined
-  /** The box of the dominant share table, which fits only next to a single agent. */
+  /** The box of the dominant share table. It is shown only if the cluster has one agent, which leaves space for it. */
   readonly shareTable: PixelRect | undefined
   /** Whether the agents' bars are large and labeled. */
   readonly large: boolean
@@ -51,12 +54,12 @@ export interface MesosStageLayout {
   readonly zoom: number
 }
 
-/** The grid of the agent map, with the agent that each square represents. */
+/** The layout of a large cluster as a grid with one square for each agent, and the agents' names in grid order. */
 export type AgentMapLayout = ReturnType<typeof layOutAgentMap>
 
 /** The maximum number of agents that are drawn with large bars. */
 const MAX_LARGE_AGENTS = 6
-/** With more frameworks, their boxes are small and wrap into `MAX_FRAMEWORK_ROWS` rows. */
+/** If there are more frameworks than this, their boxes are small and wrap into `MAX_FRAMEWORK_ROWS` rows. */
 const MAX_LARGE_FRAMEWORKS = 8
 const MAX_FRAMEWORK_ROWS = 2
 /** A stage narrower than this uses the phone layout. */
@@ -66,8 +69,12 @@ const OFFER_CARD_ROWS = { large: 4, small: 3 } as const
 
 export interface MesosParticipants {
   readonly frameworks: readonly string[]
-  readonly agents: readonly { readonly name: string; readonly total: Resources }[]
+  readonly agents: Agents
 }
+
+type Agents = readonly { readonly name: string; readonly total: Resources }[]
+
+const resourceKindsOfAgents = (agents: Agents) => resourceKindsOf(sumResources(agents.map(({ total }) => total)))
 
 /** Lays out the stage: the frameworks at the top, the master below them, and the agents at the bottom. */
 export function layOutMesosStage(
@@ -76,30 +83,32 @@ export function layOutMesosStage(
   zoom: number,
   bottomSpace: number,
 ): MesosStageLayout {
+  const { agents, frameworks } = participants
   const narrow = size.width < NARROW_WIDTH
   const side = narrow ? 14 : 32
   const width = size.width - 2 * side
-  const large = participants.agents.length <= MAX_LARGE_AGENTS
-  const crowded = !large || participants.frameworks.length > MAX_LARGE_FRAMEWORKS
+  const large = agents.length <= MAX_LARGE_AGENTS
+  const crowded = !large || frameworks.length > MAX_LARGE_FRAMEWORKS
   const isCompact = crowded || size.height - bottomSpace < 430 * zoom
-  const frameworkRow = layOutFrameworks(participants.frameworks, { x: side, y: 6, width }, zoom, narrow || isCompact)
+  const isTight = narrow || isCompact
+  const frameworkRow = layOutFrameworks(frameworks, { x: side, y: 6, width }, zoom, isTight)
   const isSmallPhone = narrow && size.height - bottomSpace < 300 * zoom
-  const gap = (isSmallPhone ? 20 : narrow || isCompact ? 40 : 58) * zoom
-  const rows = Math.min(participants.frameworks.length, narrow || isCompact ? 3 : 4)
-  const ticketRows = OFFER_CARD_ROWS[isCompact || narrow ? 'small' : 'large']
-  const ticketHeight = (isCompact || narrow ? 92 : 40 + 23 * ticketRows) * zoom
+  const gap = (isSmallPhone ? 20 : isTight ? 40 : 58) * zoom
+  const rows = Math.min(frameworks.length, isTight ? 3 : 4)
+  const ticketRows = OFFER_CARD_ROWS[isTight ? 'small' : 'large']
+  const ticketHeight = (isTight ? 92 : 40 + 23 * ticketRows) * zoom
   // The fraction of the width that the master's box gets. The rest must be wide enough for the three columns of the
   // offer card.
   const share = narrow ? 0.52 : width < 700 * zoom ? 0.5 : 0.56
   const beside = (narrow ? 30 : width < 700 * zoom ? 40 : 70) * zoom
-  const masterHeight = Math.max(ticketHeight * 0.8, (46 + rows * (narrow || isCompact ? 24 : 30)) * zoom)
+  const masterHeight = Math.max(ticketHeight * 0.8, (46 + rows * (isTight ? 24 : 30)) * zoom)
   const master = {
     x: side,
     y: frameworkRow.bottom + gap,
     width: Math.min(narrow ? width : 486 * zoom, width * share),
     height: masterHeight,
   }
-  const kinds = resourceKindsOf(sumResources(participants.agents.map(({ total }) => total)))
+  const kinds = resourceKindsOfAgents(agents)
   const ticketWidth = Math.min((252 + 66 * (kinds.length - 2)) * zoom, width - master.width - beside)
   const ticket = {
     x: narrow ? size.width - side - ticketWidth : master.x + master.width + beside,
@@ -111,7 +120,7 @@ export function layOutMesosStage(
     Math.max(master.y + masterHeight, ticket.y + ticketHeight) +
     (isSmallPhone ? 20 : narrow ? 30 : isCompact ? 28 : 62) * zoom
   const area = { x: side, y: top, width, height: size.height - bottomSpace - top }
-  const small = large ? undefined : layOutSmallAgents(participants.agents, area, zoom)
+  const small = large ? undefined : layOutSmallAgents(agents, area, zoom)
   const shareTable = shareTableBox(participants, kinds.length, area, zoom)
   const agentArea = shareTable === undefined ? area : { ...area, width: shareTable.x - area.x }
   return {
@@ -120,10 +129,8 @@ export function layOutMesosStage(
     rows,
     ticket,
     ticketRows,
-    agents: large
-      ? layOutAgentsWithLargeBars(participants.agents, agentArea, zoom, narrow ? 'narrow' : 'wide')
-      : (small ?? []),
-    map: large || small !== undefined ? undefined : layOutAgentMap(participants.agents, area, zoom),
+    agents: large ? layOutAgentsWithLargeBars(agents, agentArea, zoom, narrow ? 'narrow' : 'wide') : (small ?? []),
+    map: large || small !== undefined ? undefined : layOutAgentMap(agents, area, zoom),
     shareTable,
     large,
     wordy: frameworkRow.wordy,
@@ -188,15 +195,18 @@ const SIDE_TEXT_MIN_WIDTH = { tight: 215, roomy: 250 } as const
 /** The height needed for the name, the capacity and three executors next to an agent's bars. */
 const SIDE_TEXT_HEIGHT = 156
 
-/** Lays out agents with bars to scale. For each resource, the agent with the largest amount gets the full height. */
+/**
+ * Lays out agents whose bar heights are proportional to their resources. For each resource, the agent with the largest
+ * amount gets the full height.
+ */
 export function layOutAgentsWithLargeBars(
-  agents: MesosParticipants['agents'],
+  agents: Agents,
   area: PixelRect,
   zoom: number,
   captions: 'wide' | 'narrow' | 'none',
 ): AgentLayout[] {
   const column = area.width / Math.max(1, agents.length)
-  const kinds = resourceKindsOf(sumResources(agents.map(({ total }) => total)))
+  const kinds = resourceKindsOfAgents(agents)
   const gaps = kinds.length - 1
   const beside = captions !== 'none' && column >= SIDE_TEXT_MIN_WIDTH.tight * zoom
   const isTight = column < SIDE_TEXT_MIN_WIDTH.roomy * zoom
@@ -209,7 +219,7 @@ export function layOutAgentsWithLargeBars(
   const under = (hasTags ? 42 : hasNameBelow ? 20 : 0) * zoom
   const highest = Math.max(24, area.height - caption - under)
   const maxAmount = (kind: ResourceKind) => Math.max(1, ...agents.map(({ total }) => resourceAmount(total, kind)))
-  const scale = new Map(kinds.map((kind) => [kind, highest / maxAmount(kind)]))
+
   const width = kinds.length * bar + gaps * between
   const floor = area.y + highest
   const textHeight = Math.min(area.height, SIDE_TEXT_HEIGHT * zoom)
@@ -218,7 +228,7 @@ export function layOutAgentsWithLargeBars(
     const x = area.x + i * column
     const bars = kinds.flatMap((kind, index) => {
       const amount = resourceAmount(total, kind)
-      const height = Math.max(14, amount * (scale.get(kind) as number))
+      const height = Math.max(14, amount * (highest / maxAmount(kind)))
       const box = { x: x + index * (bar + between), y: floor - height, width: bar, height }
       return amount === 0 ? [] : [{ kind, box }]
     })
@@ -237,8 +247,8 @@ export function layOutAgentsWithLargeBars(
   })
 }
 
-function layOutAgentMap(agents: MesosParticipants['agents'], area: PixelRect, zoom: number) {
-  const names = agents.map(({ name }) => name)
+function layOutAgentMap(agents: Agents, area: PixelRect, zoom: number) {
+  const names = namesOf(agents)
   return { grid: layOutAgentGrid(names.length, area, zoom), names, indexOf: new Map(names.map((name, i) => [name, i])) }
 }
 
@@ -249,11 +259,7 @@ const MIN_SMALL_AGENT_SIZE = { width: 42, height: 52 } as const
 const SMALL_GAP = 3
 
 /** Lays out many agents as a grid of small, equally tall bars. Returns undefined if their names do not fit. */
-function layOutSmallAgents(
-  agents: MesosParticipants['agents'],
-  area: PixelRect,
-  zoom: number,
-): AgentLayout[] | undefined {
+function layOutSmallAgents(agents: Agents, area: PixelRect, zoom: number): AgentLayout[] | undefined {
   const count = agents.length
   const named = { width: MIN_SMALL_AGENT_SIZE.width * zoom, height: MIN_SMALL_AGENT_SIZE.height * zoom }
   if (count > (area.width * area.height) / (named.width * named.height)) return undefined
@@ -261,13 +267,10 @@ function layOutSmallAgents(
     const rows = Math.ceil(count / columns)
     return Math.min(area.width / columns / 40, area.height / rows / 44)
   }
-  const columns = Array.from({ length: count }, (_, i) => i + 1).reduce(
-    (best, one) => (fits(one) > fits(best) ? one : best),
-    1,
-  )
+  const columns = greatest(integersBetween(1, count), fits) ?? 1
   const cell = { width: area.width / columns, height: Math.min(120 * zoom, area.height / Math.ceil(count / columns)) }
   if (cell.width < named.width || cell.height < named.height) return undefined
-  const kinds = resourceKindsOf(sumResources(agents.map(({ total }) => total)))
+  const kinds = resourceKindsOfAgents(agents)
   const bar = Math.min(16 * zoom, (cell.width * 0.64) / kinds.length)
   const width = kinds.length * bar + (kinds.length - 1) * SMALL_GAP
   const height = cell.height - 24

@@ -1,7 +1,6 @@
-import type { World } from '../../../engine/kernel/world.ts'
-import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 
-/** Five colors, each solid, striped and dotted. */
+/** There are 15 framework styles, because each of five colors can be solid, striped or dotted. */
 const [COLOR_COUNT, STYLE_COUNT] = [5, 15]
 const PATTERNS = ['solid', 'stripes', 'dots'] as const
 
@@ -10,9 +9,14 @@ export interface FrameworkStyle {
   readonly name: string
   /** The style index, from 0 to 14. Consecutive indices differ in both color and pattern. */
   readonly look: number
-  /** `H` for Hadoop. Two letters if another framework starts with the same letter. */
+  /**
+   * The abbreviation in task labels, such as `H` for Hadoop. It has two letters if another name has the same initial.
+   */
   readonly letters: string
 }
+
+/** The style of each framework, by name. */
+export type FrameworkStylesByName = ReadonlyMap<string, FrameworkStyle>
 
 /** Returns the color (`--cat-1` to `--cat-5`) and the pattern for a style index. */
 export function getColorAndPattern(look: FrameworkStyle['look']) {
@@ -22,9 +26,12 @@ export function getColorAndPattern(look: FrameworkStyle['look']) {
   }
 }
 
-/** Returns the SVG fill for a framework's shapes. The patterns are defined in `SharedSvgDefs`. */
-export function getFrameworkFill({ look }: Pick<FrameworkStyle, 'look'>): string {
-  const { colour, pattern } = getColorAndPattern(look)
+/**
+ * Returns the SVG fill for a framework's shapes. An unknown framework is gray. `SharedSvgDefs` defines the patterns.
+ */
+export function getFrameworkFill(style: Pick<FrameworkStyle, 'look'> | undefined): string {
+  if (style === undefined) return 'var(--band-b)'
+  const { colour, pattern } = getColorAndPattern(style.look)
   return pattern === 'solid' ? `var(--cat-${colour})` : `url(#${pattern}-cat-${colour})`
 }
 
@@ -55,8 +62,12 @@ export function assignFrameworkStyles(names: readonly string[]): number[] {
   })
 }
 
+/** Returns the fill of Hadoop, MPI or Pregel on the pages with fixed examples. Hadoop and MPI look as in the lab. */
+export const getExampleFrameworkFill = (name: string): string =>
+  getFrameworkFill({ look: ['Hadoop', 'MPI', 'Pregel'].indexOf(name) })
+
 /** Returns the style of each framework that has not been removed, in the order in which the frameworks were added. */
-export function getActiveFrameworkStyles(world: World<MesosNodeState>): ReadonlyMap<string, FrameworkStyle> {
+export function getActiveFrameworkStyles(world: MesosWorld): FrameworkStylesByName {
   return new Map([...getAllFrameworkStyles(world)].filter(([name]) => world.status(name) !== 'stopped'))
 }
 
@@ -64,8 +75,8 @@ export function getActiveFrameworkStyles(world: World<MesosNodeState>): Readonly
  * Returns the styles of all frameworks, including removed ones, so that removing a framework does not change the other
  * styles.
  */
-export function getAllFrameworkStyles(world: World<MesosNodeState>): ReadonlyMap<string, FrameworkStyle> {
-  const names = world.addresses.filter((address) => world.state(address)?.role === 'framework').map(String)
+export function getAllFrameworkStyles(world: MesosWorld): FrameworkStylesByName {
+  const names = mesosNodesWithRole(world, 'framework').map(([name]) => name)
   const looks = assignFrameworkStyles(names)
   return new Map(
     names.map((name, i) => {
@@ -83,8 +94,7 @@ export function formatMesosTaskLabel(
   task: string,
   job: string | null = null,
 ): string {
-  // Keep MapReduce task names, because a map and a reduce task can have the same number and the narration uses these
-  // names.
+  // Do not shorten MapReduce task names such as "m1" and "r1". Their numbers alone would not tell the tasks apart.
   if (/^[mr]\d+(?:\.\d+)?$/.test(task)) return task
   const number = getNumericSuffix(task)
   const jobs = formatJobLabel(job)

@@ -1,14 +1,15 @@
-import type { World } from '../../../engine/kernel/world.ts'
-import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import type { MesosParticipants } from '../layout/stageLayout.ts'
 import { getActiveFrameworkStyles } from './frameworkStyle.ts'
 
 /** Returns the frameworks and agents of a frame, which are the input of the layout. */
-export function getMesosParticipants(world: World<MesosNodeState>): MesosParticipants {
-  const agents = world.addresses.flatMap((address) => {
-    const state = world.state(address)
-    const isHere = state?.role === 'agent' && world.status(address) !== 'stopped'
-    return isHere ? [{ name: String(address), total: state.total }] : []
-  })
+export function getMesosParticipants(world: MesosWorld): MesosParticipants {
+  const agents = mesosNodesWithRole(world, 'agent')
+    .filter(([name]) => world.status(name) !== 'stopped')
+    .map(([name, { total }]) => ({ name, total }))
   return { frameworks: [...getActiveFrameworkStyles(world).keys()], agents }
 }
+
+/** Returns the first framework whose offers the user answers, or undefined if there is none. */
+export const findManualFramework = (world: MesosWorld): string | undefined =>
+  getMesosParticipants(world).frameworks.find((name) => frameworkStateOf(world, name).policy === 'manual')

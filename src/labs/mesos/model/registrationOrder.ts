@@ -1,9 +1,13 @@
+import { min } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
-import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
+import { mesosOperationsOf } from '../../../protocols/mesos/result.ts'
 import type { MesosScenario } from '../typedRun.ts'
 
-/** Enough for the first offers in the largest cluster. The limit keeps the page responsive. */
+/**
+ * The trial run stops after this many steps, to keep the page responsive. Even the largest cluster has made its first
+ * offers by then.
+ */
 const MAX_STEPS = 20_000
 const STEPS_PER_CHECK = 200
 
@@ -15,16 +19,12 @@ function findEarlyFrameworks(scenario: MesosScenario): { running: Set<string>; f
   const run = new ScenarioRun(narratedMesosProtocol, scenario)
   for (;;) {
     const hasEnded = run.toEnd(run.kernel.steps + STEPS_PER_CHECK) || run.kernel.steps >= MAX_STEPS
-    const operationsOf = (kind: 'offer' | 'task') =>
-      run.kernel.operations.flatMap(({ description, invoked_us, returned_us = Number.POSITIVE_INFINITY }) => {
-        const subject = description as MesosOperationDescription
-        return subject.of === kind ? [{ framework: subject.framework, invoked_us, returned_us }] : []
-      })
-    const tasks = operationsOf('task')
-    const firstEnd_us = Math.min(...tasks.map(({ returned_us }) => returned_us))
-    const running = new Set(tasks.filter((task) => task.invoked_us < firstEnd_us).map(({ framework }) => framework))
+    const tasks = mesosOperationsOf(run.kernel, 'task')
+    const firstEnd_us = min(tasks, ({ returned_us }) => returned_us) ?? Number.POSITIVE_INFINITY
+    const early = tasks.filter(({ invoked_us }) => invoked_us < firstEnd_us)
+    const running = new Set(early.map(({ description }) => description.framework))
     if (hasEnded || running.size > 1 || Number.isFinite(firstEnd_us))
-      return { running, firstOffered: operationsOf('offer')[0]?.framework }
+      return { running, firstOffered: mesosOperationsOf(run.kernel, 'offer')[0]?.description.framework }
   }
 }
 

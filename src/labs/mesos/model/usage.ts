@@ -1,9 +1,12 @@
+import { isSameData } from '../../../engine/record/difference.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
+import { mapRecordValues } from '../../../protocols/mapRecordValues.ts'
+import { shareOfResource } from '../../../protocols/mesos/allocator/modules.ts'
 import { totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
-import { RESOURCE_KINDS, type ResourceKind, resourceAmount } from '../../../protocols/mesos/resources.ts'
+import { NO_RESOURCES, type ResourceKind } from '../../../protocols/mesos/resources.ts'
 import type { MesosMasterState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 
-/** Each framework's share of the cluster, from 0 to 1, starting at one step. */
+/** Each framework's share of each resource, from 0 to 1. The shares hold from `step` until the next point. */
 export interface ClusterUsagePoint {
   readonly step: number
   readonly shares: Readonly<Record<ResourceKind, Readonly<Record<string, number>>>>
@@ -31,7 +34,7 @@ export function getClusterUsageHistory(
     const master = step?.after as MesosNodeState | undefined
     if (step === undefined || master?.role !== 'master' || !master.leading || master === step.before) continue
     const shares = sharesOf(master)
-    if (isSame(shares, last)) continue
+    if (isSameData(shares, last)) continue
     last = shares
     found.push({ step: step.index, shares })
   }
@@ -40,24 +43,8 @@ export function getClusterUsageHistory(
 }
 
 function sharesOf(master: MesosMasterState | undefined): ClusterUsagePoint['shares'] {
-  const total = master && totalClusterResources(master)
+  const total = master ? totalClusterResources(master) : NO_RESOURCES
   const of = (kind: ResourceKind) =>
-    Object.fromEntries(
-      Object.entries(master?.frameworks ?? {}).map(([name, { allocated }]) => [
-        name,
-        total === undefined || resourceAmount(total, kind) === 0
-          ? 0
-          : resourceAmount(allocated, kind) / resourceAmount(total, kind),
-      ]),
-    )
+    mapRecordValues(master?.frameworks ?? {}, ({ allocated }) => shareOfResource(allocated, total, kind))
   return { cpus: of('cpus'), mem_gb: of('mem_gb'), gpus: of('gpus'), net_mbps: of('net_mbps') }
-}
-
-function isSame(a: ClusterUsagePoint['shares'], b: ClusterUsagePoint['shares'] | undefined): boolean {
-  return RESOURCE_KINDS.every((kind) => {
-    const names = Object.keys(a[kind])
-    return (
-      names.length === Object.keys(b?.[kind] ?? {}).length && names.every((name) => a[kind][name] === b?.[kind][name])
-    )
-  })
 }

@@ -5,11 +5,11 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import { formatResourceShare, type ResourceKind } from '../../../protocols/mesos/resources.ts'
 import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import { type FrameworkStyle, getFrameworkFill } from '../model/frameworkStyle.ts'
+import { type FrameworkStylesByName, getFrameworkFill } from '../model/frameworkStyle.ts'
 import type { ClusterUsagePoint } from '../model/usage.ts'
 import styles from './ClusterUsageChart.module.css'
 
-/** Sizes in SVG units. The chart is scaled to the width of the pane. */
+/** The size and margins of the chart, in SVG units. The chart is scaled to the width of the pane. */
 const SIZE = { width: 184, height: 68, left: 40, right: 4, top: 6, bottom: 18 } as const
 
 /**
@@ -25,7 +25,7 @@ interface ClusterUsageChartProps {
   places: StepPositions
   length: number
   cursor: number
-  identities: ReadonlyMap<string, FrameworkStyle>
+  identities: FrameworkStylesByName
 }
 
 /** Charts each framework's use of one resource over the steps. The part after the current step is pale. */
@@ -36,7 +36,7 @@ export function ClusterUsageChart({ title, kind, points, places, length, cursor,
   const paths = useMemo(() => buildAreas(points, kind, names, length, x), [points, kind, names, length, x])
   const now = x(Math.min(cursor, length))
   const areas = paths.map(({ name, path }) => (
-    <path key={name} className={styles.area} d={path} fill={getFrameworkFill(identities.get(name) as FrameworkStyle)} />
+    <path key={name} className={styles.area} d={path} fill={getFrameworkFill(identities.get(name))} />
   ))
   const current = points.findLast(({ step }) => step <= cursor)?.shares[kind] ?? {}
   const summary = names.map((name) => `${name} ${formatResourceShare(current[name] ?? 0)}`).join(', ')

@@ -1,10 +1,14 @@
+import { sort } from 'd3-array'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { editFrameworkSettings, findFrameworkSettings } from '../parameters/frameworkSettings.ts'
+import styles from '../parameters/settingFields.module.css'
 import { useMesosScenario } from '../typedRun.ts'
-import styles from './FrameworkControls.module.css'
 
-/** The choices for how long declined resources are not offered again. The scenario's own value is added to them. */
+/**
+ * The menu options for how long the master waits before it offers declined resources again. The menu adds the current
+ * value.
+ */
 const FILTER_TIMES_s = [0, 1, 5, 30, 60, 300]
 
 /** The controls for how a framework answers offers and for its weight. Each change runs the scenario again. */
@@ -13,7 +17,7 @@ export function FrameworkControls({ name }: { name: string }) {
   const settings = scenario && findFrameworkSettings(scenario, name)
   if (settings === undefined) return null
   const { tasksPerOffer, refuse_s, weight } = settings
-  const filterTimes = [...new Set([...FILTER_TIMES_s, refuse_s])].sort((a, b) => a - b)
+  const filterTimes = sort(new Set([...FILTER_TIMES_s, refuse_s]))
   return (
     <>
       <InspectorField title="launches" name="tasksPerOffer">

@@ -12,7 +12,7 @@ import { OfferRankingTable } from './OfferRankingTable.tsx'
  */
 export function MesosCodePane() {
   const frame = useMesosRun()?.frame
-  const draft = useOfferAnswerDraft((answering) => answering.draft)
+  const draft = useOfferAnswerDraft().draft
   const answer = frame && findOfferAnsweredByDraft(draft, frame)
   if (frame === undefined || answer === undefined) return <CodePane />
   const { ledger, allocator } = leadingMasterState(frame)

@@ -3,15 +3,17 @@ import { formatAgentList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { AllocatorName } from '../../../protocols/mesos/scenario/config.ts'
 import type { AllocationDecision } from '../../../protocols/mesos/state.ts'
+import { TableWithColumnTitles } from '../components/TableWithColumnTitles.tsx'
 import { buildOfferRankingRows } from '../model/decisionRows.ts'
-import { type FrameworkStyle, getFrameworkFill } from '../model/frameworkStyle.ts'
+import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
 import { explainOfferDecision, FRAMEWORK_SKIP_REASON_LABELS } from '../text.ts'
 import styles from './FrameworkSharesPane.module.css'
+import { FrameworkSwatch } from './FrameworkSwatch.tsx'
 
 export interface OfferRankingTableProps {
   decision: AllocationDecision
   allocator: AllocatorName
-  identities: ReadonlyMap<string, FrameworkStyle>
+  identities: FrameworkStylesByName
 }
 
 /** Shows the ranking of all frameworks before an offer, best first, and explains why the master chose the receiver. */
@@ -26,41 +28,33 @@ export function OfferRankingTable({ decision, allocator, identities }: OfferRank
       : module.formatSortKey(figure)
   return (
     <>
-      <table className={styles.table} aria-label={`Why ${picked} received the offer`}>
-        <thead>
-          <tr>
-            <th scope="col">Before the offer</th>
-            <th scope="col">
-              {module.title}
-              {isWeighted && '/weight'}
-            </th>
-            {!isWeighted && <th scope="col">weight</th>}
-            <th scope="col">agents offered</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => {
-            const { name, isRole, weight, allocations } = row
-            const style = isRole ? undefined : identities.get(name)
-            const skipReason = isRole ? undefined : passed.find(({ framework }) => framework === name)?.because
-            return (
-              <tr key={`${isRole} ${name}`} className={!isRole && name === picked ? styles.dominant : ''}>
-                <th scope="row" title={name}>
-                  {style && (
-                    <svg className={styles.swatch} aria-hidden="true">
-                      <rect width="100%" height="100%" fill={getFrameworkFill(style)} />
-                    </svg>
-                  )}
-                  {isRole ? `role ${name}` : name}
-                </th>
-                <td>{skipReason === undefined ? formatRankValue(row) : FRAMEWORK_SKIP_REASON_LABELS[skipReason]}</td>
-                {!isWeighted && <td>{weight}</td>}
-                <td>{allocations}</td>
-              </tr>
-            )
-          })}
-        </tbody>
-      </table>
+      <TableWithColumnTitles
+        className={styles.table}
+        aria-label={`Why ${picked} received the offer`}
+        titles={[
+          'Before the offer',
+          isWeighted ? `${module.title}/weight` : module.title,
+          !isWeighted && 'weight',
+          'agents offered',
+        ]}
+      >
+        {rows.map((row) => {
+          const { name, isRole, weight, allocations } = row
+          const style = isRole ? undefined : identities.get(name)
+          const skipReason = isRole ? undefined : passed.find(({ framework }) => framework === name)?.because
+          return (
+            <tr key={`${isRole} ${name}`} className={!isRole && name === picked ? styles.dominant : ''}>
+              <th scope="row" title={name}>
+                {style && <FrameworkSwatch style={style} />}
+                {isRole ? `role ${name}` : name}
+              </th>
+              <td>{skipReason === undefined ? formatRankValue(row) : FRAMEWORK_SKIP_REASON_LABELS[skipReason]}</td>
+              {!isWeighted && <td>{weight}</td>}
+              <td>{allocations}</td>
+            </tr>
+          )
+        })}
+      </TableWithColumnTitles>
       <p className={styles.reason}>
         {rows.some(({ isRole }) => isRole) &&
           'Roles are compared first, then the frameworks in the chosen role. A role is a group of frameworks; the default role is *. '}

@@ -1,13 +1,11 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import { kindOfHandlerInput } from '../../../engine/run/eventNames.ts'
-import type { FrameworkState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import { findOfferAnsweredByDraft, useOfferAnswerDraft } from '../answer/draft.ts'
 import { checkPlacementConditions, isPlacementGoalMet } from '../answer/goal.ts'
 import { findOffersAwaitingUser } from '../model/openOffers.ts'
-import { getMesosParticipants } from '../model/participants.ts'
+import { findManualFramework } from '../model/participants.ts'
 import { startAnsweringFirstOffer } from '../suggestions.ts'
 import type { MesosRun } from '../typedRun.ts'
 import { useMesosRun } from '../typedRun.ts'
@@ -21,13 +19,11 @@ const STATUS_LABELS = { holds: 'Met', violated: 'Missed', pending: 'Open' } as c
  */
 export function PlacementGoalPane() {
   const opened = useMesosRun()
-  const draft = useOfferAnswerDraft((answering) => answering.draft)
+  const draft = useOfferAnswerDraft().draft
   if (opened === undefined) return null
   const world = opened.frame
   const answer = findOfferAnsweredByDraft(draft, world)
-  const framework =
-    answer?.framework ??
-    getMesosParticipants(world).frameworks.find((name) => (world.state(name) as FrameworkState).policy === 'manual')
+  const framework = answer?.framework ?? findManualFramework(world)
   if (framework === undefined) return null
   const canPlaceTasks = findOffersAwaitingUser(world).some(
     (open) => open.framework === framework && open.waiting.length > 0,
@@ -35,7 +31,7 @@ export function PlacementGoalPane() {
   // The step at which the user answered. The goal is checked at that step, not at the current one. Later, the user's
   // tasks finish and free their resources, which would hide that they blocked another framework.
   const answerStep = canPlaceTasks ? undefined : lastAnswerStep(opened, framework)
-  const checkedWorld = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosNodeState>)
+  const checkedWorld = answerStep === undefined ? world : opened.recording.frame(answerStep)
   const parts = checkPlacementConditions(checkedWorld, framework, (answer && draft?.places) ?? {})
   const isMet = isPlacementGoalMet(parts)
   const verdict = isMet ? 'Your answer met the goal' : 'Your answer missed the goal'

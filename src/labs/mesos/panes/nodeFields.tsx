@@ -6,7 +6,7 @@ import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import type { FrameworkStyle } from '../model/frameworkStyle.ts'
+import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
 import {
   describeAgentExecutors,
   describeOfferDecision,
@@ -62,7 +62,7 @@ export function MesosFrameworkFields({ name, state, focus }: NodeFieldsProps<Fra
 
 interface MesosMasterFieldsProps {
   state: MesosMasterState
-  identities: ReadonlyMap<string, FrameworkStyle>
+  identities: FrameworkStylesByName
 }
 
 /** The inspector field for the master's offer log, which explains why each offer went to its framework. */
@@ -117,7 +117,7 @@ function EarlierOffer(offer: OfferRankingTableProps) {
   )
 }
 
-/** The old and the new value are each truncated to this length when both are shown. */
+/** If a step changes a task summary, the old and the new summary are each cut to this many characters. */
 const MAX_DIFF_LENGTH = 17
 
 interface TaskSummaryProps<Tasks> extends Omit<NodeFieldsProps<unknown>, 'state'> {

@@ -7,10 +7,10 @@ import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../store/notices.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { editMesosConfig } from '../typedRun.ts'
-import styles from './AgentResourceParameters.module.css'
 import { withAgentResource } from './resizeCluster.ts'
+import styles from './settingFields.module.css'
 
-/** No agent can have this name, because names start with a letter. */
+/** The value of the menu option "all agents". It cannot be mistaken for an agent, whose name starts with a letter. */
 const ALL_AGENTS = '*'
 
 const LABELS: Readonly<Record<ResourceKind, string>> = {
@@ -61,7 +61,9 @@ interface AmountFieldProps {
   onChange(amount: number): void
 }
 
-/** Applies its value on Enter or when it loses the focus, so that typing "16" does not first run the scenario with 1. */
+/**
+ * Applies its value on Enter or when it loses the focus, so that typing "16" does not first run the scenario with 1.
+ */
 function AmountField({ kind, amount, onChange }: AmountFieldProps) {
   const [draft, setDraft] = useState<string>()
   const apply = () => {

@@ -1,14 +1,17 @@
 import { useState } from 'react'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
+import { integersBetween } from '../../../engine/text/collections.ts'
+import { mapRecordValues } from '../../../protocols/mapRecordValues.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import {
   formatResources,
   RESOURCE_KINDS,
   type Resources,
   resourceAmount,
+  roundToThousandths,
   sumResources,
 } from '../../../protocols/mesos/resources.ts'
-import { type AllocatorName, MESOS_LIMITS, type MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
+import { MESOS_LIMITS, type MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
 import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
@@ -17,8 +20,6 @@ import { editMesosConfig, useMesosScenario } from '../typedRun.ts'
 import { AgentResourceParameters } from './AgentResourceParameters.tsx'
 import { editRoleQuota, listRoleQuotas } from './frameworkSettings.ts'
 import { withAgentCount, withFrameworkCount } from './resizeCluster.ts'
-
-const EIGHTHS = [1, 2, 3, 4, 5, 6, 7, 8]
 
 const optionValue = (kept: Resources | undefined): string =>
   kept === undefined ? 'none' : RESOURCE_KINDS.map((kind) => resourceAmount(kept, kind)).join('/')
@@ -31,7 +32,7 @@ function QuotaParameters() {
   const quota = quotas.find(({ role }) => role === chosen) ?? quotas.find(({ kept }) => kept !== undefined) ?? quotas[0]
   if (scenario === undefined || quota === undefined) return null
   const total = sumResources(toAgentSpecs(scenario.config.agents))
-  const eighths = EIGHTHS.map((count) => scaleResources(total, count / 8))
+  const eighths = integersBetween(1, 8).map((count) => scaleResources(total, count / 8))
   const choices = new Map([undefined, quota.kept, ...eighths].map((kept) => [optionValue(kept), kept]))
   return (
     <>
@@ -54,13 +55,11 @@ function QuotaParameters() {
 }
 
 const scaleResources = ({ cpus, mem_gb }: Resources, part: number): Resources => ({
-  cpus: Math.round(cpus * part * 1000) / 1000,
-  mem_gb: Math.round(mem_gb * part * 1000) / 1000,
+  cpus: roundToThousandths(cpus * part),
+  mem_gb: roundToThousandths(mem_gb * part),
 })
 
-const ALLOCATOR_TITLES = Object.fromEntries(
-  Object.entries(ALLOCATION_MODULES).map(([name, { title }]) => [name, title]),
-) as Record<AllocatorName, string>
+const ALLOCATOR_TITLES = mapRecordValues(ALLOCATION_MODULES, ({ title }) => title)
 
 const REGISTRATION_TITLES = { inOrder: 'in order', together: 'together' } as const
 

@@ -1,15 +1,12 @@
 import type { Resources } from '../../../protocols/mesos/resources.ts'
-import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
+import type { FrameworkConfig } from '../../../protocols/mesos/scenario/config.ts'
 import type { MesosScenario } from '../typedRun.ts'
 import { editMesosScenario } from '../typedRun.ts'
-
-/** A framework's configuration in a scenario. */
-export type FrameworkSettings = MesosConfig['frameworks'][number]
 
 /**
  * Returns a framework's settings from the scenario's configuration, or from the action that adds the framework later.
  */
-export function findFrameworkSettings(scenario: MesosScenario, name: string): FrameworkSettings | undefined {
+export function findFrameworkSettings(scenario: MesosScenario, name: string): FrameworkConfig | undefined {
   return allSettings(scenario).find((item) => item.name === name)
 }
 
@@ -17,19 +14,17 @@ export function findFrameworkSettings(scenario: MesosScenario, name: string): Fr
 export const hasUserControlledFramework = (scenario: MesosScenario): boolean =>
   allSettings(scenario).some(({ policy }) => policy === 'manual')
 
-function allSettings({ config, actions }: MesosScenario): FrameworkSettings[] {
-  const added = actions.flatMap((action) =>
-    action.do === 'addFramework' ? [action.framework as FrameworkSettings] : [],
-  )
+function allSettings({ config, actions }: MesosScenario): FrameworkConfig[] {
+  const added = actions.flatMap((action) => (action.do === 'addFramework' ? [action.framework as FrameworkConfig] : []))
   return [...config.frameworks, ...added]
 }
 
 /** Changes a framework's settings and runs the scenario again. */
-export function editFrameworkSettings(name: string, description: string, settings: Partial<FrameworkSettings>): void {
+export function editFrameworkSettings(name: string, description: string, settings: Partial<FrameworkConfig>): void {
   editMesosScenario(description, (old) => withFramework(old, name, settings))
 }
 
-function withFramework(old: MesosScenario, name: string, settings: Partial<FrameworkSettings>): MesosScenario {
+function withFramework(old: MesosScenario, name: string, settings: Partial<FrameworkConfig>): MesosScenario {
   const { config } = old
   const frameworks = config.frameworks.map((framework) =>
     framework.name === name ? { ...framework, ...settings } : framework,

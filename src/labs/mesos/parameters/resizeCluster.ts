@@ -1,6 +1,6 @@
 import type { ResourceKind } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkConfig, MesosAgentConfig, MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
-import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
+import { namesOf, toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
 
 /**
  * Returns the configuration with `count` agents, by removing agents from the end or adding copies of the last agent.
@@ -14,7 +14,9 @@ export function withAgentCount(config: MesosConfig, count: number): MesosConfig 
   return { ...config, agents: kept, frameworks: withoutRemovedAgents(config.frameworks, kept) }
 }
 
-/** Returns the configuration with a new amount of one resource for an agent, or for all agents if `name` is undefined. */
+/**
+ * Returns the configuration with a new amount of one resource for an agent, or for all agents if `name` is undefined.
+ */
 export function withAgentResource(
   config: MesosConfig,
   name: string | undefined,
@@ -49,7 +51,7 @@ function withoutRemovedAgents(
   frameworks: readonly FrameworkConfig[],
   agents: readonly MesosAgentConfig[],
 ): FrameworkConfig[] {
-  const names = new Set(agents.map(({ name }) => name))
+  const names = new Set(namesOf(agents))
   return frameworks.map((framework) => ({
     ...framework,
     tasks: framework.tasks.map((task) => ({ ...task, prefers: task.prefers.filter((name) => names.has(name)) })),
@@ -58,7 +60,7 @@ function withoutRemovedAgents(
 
 /** Returns an unused name such as `F3`. The search starts at the number `kept.length + 1`. */
 function findUnusedName(stem: string, config: MesosConfig, kept: readonly { readonly name: string }[]): string {
-  const taken = new Set([...toAgentSpecs(config.agents), ...config.frameworks, ...kept].map(({ name }) => name))
+  const taken = new Set(namesOf([...toAgentSpecs(config.agents), ...config.frameworks, ...kept]))
   let number = kept.length + 1
   while (taken.has(`${stem}${number}`)) number++
   return `${stem}${number}`

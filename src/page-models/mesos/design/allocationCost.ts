@@ -1,6 +1,6 @@
 import { createIdenticalAgents, runOneAllocationRound } from '../../../experiments/mesos/allocatorScale.ts'
 
-/** CS162 slide 53 sets the goal of tens of thousands of nodes. */
+/** The cluster sizes to measure. CS162 slide 53 says that Mesos must scale to tens of thousands of nodes. */
 const NODE_COUNTS = [1000, 10_000, 20_000, 30_000, 50_000]
 export const ALLOCATION_COST_FRAMEWORK_COUNT = 20
 
@@ -13,7 +13,10 @@ export interface AllocationCost {
 
 let costs: readonly AllocationCost[] | undefined
 
-/** Runs the master's allocator on clusters of several sizes. It counts work, so every computer gets the same result. */
+/**
+ * Runs the master's allocator on clusters of several sizes. It counts comparisons instead of measuring time, so every
+ * computer gets the same result.
+ */
 export function getAllocationCosts(): readonly AllocationCost[] {
   costs ??= NODE_COUNTS.map((nodes) => {
     const { comparisons } = runOneAllocationRound(createIdenticalAgents(nodes), ALLOCATION_COST_FRAMEWORK_COUNT)

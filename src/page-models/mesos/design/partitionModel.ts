@@ -2,11 +2,12 @@ import { max, sum } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
 import { mesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
-import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
-import type { FrameworkState } from '../../../protocols/mesos/state.ts'
+import { jobOfTask } from '../../../protocols/mesos/framework/placement.ts'
+import { mesosOperationsOf } from '../../../protocols/mesos/result.ts'
+import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
 
 const PARTITIONED_NODES = ['S1', 'S2', 'S3', 'S4']
-/** Every task needs one CPU. */
+/** Every task needs one CPU, so this is also the number of tasks that a node can run at once. */
 export const CPUS_PER_PARTITIONED_NODE = 4
 export const PARTITIONED_CPU_COUNT = PARTITIONED_NODES.length * CPUS_PER_PARTITIONED_NODE
 
@@ -14,7 +15,9 @@ export const PARTITIONED_CPU_COUNT = PARTITIONED_NODES.length * CPUS_PER_PARTITI
 type SecondFramework = 'Pregel' | 'MPI'
 
 const LARGE_JOB = { count: 36, duration_s: 10 }
-/** Pregel's small job fills exactly 25% of the cluster. MPI's small job leaves a CPU of its node for Hadoop. */
+/**
+ * With Pregel, a small job fills exactly one node. With MPI, it leaves one CPU free, so that Hadoop shares the node.
+ */
 const SMALL_JOBS = { Pregel: { count: 4, duration_s: 30 }, MPI: { count: 3, duration_s: 30 } }
 const SECOND_ARRIVAL_s = 35
 
@@ -36,7 +39,10 @@ export interface PartitionRun {
 
 const runCache = new Map<string, PartitionRun>()
 
-/** Returns the run in which Hadoop first has a large job and the second framework a small job. Later the two swap. */
+/**
+ * Returns the run in which Hadoop first has a large job and the second framework a small job. Later, they swap job
+ * sizes.
+ */
 export function getPartitionRun(second: SecondFramework, scheduler: 'static' | 'mesos'): PartitionRun {
   const key = `${second} ${scheduler}`
   const run = runCache.get(key) ?? simulate(second, scheduler)
@@ -71,13 +77,11 @@ function simulate(second: SecondFramework, scheduler: 'static' | 'mesos'): Parti
   // Messages take no time, so that the results show only the effects of scheduling.
   const run = new ScenarioRun(narratedMesosProtocol, { ...scenario, network: { ...scenario.network, latency_ms: 0 } })
   run.toEnd()
-  const tasks = run.kernel.operations.flatMap(({ description, invoked_us, returned_us }): PartitionTask[] => {
-    const operation = description as MesosOperationDescription
-    if (operation.of !== 'task') return []
-    const { framework, agent: node } = operation
-    const job = (run.kernel.state(framework) as FrameworkState).tasks[operation.task]?.job
+  const tasks = mesosOperationsOf(run.kernel, 'task').map(({ description, invoked_us, returned_us }) => {
+    const { framework, agent: node } = description
+    const job = jobOfTask(frameworkStateOf(run.kernel, framework), description.task)
     const arrived_s = jobs.find(({ task }) => task.job === job)?.at_s ?? 0
-    return [{ framework, node, arrived_s, from_s: invoked_us / 1e6, to_s: (returned_us ?? run.kernel.now_us) / 1e6 }]
+    return { framework, node, arrived_s, from_s: invoked_us / 1e6, to_s: (returned_us ?? run.kernel.now_us) / 1e6 }
   })
   const makespan_s = max(tasks, ({ to_s }) => to_s) ?? 0
   const work_s = sum(tasks, ({ from_s, to_s }) => to_s - from_s)

@@ -3,26 +3,27 @@ import { binarySizeUnits, type NumberUnits, parsePastedNumber } from '../../../e
 import { createUrlCodecFromFields, type UrlField } from '../../../engine/text/urlCodec.ts'
 import { type DrfExercise, MAX_DRF_FRAMEWORKS } from './drfRounds.ts'
 
+type Amounts = Readonly<Record<'cpus' | 'mem_gb' | 'gpus', number>>
+
 /** One row of the exercise's table: a framework, the demand of one of its tasks, and its weight. */
-export interface DrfFrameworkRow {
+export interface DrfFrameworkRow extends Amounts {
   readonly name: string
-  readonly cpus: number
-  readonly mem_gb: number
-  readonly gpus: number
   readonly weight: number
 }
 
-/** The fields of the exercise page. If the cluster has 0 GPUs, the GPUs of the rows are ignored. */
-export interface DrfExerciseInput {
-  readonly cpus: number
-  readonly mem_gb: number
-  readonly gpus: number
+/**
+ * The cluster's capacity and the frameworks, as the user entered them. With 0 GPUs, the frameworks' GPUs are ignored.
+ */
+export interface DrfExerciseInput extends Amounts {
   readonly frameworks: readonly DrfFrameworkRow[]
 }
 
 export type DrfNumberField = Exclude<keyof DrfFrameworkRow, 'name'>
 
-/** A task needs some CPU and some memory, because the master offers an agent only if both are free. */
+/**
+ * The allowed range of each field. CPU and memory cannot be 0, because the master offers an agent only if both are
+ * free.
+ */
 const NUMBER_FIELDS = {
   cpus: { title: 'CPUs', min: 0.05, max: 10_000 },
   mem_gb: { title: 'Memory', min: 0.05, max: 100_000 },
@@ -88,7 +89,7 @@ export const formatDrfFrameworkRows = (rows: readonly DrfFrameworkRow[], fields:
   rows.map((row) => [row.name, ...fields.map((field) => String(row[field]))])
 
 export function toDrfExercise({ frameworks, ...capacity }: DrfExerciseInput): DrfExercise {
-  const resourcesOf = ({ cpus, mem_gb, gpus }: typeof capacity) =>
+  const resourcesOf = ({ cpus, mem_gb, gpus }: Amounts) =>
     capacity.gpus === 0 ? { cpus, mem_gb } : { cpus, mem_gb, gpus }
   return {
     capacity: resourcesOf(capacity),

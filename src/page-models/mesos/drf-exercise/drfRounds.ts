@@ -1,7 +1,10 @@
 import { ALLOCATION_MODULES, dominantShare, type FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
-import { AllocationSorter, type RankingReason } from '../../../protocols/mesos/allocator/sorter.ts'
 import {
-  NO_RESOURCES,
+  AllocationSorter,
+  frameworkWithoutResources,
+  type RankingReason,
+} from '../../../protocols/mesos/allocator/sorter.ts'
+import {
   type ResourceKind,
   type Resources,
   resourceAmount,
@@ -23,9 +26,9 @@ export interface DrfExercise {
   readonly frameworks: readonly DrfFramework[]
 }
 
-/** The allocation at one moment. */
+/** The resources that each framework holds, and the resources that are still free, between two rounds. */
 export interface DrfAllocation {
-  /** In the order of the exercise's frameworks. `allocations` is the framework's number of tasks. */
+  /** Each framework's share, in the exercise's order. A share's `allocations` is the framework's number of tasks. */
   readonly shares: readonly FrameworkShare[]
   readonly free: Resources
 }
@@ -37,7 +40,9 @@ export interface DrfRound {
   readonly picked: string
   /** The frameworks that rank higher than the picked framework, but whose next task does not fit. */
   readonly skipped: readonly string[]
-  /** The next framework whose task fits, and the rule that ranks it lower. Undefined if no other task fits. */
+  /**
+   * The second-best framework whose task fits. `by` is the criterion by which it lost. Undefined if no other task fits.
+   */
   readonly runnerUp: { readonly name: string; readonly by: RankingReason['by'] } | undefined
 }
 
@@ -54,8 +59,7 @@ export const MAX_DRF_FRAMEWORKS = 6
 
 /** Allocates one task per round, in the order that the Mesos master's own sorter gives, until no task fits. */
 export function solveDrfExercise({ capacity, frameworks }: DrfExercise): DrfSolution {
-  const unallocated = { role: '*', topRole: '*', allocated: NO_RESOURCES, allocations: 0 }
-  const claims = frameworks.map(({ name, weight }, rank) => ({ ...unallocated, framework: name, weight, rank }))
+  const claims = frameworks.map(({ name, weight }, rank) => frameworkWithoutResources(name, weight, rank))
   const sorter = new AllocationSorter(ALLOCATION_MODULES.drf, claims, () => 1, capacity)
   const indexOf = (name: string) => frameworks.findIndex((framework) => framework.name === name)
   const demandOf = (name: string) => (frameworks[indexOf(name)] as DrfFramework).demand
@@ -81,7 +85,7 @@ export function solveDrfExercise({ capacity, frameworks }: DrfExercise): DrfSolu
 export const drfShareOf = ({ shares }: DrfAllocation, name: string): FrameworkShare =>
   shares.find(({ framework }) => framework === name) as FrameworkShare
 
-/** Returns the resources of which `amounts` is the largest fraction. There are several if the fractions are equal. */
+/** Returns the dominant resource: the one of which `amounts` takes the largest share. A tie gives several resources. */
 export function dominantResourcesOf(amounts: Resources, capacity: Resources): ResourceKind[] {
   const { dominant } = dominantShare(amounts, capacity)
   return resourceKindsOf(capacity).filter(

@@ -1,5 +1,5 @@
 import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
-import { type Resources, resourceAmount, resourceKindsOf } from '../../../protocols/mesos/resources.ts'
+import { nonzeroResourceKinds, type Resources, resourceAmount } from '../../../protocols/mesos/resources.ts'
 import {
   type DrfAllocation,
   type DrfExercise,
@@ -10,7 +10,7 @@ import {
 } from './drfRounds.ts'
 import { describeDrfChoice, formatDrfTaskCounts } from './drfText.ts'
 
-/** A scenario may have 50 key steps, and the last one shows the result. */
+/** A scenario may have at most 50 key steps, and one of them is needed for the final allocation. */
 const MAX_ROUNDS_WITH_KEY_STEPS = 49
 const MAX_HEADLINE_LENGTH = 200
 /** Longer than any run of an exercise, so that no task ends and no declined resources are offered again. */
@@ -74,13 +74,13 @@ function joinIfShortEnough(sentence: string, detail: string): string {
 
 /** Returns one more task than the whole cluster could run, so that the framework's queue is never empty. */
 function countTasksToQueue(demand: Resources, capacity: Resources): number {
-  const fitting = resourceKindsOf(demand)
-    .filter((kind) => resourceAmount(demand, kind) > 0)
-    .map((kind) => Math.round(resourceAmount(capacity, kind) / resourceAmount(demand, kind)))
+  const fitting = nonzeroResourceKinds(demand).map((kind) =>
+    Math.round(resourceAmount(capacity, kind) / resourceAmount(demand, kind)),
+  )
   return Math.min(MAX_DRF_ROUNDS, ...fitting) + 1
 }
 
-/** The checks hide a headline that is no longer true after the user has changed the run. */
+/** Returns the shares that a key step expects. If the user changes the run and they differ, its headline is hidden. */
 function checksFor({ shares }: DrfAllocation): ScenarioKeyStep['check'] {
   return shares.map(({ framework, dominant }) => ({ path: `shares.${framework}.dominant`, equals: dominant }))
 }

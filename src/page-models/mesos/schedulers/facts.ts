@@ -1,7 +1,12 @@
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/runScheduler.ts'
 import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/schedulerWorkloads.ts'
-import { getSchedulerRunResult, SCHEDULER_RUNS_BY_WORKLOAD, TASK_GRANULARITY_RUNS } from './runs.ts'
+import {
+  type ComparedSchedulerRuns,
+  getSchedulerRunResult,
+  SCHEDULER_RUNS_BY_WORKLOAD,
+  TASK_GRANULARITY_RUNS,
+} from './runs.ts'
 import { getClusterStatusAt } from './snapshot.ts'
 import { schedulersUrlCodec, taskGranularityUrlCodec } from './urlState.ts'
 
@@ -18,11 +23,7 @@ export async function getGranularityPageFacts(urlState: string): Promise<RunResu
 }
 
 /** Returns each run's status at `now_us` and its final metrics. */
-function factsOf(
-  outcomes: readonly SchedulerRunResult[],
-  now_us: number,
-  nameOf: (outcome: SchedulerRunResult) => string,
-) {
+function factsOf(outcomes: ComparedSchedulerRuns, now_us: number, nameOf: (outcome: SchedulerRunResult) => string) {
   return Object.fromEntries(
     outcomes.map((outcome) => {
       const { utilization, meanWait_s, makespan_s } = outcome.figures

@@ -3,17 +3,17 @@ import {
   SCHEDULER_ARCHITECTURES,
   type SchedulerRunResult,
 } from '../../../experiments/mesos/runScheduler.ts'
-import type { SchedulerJobMixName, SchedulerWorkload } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import type { SchedulerJobMixName } from '../../../experiments/mesos/schedulerWorkloads.ts'
 
 /** The runs to compare. Each has a scheduler architecture and a workload. */
-export type SchedulerRunSpecs = readonly {
-  readonly scheduler: SchedulerRunResult['scheduler']
-  readonly load: SchedulerWorkload['load']
-}[]
+export type SchedulerRunSpecs = readonly Pick<SchedulerRunResult, 'scheduler' | 'load'>[]
+
+/** The results of the runs that a page compares. */
+export type ComparedSchedulerRuns = readonly SchedulerRunResult[]
 
 const runsOf = (load: SchedulerJobMixName): SchedulerRunSpecs =>
   SCHEDULER_ARCHITECTURES.map((scheduler) => ({ scheduler, load }))
-/** The four architectures for each workload. */
+/** For each workload, the four runs to compare: one for each scheduler architecture. */
 export const SCHEDULER_RUNS_BY_WORKLOAD = { bursts: runsOf('bursts'), even: runsOf('even'), slow: runsOf('slow') }
 /** The same work as a few long tasks and as many short tasks. */
 export const TASK_GRANULARITY_RUNS: SchedulerRunSpecs = [

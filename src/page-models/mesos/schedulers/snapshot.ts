@@ -1,7 +1,8 @@
+import { sort } from 'd3-array'
 import type { SchedulerRunResult, TaskExecutionInterval } from '../../../experiments/mesos/runScheduler.ts'
-import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ComparedSchedulerRuns } from './runs.ts'
 
-const isDuring = (now_us: number) => (span: { readonly from_us: number; readonly to_us: number }) =>
+const isDuring = (now_us: number) => (span: Pick<TaskExecutionInterval, 'from_us' | 'to_us'>) =>
   span.from_us <= now_us && now_us < span.to_us
 
 const isWaiting =
@@ -19,14 +20,15 @@ export function getClusterStatusAt(
   const running = tasks.filter(isDuring(now_us)).length
   const held = locked.filter(isDuring(now_us)).length
   const queued = awaited.filter(isWaiting(now_us))
-  const [hadoop, mpi] = WORKLOAD_FRAMEWORKS.map((name) => queued.filter(({ framework }) => framework === name).length)
+  const countQueued = (name: string) => queued.filter(({ framework }) => framework === name).length
   return {
     running,
     /** The number of machines that are locked by an unanswered offer. */
     locked: held,
     idle: machines.length - running - held,
-    /** For each framework, the number of tasks that have arrived but not started. `waits` is their total. */
-    waiting: { Hadoop: hadoop ?? 0, MPI: mpi ?? 0 },
+    /** For each framework, the number of tasks that have arrived but not started. */
+    waiting: { Hadoop: countQueued('Hadoop'), MPI: countQueued('MPI') },
+    /** The number of waiting tasks of all frameworks together. */
     waits: queued.length,
     /** The number of conflicts so far. */
     conflicts: conflicts.filter(({ at_us }) => at_us <= now_us).length,
@@ -34,13 +36,13 @@ export function getClusterStatusAt(
 }
 
 /** Returns time 0 and every time at which something changes in one of the runs, in ascending order. */
-export function getSchedulerEventTimes(outcomes: readonly SchedulerRunResult[]): number[] {
+export function getSchedulerEventTimes(outcomes: ComparedSchedulerRuns): number[] {
   const times = outcomes.flatMap(({ tasks, locked, conflicts }) => [
     ...tasks.flatMap(({ arrived_us, from_us, to_us }) => [arrived_us, from_us, to_us]),
     ...locked.flatMap(({ from_us, to_us }) => [from_us, to_us]),
     ...conflicts.map(({ at_us }) => at_us),
   ])
-  return [...new Set([0, ...times])].sort((a, b) => a - b)
+  return sort(new Set([0, ...times]))
 }
 
 /**

@@ -1,6 +1,8 @@
+import { range, sum } from 'd3-array'
 import { ScenarioRun } from '../../../engine/run/run.ts'
+import { integersBetween } from '../../../engine/text/collections.ts'
 import { narratedMesosProtocol } from '../../../narration/mesos/protocol.ts'
-import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
+import { mesosOperationsOf } from '../../../protocols/mesos/result.ts'
 import {
   type AppliedRemedy,
   CLUSTER_SHARING_DURATION_s,
@@ -15,12 +17,12 @@ import {
 export const AGENT_USAGE_CATEGORIES = ['Hadoop', 'MPI', 'Spark', 'offered'] as const
 export type AgentUsageCategory = (typeof AGENT_USAGE_CATEGORIES)[number]
 
-/** The use of one agent during one second. */
+/** How one agent of the shared cluster is used during one second. */
 export interface SharedAgentUse {
   readonly name: string
   /** The framework that runs a task on the agent. */
   readonly framework: string | undefined
-  /** The notebook that was offered the agent and declined it. */
+  /** The Spark notebook that was offered the agent and declined it. Each notebook is a separate framework. */
   readonly offeredNotebook: string | undefined
 }
 
@@ -46,21 +48,23 @@ export async function simulateClusterSharing(
 ): Promise<ClusterSharingHistory | undefined> {
   const run = new ScenarioRun(narratedMesosProtocol, createClusterSharingScenario(applied))
   while (!run.toEnd(run.kernel.steps + STEPS_PER_SLICE)) if (!(await shouldContinue())) return undefined
-  const rows = emptyRows()
+  const rows = range(CLUSTER_SHARING_DURATION_s + 1).map((): Row => ({ tasks: new Map(), offers: new Map() }))
   const starts: number[] = []
-  for (const { description, invoked_us, returned_us } of run.kernel.operations) {
-    const info = description as MesosOperationDescription
+  for (const { description, invoked_us, returned_us } of mesosOperationsOf(run.kernel, 'task')) {
+    const { agent, framework } = description
     const first_s = Math.floor(invoked_us / 1e6)
-    if (info.of === 'task') {
-      const end_s = Math.min(CLUSTER_SHARING_DURATION_s + 1, Math.ceil((returned_us ?? Number.POSITIVE_INFINITY) / 1e6))
-      for (let at_s = first_s; at_s < end_s; at_s++) rows[at_s]?.tasks.set(info.agent, info.framework)
-      if (info.framework === HADOOP_NAME_IN_SHARED_CLUSTER) starts.push(first_s)
-    } else if (info.of === 'offer' && SPARK_NOTEBOOKS.includes(info.framework)) {
-      // The master makes offers every second, but sometimes skips a second when all frameworks have declined. Count
-      // each offer for two seconds, so that the chart has no gaps.
-      for (const agent of Object.keys(info.resources))
-        for (const at_s of [first_s, first_s + 1]) rows[at_s]?.offers.set(agent, info.framework)
-    }
+    const end_s = Math.ceil((returned_us ?? Number.POSITIVE_INFINITY) / 1e6)
+    for (const row of rows.slice(first_s, end_s)) row.tasks.set(agent, framework)
+    if (framework === HADOOP_NAME_IN_SHARED_CLUSTER) starts.push(first_s)
+  }
+  for (const { description, invoked_us } of mesosOperationsOf(run.kernel, 'offer')) {
+    const { framework, resources } = description
+    if (!SPARK_NOTEBOOKS.includes(framework)) continue
+    // The master makes offers every second, but sometimes skips a second when all frameworks have declined. Count
+    // each offer for two seconds, so that the chart has no gaps.
+    const first_s = Math.floor(invoked_us / 1e6)
+    for (const agent of Object.keys(resources))
+      for (const row of rows.slice(first_s, first_s + 2)) row.offers.set(agent, framework)
   }
   return rows.map((row, at_s) => toSnapshot(row, HADOOP_TASK_COUNT - starts.filter((start) => start <= at_s).length))
 }
@@ -72,10 +76,7 @@ interface Row {
   readonly offers: Map<string, string>
 }
 
-const emptyRows = (): Row[] =>
-  Array.from({ length: CLUSTER_SHARING_DURATION_s + 1 }, () => ({ tasks: new Map(), offers: new Map() }))
-
-const NAMES = Array.from({ length: SHARED_CLUSTER_AGENT_COUNT }, (_, i) => `S${i + 1}`)
+const NAMES = integersBetween(1, SHARED_CLUSTER_AGENT_COUNT).map((number) => `S${number}`)
 
 function toSnapshot({ tasks, offers }: Row, waiting: number): ClusterSharingSnapshot {
   const counts = { MPI: 0, Hadoop: 0, Spark: 0, offered: 0 }
@@ -95,5 +96,5 @@ const groupOf = (framework: string): Exclude<AgentUsageCategory, 'offered'> =>
 /** Returns Hadoop's average number of agents in the minute after `now_s`. */
 export function meanHadoopAgentsInNextMinute(history: ClusterSharingHistory, now_s: number): number {
   const minute = history.slice(now_s + 1, now_s + 61)
-  return Math.round(minute.reduce((sum, { counts }) => sum + counts.Hadoop, 0) / Math.max(1, minute.length))
+  return Math.round(sum(minute, ({ counts }) => counts.Hadoop) / Math.max(1, minute.length))
 }

@@ -2,7 +2,7 @@ import { type ClusterSharingHistory, simulateClusterSharing } from './history.ts
 import { formatAppliedRemedies } from './urlState.ts'
 import type { AppliedRemedy } from './workload.ts'
 
-/** The most runs that `historyCache` keeps. The least recently used run is removed first. */
+/** The maximum number of runs that `historyCache` keeps. The least recently used run is removed first. */
 const MAX_CACHED_RUNS = 24
 const historyCache = new Map<string, ClusterSharingHistory>()
 

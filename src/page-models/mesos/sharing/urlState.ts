@@ -10,7 +10,7 @@ import {
 /** The playhead time and the remedies that the page shows. */
 export interface ClusterSharingUrlState {
   readonly now_s: number
-  /** The remedy that is previewed from the playhead on. */
+  /** The remedy for Hadoop's starvation that the user has selected but not applied. The chart previews its effect. */
   readonly tried: StarvationRemedy | undefined
   /** The applied remedies, in chronological order. */
   readonly applied: readonly AppliedRemedy[]

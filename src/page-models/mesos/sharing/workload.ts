@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { type MesosActionInput, mesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
@@ -20,7 +21,7 @@ const [MPI, FIRST, MORE] = CLUSTER_SHARING_EVENTS
 
 /** Enough work to keep all agents busy until the end: batches of 40 tasks that each take 12 to 28 s. */
 const HADOOP_TASKS = Array.from({ length: 38 }, (_, i) => ({ ...wholeAgentTask(12 + ((i * 7) % 17)), count: 40 }))
-export const HADOOP_TASK_COUNT = HADOOP_TASKS.reduce((sum, { count }) => sum + count, 0)
+export const HADOOP_TASK_COUNT = sum(HADOOP_TASKS, ({ count }) => count)
 
 /** Returns a task that needs a whole agent. */
 function wholeAgentTask(duration_s: number) {
@@ -34,13 +35,13 @@ function wholeAgentTask(duration_s: number) {
 export const STARVATION_REMEDIES = ['refuse', 'suppress', 'quota'] as const
 export type StarvationRemedy = (typeof STARVATION_REMEDIES)[number]
 
-/** A remedy that is in effect from `at_s` on. */
+/** A remedy for Hadoop's starvation that the user has applied. It is in effect from the time `at_s` on. */
 export interface AppliedRemedy {
   readonly remedy: StarvationRemedy
   readonly at_s: number
 }
 
-/** The values that the `refuse` and `quota` remedies set. */
+/** With the `refuse` remedy, a notebook that declines an agent is not offered that agent again for this long. */
 export const LONG_REFUSAL_DURATION_s = 60
 export const HADOOP_QUOTA_IN_AGENTS = 50
 

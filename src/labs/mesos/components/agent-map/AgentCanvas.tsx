@@ -2,15 +2,9 @@ import { memo, useLayoutEffect, useRef } from 'react'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
 import { useFigureZoom } from '../../../../ui/stage/zoom/figureZoom.ts'
-import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
-import type { AgentMapCell } from './cells.ts'
-import type { AgentGrid } from './grid.ts'
-import { AGENT_MAP_COLOR_TOKENS, paintAgentMap } from './paintAgents.ts'
+import { AGENT_MAP_COLOR_TOKENS, type AgentMapContent, paintAgentMap } from './paintAgents.ts'
 
-export interface AgentCanvasProps {
-  cells: readonly AgentMapCell[]
-  grid: AgentGrid
-  identities: ReadonlyMap<string, FrameworkStyle>
+export interface AgentCanvasProps extends AgentMapContent {
   size: ElementSize
 }
 
@@ -28,7 +22,7 @@ export const AgentCanvas = memo(function AgentCanvas({ cells, grid, identities, 
     context.canvas.width = Math.round(width * ratio)
     context.canvas.height = Math.round(height * ratio)
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
-    paintAgentMap(context, cells, grid, identities, readThemeColors(AGENT_MAP_COLOR_TOKENS), zoom)
+    paintAgentMap(context, { cells, grid, identities }, readThemeColors(AGENT_MAP_COLOR_TOKENS), zoom)
   }, [cells, grid, identities, width, height, repaintKey, zoom])
   return <canvas ref={canvas} style={{ width, height }} data-agents={cells.length} />
 })

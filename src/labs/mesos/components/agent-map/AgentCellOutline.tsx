@@ -1,12 +1,13 @@
 import { padRect } from '../../../../scene/graphics/geometry.ts'
 import styles from './agents.module.css'
+import type { AgentMapCell } from './cells.ts'
 import { type AgentGrid, getAgentCellBox } from './grid.ts'
+import { describeAgentCell } from './summary.ts'
 
 interface AgentCellOutlineProps {
   grid: AgentGrid
   index: number
-  name: string
-  words: string
+  cell: AgentMapCell
   kind: 'selected' | 'active'
 }
 
@@ -14,11 +15,11 @@ interface AgentCellOutlineProps {
  * Outlines the square of an agent that is selected or involved in the current step. It is drawn in SVG above the
  * canvas.
  */
-export function AgentCellOutline({ grid, index, name, words, kind }: AgentCellOutlineProps) {
+export function AgentCellOutline({ grid, index, cell, kind }: AgentCellOutlineProps) {
   const box = padRect(getAgentCellBox(grid, index), kind === 'selected' ? 2 : 1)
   return (
-    <rect className={styles[kind]} data-node={name} {...box} rx={2}>
-      <title>{words}</title>
+    <rect className={styles[kind]} data-node={cell.name} {...box} rx={2}>
+      <title>{describeAgentCell(cell)}</title>
     </rect>
   )
 }

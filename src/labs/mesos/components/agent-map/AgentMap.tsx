@@ -50,13 +50,7 @@ export function AgentMap({ cells, identities, size, selected, onChoose }: AgentM
       <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
       {cell && (
         <svg width={width} height={height} aria-hidden="true">
-          <AgentCellOutline
-            grid={grid}
-            index={chosen}
-            name={cell.name}
-            words={describeAgentCell(cell)}
-            kind="selected"
-          />
+          <AgentCellOutline grid={grid} index={chosen} cell={cell} kind="selected" />
         </svg>
       )}
       <output className="visually-hidden">{cell && describeAgentCell(cell)}</output>

@@ -1,18 +1,20 @@
-import type { World } from '../../../../engine/kernel/world.ts'
+import { least, rollup } from 'd3-array'
+import { shareOfResource } from '../../../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState } from '../../../../protocols/mesos/leader.ts'
 import {
   isLargeEnoughToOffer,
+  nonzeroResourceKinds,
   type ResourceKind,
-  resourceAmount,
-  resourceKindsOf,
   resourcesFit,
 } from '../../../../protocols/mesos/resources.ts'
-import type { AgentTrackedByMaster, MesosMasterState, MesosNodeState } from '../../../../protocols/mesos/state.ts'
+import type { AgentTrackedByMaster } from '../../../../protocols/mesos/state.ts'
+import type { MesosWorld } from '../../../../protocols/mesos/world.ts'
+import type { MesosNodeStatus } from '../../layout/agentShapes.ts'
 
 /** The view model of one agent in the map. Shares are fractions (0 to 1) of the agent's most heavily used resource. */
 export interface AgentMapCell {
   readonly name: string
-  readonly status: 'member' | 'joining' | 'down'
+  readonly status: MesosNodeStatus
   /** The share that each framework's tasks use, largest first. */
   readonly held: readonly { readonly framework: string; readonly share: number }[]
   readonly offered: number
@@ -22,9 +24,13 @@ export interface AgentMapCell {
 }
 
 /** Returns the agents as the master's allocation state records them, in the order of `names`. */
-export function buildAgentMapCells(world: World<MesosNodeState>, names: readonly string[]): AgentMapCell[] {
+export function buildAgentMapCells(world: MesosWorld, names: readonly string[]): AgentMapCell[] {
   const master = leadingMasterState(world)
-  const offeredTo = getOfferRecipients(master)
+  const offeredTo = rollup(
+    master.offers.flatMap(({ framework, parts }) => parts.map(({ agent }) => ({ agent, framework }))),
+    (offers) => [...new Set(offers.map(({ framework }) => framework))],
+    ({ agent }) => agent,
+  )
   const filters = Object.entries(master.frameworks).filter(([, { state }]) => state === 'active')
   return names.map((name) => {
     const entry = master.agents[name]
@@ -39,36 +45,22 @@ export function buildAgentMapCells(world: World<MesosNodeState>, names: readonly
       name,
       status,
       held: getFrameworkShares(entry, kind),
-      offered: resourceAmount(entry.offered, kind) / resourceAmount(entry.total, kind),
+      offered: shareOfResource(entry.offered, entry.total, kind),
       offeredTo: offeredTo.get(name) ?? [],
       declinedBy: declined.map(([framework]) => framework),
     }
   })
 }
 
-function getOfferRecipients({ offers }: MesosMasterState): Map<string, string[]> {
-  const all = new Map<string, string[]>()
-  for (const { framework, parts } of offers) {
-    for (const { agent } of parts) {
-      const known = all.get(agent) ?? []
-      if (!known.includes(framework)) all.set(agent, [...known, framework])
-    }
-  }
-  return all
-}
-
 /** Returns the resource with the smallest free fraction. */
 function findScarcestResource({ free, total }: AgentTrackedByMaster): ResourceKind {
-  const left = (kind: ResourceKind) => resourceAmount(free, kind) / resourceAmount(total, kind)
-  return resourceKindsOf(total)
-    .filter((kind) => resourceAmount(total, kind) > 0)
-    .reduce((least, kind) => (left(kind) < left(least) ? kind : least))
+  return least(nonzeroResourceKinds(total), (kind) => shareOfResource(free, total, kind)) as ResourceKind
 }
 
 function getFrameworkShares({ tasks, total }: AgentTrackedByMaster, kind: ResourceKind): AgentMapCell['held'] {
   const shares = new Map<string, number>()
   for (const task of tasks) {
-    const share = resourceAmount(task, kind) / resourceAmount(total, kind)
+    const share = shareOfResource(task, total, kind)
     if (share > 0) shares.set(task.framework, (shares.get(task.framework) ?? 0) + share)
   }
   return [...shares]

@@ -9,7 +9,7 @@ export interface AgentGrid {
   readonly pitch: number
 }
 
-/** The largest distance from one square to the next, in pixels. Larger squares would show no additional information. */
+/** Limits the size of an agent's square, including the gap to the next square, in pixels. */
 const MAX_PITCH = 40
 
 /** Returns the grid with the largest squares that fits `count` squares into an area. */

@@ -1,5 +1,5 @@
 import { clamp } from '../../../../scene/graphics/geometry.ts'
-import { type FrameworkStyle, getColorAndPattern } from '../../model/frameworkStyle.ts'
+import { type FrameworkStyle, type FrameworkStylesByName, getColorAndPattern } from '../../model/frameworkStyle.ts'
 import type { AgentMapCell } from './cells.ts'
 import { type AgentGrid, getAgentCellBox } from './grid.ts'
 
@@ -26,11 +26,18 @@ export const AGENT_MAP_COLOR_TOKENS = [
   '--cat-5',
   '--cat-5-tint',
 ] as const
-type Token = (typeof AGENT_MAP_COLOR_TOKENS)[number]
-type Colors = Readonly<Record<Token, string>>
+type Colors = Readonly<Record<(typeof AGENT_MAP_COLOR_TOKENS)[number], string>>
+
+/** The agents to paint, the positions of their squares, and the styles of the frameworks that use them. */
+export interface AgentMapContent {
+  cells: readonly AgentMapCell[]
+  grid: AgentGrid
+  identities: FrameworkStylesByName
+}
 
 /** The minimum square sizes, in pixels, for showing letters and for a dashed outline around offered resources. */
 const [MIN_LETTERED_PITCH, MIN_DASHED_PITCH] = [22, 12]
+/** A square shows a framework's letters only if that framework uses at least this fraction of the agent. */
 const MIN_LETTERED_SHARE = 0.75
 
 /**
@@ -39,12 +46,11 @@ const MIN_LETTERED_SHARE = 0.75
  */
 export function paintAgentMap(
   context: CanvasRenderingContext2D,
-  cells: readonly AgentMapCell[],
-  grid: AgentGrid,
-  identities: ReadonlyMap<string, FrameworkStyle>,
+  content: AgentMapContent,
   colors: Colors,
   zoom: number,
 ): void {
+  const { cells, grid, identities } = content
   // Rectangles are grouped by fill, so that each canvas style is set only once.
   const fills = new Map<Fill, Path2D>()
   const addRect = (fill: Fill, x: number, y: number, width: number, height: number) => {
@@ -85,7 +91,7 @@ export function paintAgentMap(
   stroke(context, outlines.offered, colors['--msg'])
   context.setLineDash([])
   // When zoomed for a projector, require larger squares, because small letters are unreadable in a lecture hall.
-  if (grid.pitch >= MIN_LETTERED_PITCH * Math.max(1, zoom ** 2)) paintLetters(context, cells, grid, identities, colors)
+  if (grid.pitch >= MIN_LETTERED_PITCH * Math.max(1, zoom ** 2)) paintLetters(context, content, colors)
 }
 
 function stroke(context: CanvasRenderingContext2D, path: Path2D, color: string): void {
@@ -98,9 +104,7 @@ function stroke(context: CanvasRenderingContext2D, path: Path2D, color: string):
  */
 function paintLetters(
   context: CanvasRenderingContext2D,
-  cells: readonly AgentMapCell[],
-  grid: AgentGrid,
-  identities: ReadonlyMap<string, FrameworkStyle>,
+  { cells, grid, identities }: AgentMapContent,
   colors: Colors,
 ): void {
   const size = clamp(grid.pitch * 0.42, 11, 15)

@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
-import type { World } from '../../../../engine/kernel/world.ts'
-import type { MesosNodeState } from '../../../../protocols/mesos/state.ts'
+import type { MesosWorld } from '../../../../protocols/mesos/world.ts'
 import { type Point, rectContains } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { AgentMapLayout, MesosStageLayout } from '../../layout/stageLayout.ts'
@@ -9,19 +8,19 @@ import { getAllFrameworkStyles } from '../../model/frameworkStyle.ts'
 import { AgentCanvas } from './AgentCanvas.tsx'
 import { AgentCellOutline } from './AgentCellOutline.tsx'
 import styles from './agents.module.css'
-import { type AgentMapCell, buildAgentMapCells } from './cells.ts'
+import { buildAgentMapCells } from './cells.ts'
 import { findAgentCellAt } from './grid.ts'
-import { describeAgentCell, describeAgentMap } from './summary.ts'
+import { describeAgentMap } from './summary.ts'
 
-// The props of the agent map in the lab's main figure. That figure handles clicks and keys itself, so the map needs no
-// handlers.
+// In the lab's main figure, a large cluster is drawn as a map with one square for each agent. The figure handles clicks
+// and keys itself, so the parts of the map in this file only draw.
 
 interface AgentMapToggleProps {
-  world: World<MesosNodeState>
+  world: MesosWorld
   squares: AgentMapLayout
 }
 
-/** The canvas with the squares, behind all other layers. */
+/** Draws the agents' squares on a canvas behind the figure's other shapes. */
 export function AgentMapBackground({ world, squares, size }: AgentMapToggleProps & { size: ElementSize }) {
   const { grid, names } = squares
   const cells = useMemo(() => buildAgentMapCells(world, names), [world, names])
@@ -66,9 +65,9 @@ export function AgentMapOutlines({ world, squares: { grid, indexOf }, active, se
   return outlines.flatMap(({ name, kind }) => {
     const index = indexOf.get(String(name))
     if (index === undefined) return []
-    const [cell] = buildAgentMapCells(world, [String(name)])
-    const shown = { grid, index, name: String(name), words: describeAgentCell(cell as AgentMapCell), kind }
-    return [<AgentCellOutline key={`${kind} ${name}`} {...shown} />]
+    return buildAgentMapCells(world, [String(name)]).map((cell) => (
+      <AgentCellOutline key={`${kind} ${name}`} grid={grid} index={index} cell={cell} kind={kind} />
+    ))
   })
 }
 

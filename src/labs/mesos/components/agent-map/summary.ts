@@ -1,3 +1,4 @@
+import { rollup } from 'd3-array'
 import { formatShortList } from '../../../../protocols/mesos/messages.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
 import type { AgentMapCell } from './cells.ts'
@@ -28,10 +29,7 @@ export function describeAgentCell(cell: AgentMapCell): string {
 
 /** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered, 8 idle". */
 export function describeAgentMap(cells: readonly AgentMapCell[]): string {
-  const counts = { allocated: 0, offered: 0, declined: 0, idle: 0, joining: 0, down: 0 }
-  for (const cell of cells) counts[getAgentCellCategory(cell)]++
-  const parts = AGENT_CELL_STATES.flatMap((state) =>
-    counts[state] === 0 ? [] : [`${counts[state].toLocaleString('en')} ${state}`],
-  )
+  const counts = rollup(cells, ({ length }) => length.toLocaleString('en'), getAgentCellCategory)
+  const parts = AGENT_CELL_STATES.filter((state) => counts.has(state)).map((state) => `${counts.get(state)} ${state}`)
   return `${cells.length.toLocaleString('en')} agents: ${parts.join(', ')}`
 }

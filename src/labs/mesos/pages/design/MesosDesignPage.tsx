@@ -1,9 +1,6 @@
 import { useMemo } from 'react'
-import {
-  MAX_DESIGN_TIME_s,
-  type MesosDesignFigureName,
-  mesosDesignUrlCodec,
-} from '../../../../page-models/mesos/design/urlState.ts'
+import { MAX_DESIGN_TIME_s, mesosDesignUrlCodec } from '../../../../page-models/mesos/design/urlState.ts'
+import { mapRecordValues } from '../../../../protocols/mapRecordValues.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
@@ -17,9 +14,7 @@ import { MESOS_DESIGN_FIGURE_ENTRIES } from './figures.ts'
 import styles from './MesosDesignPage.module.css'
 import { DESIGN_PANEL } from './panel.tsx'
 
-const FIGURE_TITLES = Object.fromEntries(
-  Object.entries(MESOS_DESIGN_FIGURE_ENTRIES).map(([name, { title }]) => [name, title]),
-) as Record<MesosDesignFigureName, string>
+const FIGURE_TITLES = mapRecordValues(MESOS_DESIGN_FIGURE_ENTRIES, ({ title }) => title)
 
 const VIEW_BOX = `0 0 ${DESIGN_PANEL.width} ${DESIGN_PANEL.height}`
 

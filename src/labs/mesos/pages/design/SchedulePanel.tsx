@@ -1,7 +1,8 @@
 import { range } from 'd3-array'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { getExampleFrameworkFill } from '../../model/frameworkStyle.ts'
 import styles from './MesosDesignPage.module.css'
-import { getDesignFrameworkFill, PanelAxis, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
+import { PanelAxis, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
 
 const [LEFT, RIGHT, TOP, BOTTOM] = [42, 580, 104, 376]
 
@@ -41,7 +42,7 @@ export function SchedulePanel({ title, subtitle, run, end_s, showsLocks = false 
         <rect key={`${span.machine} ${span.from_us}`} className={styles.locked} {...boxOf(span)} />
       ))}
       {tasks.map((task) => (
-        <rect key={`${task.machine} ${task.from_us}`} {...boxOf(task)} fill={getDesignFrameworkFill(task.framework)} />
+        <rect key={`${task.machine} ${task.from_us}`} {...boxOf(task)} fill={getExampleFrameworkFill(task.framework)} />
       ))}
       <path className={styles.rule} d={`M${LEFT} ${BOTTOM}H${RIGHT}M${finishX} ${BOTTOM}V${TOP - 32}`} />
       <PanelText x={finishX - 8} y={TOP - 20} variant="strong" anchor="end">

@@ -3,6 +3,7 @@ import {
   type NodeWithExecutors,
   placeExampleJobs,
 } from '../../../../page-models/mesos/design/frameworkModel.ts'
+import type { Point } from '../../../../scene/graphics/geometry.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelText } from './panel.tsx'
 
@@ -25,7 +26,7 @@ export function buildFrameworkFigure(isPlaced: boolean): MesosDesignFigure {
   }
 }
 
-function TaskBox({ x, y, name, job }: { x: number; y: number; name: string; job: string }) {
+function TaskBox({ x, y, name, job }: Point & { name: string; job: string }) {
   const className = job === EXAMPLE_HADOOP_JOBS[0].name ? styles.firstJob : styles.secondJob
   return (
     <>

@@ -7,16 +7,12 @@ import {
   type PartitionRun,
 } from '../../../../page-models/mesos/design/partitionModel.ts'
 import styles from './MesosDesignPage.module.css'
-import {
-  getDesignFrameworkFill,
-  type MesosDesignFigure,
-  PanelArrow,
-  PanelHeading,
-  PanelLegendItem,
-  PanelText,
-} from './panel.tsx'
+import { type MesosDesignFigure, PanelArrow, PanelCpuGrid, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
 
-/** Shows Hadoop and MPI on their own nodes beside both on all nodes, at the same time of one workload (CS162 slide 51). */
+/**
+ * Compares two clusters at one moment: Hadoop and MPI have separate nodes in the first, and share all nodes in the
+ * second (CS162 slide 51).
+ */
 export function buildMultiprogrammingFigure(now_s: number): MesosDesignFigure {
   const [separate, shared] = [getPartitionRun('MPI', 'static'), getPartitionRun('MPI', 'mesos')]
   const [left, right] = [getPartitionStatusAt(separate, now_s), getPartitionStatusAt(shared, now_s)]
@@ -69,22 +65,7 @@ function NodesPanel({ run, now_s, hasMesos }: { run: PartitionRun; now_s: number
         <g key={name} transform={`translate(${nodeX(i)} 0)`}>
           <PanelArrow x={NODE_WIDTH / 2} y={arrowTop} length={NODE_TOP - arrowTop - 2} down />
           <rect className={styles.box} y={NODE_TOP} width={NODE_WIDTH} height={NODE_WIDTH} rx={12} />
-          {Array.from({ length: CPUS_PER_PARTITIONED_NODE }, (_, cpu) => {
-            const framework = tasks[cpu]
-            const look =
-              framework === undefined ? { className: styles.empty } : { fill: getDesignFrameworkFill(framework) }
-            return (
-              <rect
-                key={cpu}
-                x={11 + (cpu % 2) * 60}
-                y={NODE_TOP + 11 + Math.floor(cpu / 2) * 60}
-                width={52}
-                height={52}
-                rx={6}
-                {...look}
-              />
-            )
-          })}
+          <PanelCpuGrid x={11} y={NODE_TOP + 11} count={CPUS_PER_PARTITIONED_NODE} columns={2} users={tasks} />
           <PanelText x={NODE_WIDTH / 2} y={NODE_TOP + NODE_WIDTH + 20} anchor="middle">
             Node {name}
           </PanelText>

@@ -1,11 +1,13 @@
+import { range } from 'd3-array'
 import { createContext, type ReactNode, useContext } from 'react'
-import { getFrameworkFill } from '../../model/frameworkStyle.ts'
+import type { Point } from '../../../../scene/graphics/geometry.ts'
+import { getExampleFrameworkFill } from '../../model/frameworkStyle.ts'
 import styles from './MesosDesignPage.module.css'
 
 /** Every figure has two panels of this size. They appear side by side, or one below the other on a phone. */
 export const DESIGN_PANEL = { width: 600, height: 450 } as const
 
-/** One figure of the page, with the sentence and the table that say the same in words. */
+/** One figure of the page: two drawn panels, a sentence that summarizes them, and a table with the same data. */
 export interface MesosDesignFigure {
   /** Text between asterisks is highlighted. */
   readonly sentence: string
@@ -13,12 +15,10 @@ export interface MesosDesignFigure {
   readonly table: { readonly titles: readonly string[]; readonly rows: readonly (readonly (string | number)[])[] }
 }
 
-/** False in a thumbnail, which has no text. */
+/** Tells `PanelText` whether to draw its text. A thumbnail sets this to false, because the text would be too small. */
 export const PanelTextContext = createContext(true)
 
-interface PanelTextProps {
-  x: number
-  y: number
+interface PanelTextProps extends Point {
   variant?: 'title' | 'strong' | 'plain' | 'muted'
   anchor?: 'start' | 'middle' | 'end'
   children: ReactNode
@@ -49,9 +49,7 @@ export function PanelHeading({ title, subtitle }: { title: string; subtitle?: st
   )
 }
 
-interface PanelArrowProps {
-  x: number
-  y: number
+interface PanelArrowProps extends Point {
   length: number
   down?: boolean
   /** Hides the arrow on a phone, where the next panel is not on the right. */
@@ -72,17 +70,32 @@ export function PanelArrow({ x, y, length, down = false, toNextPanel }: PanelArr
   )
 }
 
-/** Hadoop and MPI look as they do in the lab's main figure. */
-const FRAMEWORKS_IN_STYLE_ORDER = ['Hadoop', 'MPI', 'Pregel']
-
-export const getDesignFrameworkFill = (name: string): string =>
-  getFrameworkFill({ look: FRAMEWORKS_IN_STYLE_ORDER.indexOf(name) })
+/** Draws CPUs as a grid of squares. Each square has the fill of the framework that uses the CPU, or is empty. */
+export function PanelCpuGrid({
+  x,
+  y,
+  count,
+  columns,
+  users,
+}: Point & { count: number; columns: number; users: readonly string[] }) {
+  return range(count).map((cpu) => (
+    <rect
+      key={cpu}
+      x={x + (cpu % columns) * 60}
+      y={y + Math.floor(cpu / columns) * 60}
+      width={52}
+      height={52}
+      rx={6}
+      {...(users[cpu] === undefined ? { className: styles.empty } : { fill: getExampleFrameworkFill(users[cpu]) })}
+    />
+  ))
+}
 
 /** A framework's color and name, as in a legend. */
-export function PanelLegendItem({ x, y, name, label = name }: { x: number; y: number; name: string; label?: string }) {
+export function PanelLegendItem({ x, y, name, label = name }: Point & { name: string; label?: string }) {
   return (
     <>
-      <rect x={x} y={y - 11} width={22} height={22} rx={4} fill={getDesignFrameworkFill(name)} />
+      <rect x={x} y={y - 11} width={22} height={22} rx={4} fill={getExampleFrameworkFill(name)} />
       <PanelText x={x + 30} y={y}>
         {label}
       </PanelText>

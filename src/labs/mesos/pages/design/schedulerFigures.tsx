@@ -6,6 +6,7 @@ import {
 } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import { MESOS_MASTER_INPUTS, SCHEDULER_INPUTS } from '../../../../page-models/mesos/design/schedulerInputs.ts'
 import { getSchedulerRunResult } from '../../../../page-models/mesos/schedulers/runs.ts'
+import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
 import { describeDecisionTimes, SCHEDULER_RUN_LABELS } from '../schedulers/labels.ts'
 import styles from './MesosDesignPage.module.css'
 import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
@@ -13,8 +14,21 @@ import { SchedulePanel } from './SchedulePanel.tsx'
 
 const FRAMEWORK_INPUTS = SCHEDULER_INPUTS.filter(({ source }) => source === 'framework')
 
-const describeWorkload = ({ tasks, machines }: SchedulerRunResult) =>
-  `${tasks.length} tasks arrive in ${new Set(tasks.map(({ arrived_us }) => arrived_us)).size} batches, on ${machines.length} nodes`
+/** Returns the second panel of a figure about one scheduler: the schedule that the scheduler computes. */
+function drawOutputPanel(run: SchedulerRunResult) {
+  const { tasks, machines, figures } = run
+  const batches = new Set(tasks.map(({ arrived_us }) => arrived_us)).size
+  const subtitle = `${tasks.length} tasks arrive in ${batches} batches, on ${machines.length} nodes`
+  return (
+    <SchedulePanel
+      key="schedule"
+      title="Output: the task schedule"
+      subtitle={subtitle}
+      run={run}
+      end_s={figures.makespan_s}
+    />
+  )
+}
 
 /** Shows the inputs of a global scheduler beside the schedule that it computes (CS162 slides 54 to 57). */
 export function buildGlobalSchedulerFigure(
@@ -22,21 +36,11 @@ export function buildGlobalSchedulerFigure(
   marksFrameworkInputs: boolean,
 ): MesosDesignFigure {
   const run = getSchedulerRunResult({ scheduler: 'global', load })
-  const end_s = run.figures.makespan_s
   return {
     sentence: marksFrameworkInputs
       ? `Every framework must supply *${FRAMEWORK_INPUTS.length} of the ${SCHEDULER_INPUTS.length} inputs*. This makes a global scheduler complex and hard to extend.`
-      : `A *global scheduler* knows all jobs and nodes, so it can search for the best schedule. This schedule takes ${end_s} s.`,
-    panels: [
-      <GlobalInputsPanel key="inputs" marksFrameworkInputs={marksFrameworkInputs} />,
-      <SchedulePanel
-        key="schedule"
-        title="Output: the task schedule"
-        subtitle={describeWorkload(run)}
-        run={run}
-        end_s={end_s}
-      />,
-    ],
+      : `A *global scheduler* knows all jobs and nodes, so it can search for the best schedule. This schedule takes ${run.figures.makespan_s} s.`,
+    panels: [<GlobalInputsPanel key="inputs" marksFrameworkInputs={marksFrameworkInputs} />, drawOutputPanel(run)],
     table: {
       titles: ['Input', 'Examples', 'Supplied by'],
       rows: SCHEDULER_INPUTS.map(({ name, example, source }) => [name, example, `the ${source}`]),
@@ -79,20 +83,9 @@ function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boo
 
 /** Shows how Mesos divides the same inputs between the master and the frameworks (CS162 slide 58). */
 export function buildTwoLevelFigure(load: SchedulerJobMixName): MesosDesignFigure {
-  const run = getSchedulerRunResult({ scheduler: 'mesos', load })
-  const end_s = run.figures.makespan_s
   return {
     sentence: `Mesos schedules on *two levels*. The master needs only ${MESOS_MASTER_INPUTS.length} inputs, because each framework places its own tasks.`,
-    panels: [
-      <TwoLevelPanel key="levels" />,
-      <SchedulePanel
-        key="schedule"
-        title="Output: the task schedule"
-        subtitle={describeWorkload(run)}
-        run={run}
-        end_s={end_s}
-      />,
-    ],
+    panels: [<TwoLevelPanel key="levels" />, drawOutputPanel(getSchedulerRunResult({ scheduler: 'mesos', load }))],
     table: {
       titles: ['Input', 'Used by'],
       rows: SCHEDULER_INPUTS.map(({ name, source }) => [
@@ -169,7 +162,7 @@ export function buildScheduleComparisonFigure(
       rows: [left, right].map(({ scheduler, figures }) => [
         SCHEDULER_RUN_LABELS[scheduler].name,
         `${figures.makespan_s} s`,
-        `${Math.round(figures.utilization * 100)}%`,
+        formatResourceShare(figures.utilization),
         `${figures.meanWait_s.toFixed(1)} s`,
       ]),
     },

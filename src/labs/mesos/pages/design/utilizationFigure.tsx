@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { range, sum } from 'd3-array'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   getPartitionRun,
@@ -7,11 +7,13 @@ import {
   type PartitionRun,
 } from '../../../../page-models/mesos/design/partitionModel.ts'
 import { MAX_DESIGN_TIME_s } from '../../../../page-models/mesos/design/urlState.ts'
+import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
+import { getExampleFrameworkFill } from '../../model/frameworkStyle.ts'
 import styles from './MesosDesignPage.module.css'
 import {
-  getDesignFrameworkFill,
   type MesosDesignFigure,
   PanelAxis,
+  PanelCpuGrid,
   PanelGridLine,
   PanelHeading,
   PanelLegendItem,
@@ -21,8 +23,10 @@ import {
 const [LEFT, RIGHT, BOTTOM] = [66, 576, 410]
 const TIME_TICKS_s = [0, 30, 60, 90]
 const xOf = (time_s: number) => LEFT + (time_s / MAX_DESIGN_TIME_s) * (RIGHT - LEFT)
-const formatPercent = (fraction: number) => `${Math.round(fraction * 100)}%`
-/** The height of the whole cluster. Both panels use it, so that areas can be compared. */
+
+/**
+ * The chart height that stands for all CPUs of the cluster. Both panels use it, so that their areas can be compared.
+ */
 const CLUSTER_HEIGHT = 264
 
 /** Shows how much of the cluster Hadoop and Pregel use over time, in static partitions and shared (CS162 slide 50). */
@@ -31,12 +35,12 @@ export function buildUtilizationFigure(showsSharing: boolean, now_s: number): Me
   const { waiting, idle } = getPartitionStatusAt(partitioned, now_s)
   const shareRow = (run: PartitionRun, time_s: number) =>
     Object.values(getPartitionStatusAt(run, time_s).running).map((tasks) =>
-      formatPercent(tasks / PARTITIONED_CPU_COUNT),
+      formatResourceShare(tasks / PARTITIONED_CPU_COUNT),
     )
   const runs = showsSharing ? [partitioned, shared] : [partitioned]
   return {
     sentence: showsSharing
-      ? `In a shared cluster, each framework uses the other’s idle CPUs. Utilization rises from ${formatPercent(partitioned.utilization)} to *${formatPercent(shared.utilization)}*.`
+      ? `In a shared cluster, each framework uses the other’s idle CPUs. Utilization rises from ${formatResourceShare(partitioned.utilization)} to *${formatResourceShare(shared.utilization)}*.`
       : `With *static partitioning*, each framework owns half of the cluster. At ${now_s} s, ${formatCount(sum(Object.values(waiting)), 'task waits', 'tasks wait')} and ${formatCount(idle, 'CPU is', 'CPUs are')} idle.`,
     panels: [
       <PartitionsPanel key="static" run={partitioned} now_s={showsSharing ? undefined : now_s} />,
@@ -60,11 +64,11 @@ export function buildUtilizationFigure(showsSharing: boolean, now_s: number): Me
 }
 
 const describeRun = ({ utilization, makespan_s }: PartitionRun) =>
-  `Utilization ${formatPercent(utilization)}, all jobs done after ${Math.round(makespan_s)} s`
+  `Utilization ${formatResourceShare(utilization)}, all jobs done after ${Math.round(makespan_s)} s`
 
-/** Returns the area under the number of CPUs that the given frameworks use. */
+/** Returns the SVG path of an area chart of the number of CPUs that the given frameworks use over time. */
 function getUsagePath(run: PartitionRun, frameworks: readonly string[], bottom: number): string {
-  const heights = Array.from({ length: MAX_DESIGN_TIME_s }, (_, second) => {
+  const heights = range(MAX_DESIGN_TIME_s).map((second) => {
     const { running } = getPartitionStatusAt(run, second + 0.5)
     return (sum(frameworks, (name) => running[name]) / PARTITIONED_CPU_COUNT) * CLUSTER_HEIGHT
   })
@@ -78,7 +82,7 @@ function ShareGrid({ shares, bottom }: { shares: readonly number[]; bottom: numb
       from={LEFT}
       to={RIGHT}
       y={bottom - share * CLUSTER_HEIGHT}
-      label={formatPercent(share)}
+      label={formatResourceShare(share)}
     />
   ))
 }
@@ -100,7 +104,7 @@ function PartitionsPanel({ run, now_s }: { run: PartitionRun; now_s: number | un
           <g key={name}>
             <PanelLegendItem x={LEFT} y={top - 17} name={name} />
             <ShareGrid shares={[0, 0.25, 0.5]} bottom={bottom} />
-            <path d={getUsagePath(run, [name], bottom)} fill={getDesignFrameworkFill(name)} />
+            <path d={getUsagePath(run, [name], bottom)} fill={getExampleFrameworkFill(name)} />
             {now_s !== undefined && <path className={styles.rule} d={`M${xOf(now_s)} ${top}V${bottom}`} />}
           </g>
         )
@@ -118,14 +122,14 @@ function SharedPanel({ run }: { run: PartitionRun }) {
       <PanelLegendItem x={LEFT} y={BOTTOM - CLUSTER_HEIGHT - 24} name={first} />
       <PanelLegendItem x={LEFT + 140} y={BOTTOM - CLUSTER_HEIGHT - 24} name={second} />
       <ShareGrid shares={[0, 0.25, 0.5, 0.75, 1]} bottom={BOTTOM} />
-      <path d={getUsagePath(run, run.frameworks, BOTTOM)} fill={getDesignFrameworkFill(second)} />
-      <path d={getUsagePath(run, [first], BOTTOM)} fill={getDesignFrameworkFill(first)} />
+      <path d={getUsagePath(run, run.frameworks, BOTTOM)} fill={getExampleFrameworkFill(second)} />
+      <path d={getUsagePath(run, [first], BOTTOM)} fill={getExampleFrameworkFill(first)} />
       <PanelAxis ticks={TIME_TICKS_s} xOf={xOf} y={BOTTOM} />
     </>
   )
 }
 
-/** Shows the CPUs and the queue of each partition at one time, level with the partition's chart. */
+/** Shows the CPUs and the waiting tasks of each partition at one time. Each partition is drawn beside its chart. */
 function QueuesPanel({ run, now_s }: { run: PartitionRun; now_s: number }) {
   const { running, waiting } = getPartitionStatusAt(run, now_s)
   const cpus = PARTITIONED_CPU_COUNT / run.frameworks.length
@@ -134,28 +138,18 @@ function QueuesPanel({ run, now_s }: { run: PartitionRun; now_s: number }) {
       <PanelHeading title={`The partitions at ${now_s} s`} subtitle="Each task needs one CPU" />
       {PARTITION_BOTTOMS.map((bottom, i) => {
         const name = run.frameworks[i] as string
-        const [busy, queued, fill] = [running[name] ?? 0, waiting[name] ?? 0, getDesignFrameworkFill(name)]
+        const [busy, queued, fill] = [running[name] ?? 0, waiting[name] ?? 0, getExampleFrameworkFill(name)]
         return (
           <g key={name} transform={`translate(2 ${bottom - CLUSTER_HEIGHT / 2})`}>
             <PanelText x={0} y={-17} variant="strong">
               {cpus - busy} of {cpus} CPUs idle
             </PanelText>
             <rect className={styles.box} width={256} height={132} rx={12} />
-            {Array.from({ length: cpus }, (_, cpu) => (
-              <rect
-                key={cpu}
-                x={12 + (cpu % 4) * 60}
-                y={10 + Math.floor(cpu / 4) * 60}
-                width={52}
-                height={52}
-                rx={6}
-                {...(cpu < busy ? { fill } : { className: styles.empty })}
-              />
-            ))}
+            <PanelCpuGrid x={12} y={10} count={cpus} columns={4} users={Array<string>(busy).fill(name)} />
             <PanelText x={290} y={-17} variant="strong">
               Waiting tasks: {queued}
             </PanelText>
-            {Array.from({ length: queued }, (_, task) => (
+            {range(queued).map((task) => (
               <rect
                 key={task}
                 x={290 + (task % 10) * 30}

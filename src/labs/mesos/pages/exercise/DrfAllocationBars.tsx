@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { type DrfAllocation, dominantResourcesOf } from '../../../../page-models/mesos/drf-exercise/drfRounds.ts'
 import { formatDrfShare } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
 import {
@@ -12,7 +13,7 @@ import styles from './DrfExercise.module.css'
 
 const SIZE = { width: 420, height: 330 }
 const BAR = { top: 28, height: 300, gap: 20 }
-/** A thinner segment has no space for its label. The table beside the figure has all values. */
+/** A segment gets a label only if it is at least this tall. The table beside the figure has all values. */
 const MIN_LABELED_HEIGHT = 18
 const PERCENTAGE_WIDTH = 62
 const LETTER_WIDTH = 10
@@ -58,7 +59,7 @@ export function DrfAllocationBars({ capacity, allocation }: { capacity: Resource
               {shares.map(({ framework, allocated }, index) => {
                 const fraction = fractions[index] ?? 0
                 const height = fraction * BAR.height
-                const y = BAR.height * (1 - fractions.slice(0, index + 1).reduce((sum, part) => sum + part))
+                const y = BAR.height * (1 - sum(fractions.slice(0, index + 1)))
                 const { colour } = getColorAndPattern(looks[index] ?? 0)
                 return (
                   <g

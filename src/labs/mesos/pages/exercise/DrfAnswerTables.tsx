@@ -9,6 +9,7 @@ import {
 import { describeDrfChoice, formatDrfShare } from '../../../../page-models/mesos/drf-exercise/drfText.ts'
 import { formatResourceAmounts, RESOURCE_LABELS, resourceAmount } from '../../../../protocols/mesos/resources.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import { TableWithColumnTitles } from '../../components/TableWithColumnTitles.tsx'
 import styles from './DrfExercise.module.css'
 
 export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfExercise; solution: DrfSolution }) {
@@ -26,41 +27,38 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
         </>
       }
     >
-      <table className={styles.table}>
-        <thead>
-          <tr>
-            <th scope="col">Framework</th>
-            <th scope="col">Tasks</th>
-            <th scope="col">Resources</th>
-            <th scope="col">Dominant resource</th>
-            <th scope="col">Dominant share</th>
-            {isWeighted && <th scope="col">Weighted share</th>}
-          </tr>
-        </thead>
-        <tbody>
-          {frameworks.map(({ name, demand }) => {
-            const { allocations, allocated, dominant, figure } = drfShareOf(final, name)
-            // The demand gives the dominant resource even if the framework has no task.
-            const resources = dominantResourcesOf(demand, capacity)
-            const [resource = 'cpus'] = resources
-            return (
-              <tr key={name} data-framework={name}>
-                <th scope="row">{name}</th>
-                <td data-field="tasks">
-                  <b>{allocations}</b>
-                </td>
-                <td>{formatResourceAmounts(allocated)}</td>
-                <td>{resources.map((kind) => RESOURCE_LABELS[kind]).join(' and ')}</td>
-                <td>
-                  {resourceAmount(allocated, resource)}/{resourceAmount(capacity, resource)} ={' '}
-                  {formatDrfShare(dominant)}
-                </td>
-                {isWeighted && <td>{formatDrfShare(figure)}</td>}
-              </tr>
-            )
-          })}
-        </tbody>
-      </table>
+      <TableWithColumnTitles
+        className={styles.table}
+        titles={[
+          'Framework',
+          'Tasks',
+          'Resources',
+          'Dominant resource',
+          'Dominant share',
+          isWeighted && 'Weighted share',
+        ]}
+      >
+        {frameworks.map(({ name, demand }) => {
+          const { allocations, allocated, dominant, figure } = drfShareOf(final, name)
+          // The demand gives the dominant resource even if the framework has no task.
+          const resources = dominantResourcesOf(demand, capacity)
+          const [resource = 'cpus'] = resources
+          return (
+            <tr key={name} data-framework={name}>
+              <th scope="row">{name}</th>
+              <td data-field="tasks">
+                <b>{allocations}</b>
+              </td>
+              <td>{formatResourceAmounts(allocated)}</td>
+              <td>{resources.map((kind) => RESOURCE_LABELS[kind]).join(' and ')}</td>
+              <td>
+                {resourceAmount(allocated, resource)}/{resourceAmount(capacity, resource)} = {formatDrfShare(dominant)}
+              </td>
+              {isWeighted && <td>{formatDrfShare(figure)}</td>}
+            </tr>
+          )
+        })}
+      </TableWithColumnTitles>
     </ExerciseSection>
   )
 }
@@ -84,11 +82,9 @@ export function DrfRoundsTable({ solution: { rounds, final } }: { solution: DrfS
       <table className={styles.table}>
         <thead>
           <tr>
-            <th scope="col">Round</th>
-            <th scope="col">Task for</th>
-            {final.shares.map(({ framework }) => (
-              <th key={framework} scope="col">
-                {framework}
+            {['Round', 'Task for', ...final.shares.map(({ framework }) => framework)].map((title, i) => (
+              <th key={i} scope="col">
+                {title}
               </th>
             ))}
             <th scope="col" className={styles.wideOnly}>

@@ -1,18 +1,19 @@
 import type { ReactNode } from 'react'
-import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ComparedSchedulerRuns } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { getExampleFrameworkFill } from '../../model/frameworkStyle.ts'
 import { explainSchedulerWorkload, narrateSchedulerRuns } from './narration.ts'
 import styles from './SchedulerComparison.module.css'
 import { SchedulerComparisonRow } from './SchedulerComparisonRow.tsx'
 import marks from './SchedulerGantt.module.css'
-import { getFrameworkFillByName } from './SchedulerGantt.tsx'
+import { getLongestMakespan_us } from './SchedulerGantt.tsx'
 import { SchedulersTimeline } from './SchedulersTimeline.tsx'
 
 interface SchedulerComparisonProps {
   title: string
-  /** Undefined until the runs have been computed. */
-  outcomes: readonly SchedulerRunResult[] | undefined
+  /** The results of the runs to compare. Undefined until they have been computed. */
+  outcomes: ComparedSchedulerRuns | undefined
   /** The requested playhead time. It is clamped to the end of the longest run. */
   wanted_us: number
   /** Whether `outcomes` matches the user's current selection. */
@@ -24,7 +25,7 @@ interface SchedulerComparisonProps {
 
 /** Shows several runs of the same workload, one below the other, with a shared playhead. */
 export function SchedulerComparison({ title, outcomes, wanted_us, isReady, onGo, children }: SchedulerComparisonProps) {
-  const last_us = Math.max(...(outcomes?.map(({ figures }) => figures.makespan_s * 1e6) ?? [0]))
+  const last_us = outcomes ? getLongestMakespan_us(outcomes) : 0
   const now_us = Math.min(wanted_us, last_us)
   return (
     <div
@@ -61,13 +62,13 @@ export function SchedulerComparison({ title, outcomes, wanted_us, isReady, onGo,
 }
 
 /** Explains the shapes in the charts. Locks and conflicts are listed only if they occur. */
-function SchedulerGanttLegend({ outcomes }: { outcomes: readonly SchedulerRunResult[] }) {
+function SchedulerGanttLegend({ outcomes }: { outcomes: ComparedSchedulerRuns }) {
   const hasLocked = outcomes.some(({ locked }) => locked.length > 0)
   const hasConflicts = outcomes.some(({ conflicts }) => conflicts.length > 0)
   return (
     <ul className={styles.legend}>
       {WORKLOAD_FRAMEWORKS.map((name) => (
-        <LegendItem key={name} label={name} fill={getFrameworkFillByName(name)} />
+        <LegendItem key={name} label={name} fill={getExampleFrameworkFill(name)} />
       ))}
       <LegendItem label="Idle while tasks wait" className={marks.hole} />
       {hasLocked && <LegendItem label="Locked by an offer" className={marks.locked} />}
@@ -79,7 +80,11 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: readonly SchedulerRunRes
           Conflict
         </li>
       )}
-      <LegendItem label="Queued tasks (below line)" className={marks.waiting} fill={getFrameworkFillByName('Hadoop')} />
+      <LegendItem
+        label="Queued tasks (below line)"
+        className={marks.waiting}
+        fill={getExampleFrameworkFill('Hadoop')}
+      />
       <li>Rows: machines. Left to right: time.</li>
     </ul>
   )

@@ -1,6 +1,7 @@
 import { useMemo, useRef } from 'react'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { schedulerWorkloadScenario } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ComparedSchedulerRuns } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { getClusterStatusAt } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { linkToScenario } from '../../../../store/url/linkToScenario.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -11,7 +12,7 @@ import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
 interface SchedulerComparisonRowProps {
   outcome: SchedulerRunResult
   /** All compared runs, which share one scale. */
-  outcomes: readonly SchedulerRunResult[]
+  outcomes: ComparedSchedulerRuns
   now_us: number
 }
 
@@ -37,7 +38,7 @@ export function SchedulerComparisonRow({ outcome, outcomes, now_us }: SchedulerC
             {name}
           </a>
         </h2>
-        {/* With more than two runs, a projected row has no space for the description. */}
+        {/* With more than two runs, presenter mode hides the description, because a row has no space for it. */}
         <p data-aside={outcomes.length > 2 || undefined}>{description}</p>
         <dl>
           <Metric id="idle" label="idle" value={idle} />

@@ -1,13 +1,14 @@
 import { memo, useMemo } from 'react'
-import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import type { SchedulerRunResult, TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
 import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ComparedSchedulerRuns } from '../../../../page-models/mesos/schedulers/runs.ts'
 import {
   findWastedCapacityPeriods,
   getClusterStatusAt,
   getSchedulerEventTimes,
 } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { getFrameworkFill } from '../../model/frameworkStyle.ts'
+import { getExampleFrameworkFill } from '../../model/frameworkStyle.ts'
 import styles from './SchedulerGantt.module.css'
 
 /** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
@@ -17,13 +18,12 @@ const TOP = 8
 /** The gap between two machines, and between two bars of one machine, in pixels. */
 const GAP = 1.5
 
-/** Returns a framework's fill, which is the same as in the lab's main figure. */
-export const getFrameworkFillByName = (name: string) =>
-  getFrameworkFill({ look: (WORKLOAD_FRAMEWORKS as readonly string[]).indexOf(name) })
+export const getLongestMakespan_us = (outcomes: ComparedSchedulerRuns): number =>
+  Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
 
 /** Returns one scale for all runs, so that their durations and queue lengths can be compared visually. */
-export function getSchedulerGanttScale(outcomes: readonly SchedulerRunResult[], { width, height }: ElementSize) {
-  const last_us = Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
+export function getSchedulerGanttScale(outcomes: ComparedSchedulerRuns, { width, height }: ElementSize) {
+  const last_us = getLongestMakespan_us(outcomes)
   const machines = outcomes[0]?.machines.length ?? 1
   const maxQueueLength = Math.max(
     ...outcomes.flatMap((outcome) =>
@@ -33,8 +33,9 @@ export function getSchedulerGanttScale(outcomes: readonly SchedulerRunResult[], 
   const availableHeight = height - TOP - 6
   return {
     x: (at_us: number) => (at_us / last_us) * width,
-    /** The height of a machine's row, in pixels. `task` is the height of a queued task. */
+    /** The height of a machine's row, in pixels. */
     machine: (availableHeight * 0.62) / machines,
+    /** The height in pixels that each queued task adds to the bar below the baseline. */
     task: (availableHeight * 0.38) / Math.max(1, maxQueueLength),
   }
 }
@@ -67,7 +68,7 @@ const Bars = memo(({ outcome, scale }: BarsProps) => {
   const y = (name: string) => TOP + machines.indexOf(name) * rowHeight
   const line = TOP + machines.length * rowHeight
   const end = x(figures.makespan_s * 1e6)
-  const box = (from_us: number, to_us: number, top: number, rows = 1) => ({
+  const box = ({ from_us, to_us }: Pick<TaskExecutionInterval, 'from_us' | 'to_us'>, top: number, rows = 1) => ({
     x: x(from_us) + GAP / 2,
     y: top + GAP / 2,
     width: Math.max(0, x(to_us) - x(from_us) - GAP),
@@ -80,19 +81,15 @@ const Bars = memo(({ outcome, scale }: BarsProps) => {
       {tasks.map((task) => (
         <rect
           key={`${task.machine} ${task.from_us}`}
-          {...box(task.from_us, task.to_us, y(task.machine))}
-          fill={getFrameworkFillByName(task.framework)}
+          {...box(task, y(task.machine))}
+          fill={getExampleFrameworkFill(task.framework)}
         />
       ))}
       {locked.map((span) => (
-        <rect
-          key={`${span.machine} ${span.from_us}`}
-          className={styles.locked}
-          {...box(span.from_us, span.to_us, y(span.machine))}
-        />
+        <rect key={`${span.machine} ${span.from_us}`} className={styles.locked} {...box(span, y(span.machine))} />
       ))}
-      {idleSpans.map(({ row, rows, from_us, to_us }) => (
-        <rect key={`${row} ${from_us}`} className={styles.hole} {...box(from_us, to_us, TOP + row * rowHeight, rows)} />
+      {idleSpans.map(({ row, rows, ...span }) => (
+        <rect key={`${row} ${span.from_us}`} className={styles.hole} {...box(span, TOP + row * rowHeight, rows)} />
       ))}
       {scheduler === 'static' && (
         <path className={styles.border} d={`M0 ${TOP + (machines.length / 2) * rowHeight}H${end}`} />
@@ -128,7 +125,7 @@ function QueuedTasks({ outcome, scale, top }: BarsProps & { top: number }) {
           y={y - height}
           width={scale.x(to_us) - scale.x(from_us)}
           height={height}
-          fill={getFrameworkFillByName(name)}
+          fill={getExampleFrameworkFill(name)}
         />
       )
     })

@@ -1,17 +1,20 @@
+import { sum } from 'd3-array'
 import { useMemo } from 'react'
-import type { SchedulerRunResult, TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
+import type { TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
 import { getSchedulerJobMix } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ComparedSchedulerRuns } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { getSchedulerEventTimes } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
+import { SecondsSlider } from '../SecondsSlider.tsx'
 import styles from './SchedulersTimeline.module.css'
 
 /** How long automatic playback shows one event before it moves to the next. */
 const STOP_DURATION_ms = 700
 
 interface SchedulersTimelineProps {
-  outcomes: readonly SchedulerRunResult[]
+  outcomes: ComparedSchedulerRuns
   now_us: number
   last_us: number
   onGo: (to_us: number) => void
@@ -33,7 +36,7 @@ export function SchedulersTimeline({ outcomes, now_us, last_us, onGo }: Schedule
    */
   const count = (predicate: (task: TaskExecutionInterval) => boolean, separator: string) =>
     [...new Set(outcomes.map((outcome) => outcome.tasks.filter(predicate).length))].join(separator)
-  const work_s = tasks.reduce((sum, { from_us, to_us }) => sum + to_us - from_us, 0) / 1e6
+  const work_s = sum(tasks, ({ from_us, to_us }) => to_us - from_us) / 1e6
   return (
     <section className={styles.bar} aria-label="Timeline" data-aside>
       <div className={styles.moves}>
@@ -45,16 +48,7 @@ export function SchedulersTimeline({ outcomes, now_us, last_us, onGo }: Schedule
         </TimelineNavigationButtons>
       </div>
       <div className={styles.track}>
-        <input
-          type="range"
-          aria-label="Time"
-          aria-valuetext={`${now_us / 1e6} of ${last_us / 1e6} seconds`}
-          min={0}
-          max={last_us / 1e6}
-          step={1}
-          value={now_us / 1e6}
-          onChange={(event) => goTo(event.currentTarget.valueAsNumber * 1e6)}
-        />
+        <SecondsSlider now_s={now_us / 1e6} last_s={last_us / 1e6} onGo={(to_s) => goTo(to_s * 1e6)} />
         <svg className={styles.marks} width="100%" height="22" aria-hidden="true">
           {arrivals.map((at_us, i) => (
             <text

@@ -11,8 +11,11 @@ interface RunLabels {
   readonly nameInSentence: string
   /** A short description of what distinguishes this run. */
   readonly description: string
+  /** Describes how many scheduling decisions the run needed. */
   readonly decisions: (figures: SchedulerMetrics) => string
 }
+
+const describeAnsweredOffers = ({ decisions }: SchedulerMetrics) => `${decisions} offers answered`
 
 /**
  * Returns the name and description of a run. On the granularity page, a run is named after its task size, such as
@@ -27,13 +30,13 @@ export const SCHEDULER_RUN_LABELS: Readonly<Record<SchedulerRunResult['scheduler
     name: 'Coarse-grained',
     nameInSentence: 'coarse-grained',
     description: 'Hadoop runs 10 tasks of 100 s',
-    decisions: ({ decisions }) => `${decisions} offers answered`,
+    decisions: describeAnsweredOffers,
   },
   fine: {
     name: 'Fine-grained',
     nameInSentence: 'fine-grained',
     description: 'Hadoop runs 100 tasks of 10 s',
-    decisions: ({ decisions }) => `${decisions} offers answered`,
+    decisions: describeAnsweredOffers,
   },
   static: {
     name: 'Static partitioning',
@@ -51,7 +54,7 @@ export const SCHEDULER_RUN_LABELS: Readonly<Record<SchedulerRunResult['scheduler
     name: 'Mesos offers',
     nameInSentence: 'Mesos offers',
     description: 'Resources are locked while offered',
-    decisions: ({ decisions }) => `${decisions} offers answered`,
+    decisions: describeAnsweredOffers,
   },
   sharedState: {
     name: 'Shared state',

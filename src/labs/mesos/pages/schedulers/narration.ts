@@ -1,6 +1,8 @@
+import { sort } from 'd3-array'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { SCHEDULER_JOB_MIXES, WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ComparedSchedulerRuns } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { type ClusterStatusAtTime, getClusterStatusAt } from '../../../../page-models/mesos/schedulers/snapshot.ts'
 import { divideAgentsAmongFrameworks } from '../../../../protocols/mesos/schedulers/staticPartition.ts'
 import { getSchedulerRunLabels, SCHEDULER_RUN_LABELS } from './labels.ts'
@@ -8,7 +10,7 @@ import { getSchedulerRunLabels, SCHEDULER_RUN_LABELS } from './labels.ts'
 type Scheduler = SchedulerRunResult['scheduler']
 
 /** Describes the runs at a point in time, in at most two sentences. */
-export function narrateSchedulerRuns(outcomes: readonly SchedulerRunResult[], now_us: number): string {
+export function narrateSchedulerRuns(outcomes: ComparedSchedulerRuns, now_us: number): string {
   if (outcomes.every(({ figures }) => now_us >= figures.makespan_s * 1e6)) return describeResults(outcomes)
   const at = new Map(outcomes.map((outcome) => [outcome.scheduler, getClusterStatusAt(outcome, now_us)]))
   return (
@@ -19,8 +21,8 @@ export function narrateSchedulerRuns(outcomes: readonly SchedulerRunResult[], no
   )
 }
 
-function describeResults(outcomes: readonly SchedulerRunResult[]): string {
-  const order = [...outcomes].sort((a, b) => a.figures.makespan_s - b.figures.makespan_s)
+function describeResults(outcomes: ComparedSchedulerRuns): string {
+  const order = sort(outcomes, ({ figures }) => figures.makespan_s)
   const parts = order.map((item) => `${getSchedulerRunLabels(item).nameInSentence} ${item.figures.makespan_s} s`)
   return `All tasks have finished. Total time: ${parts.join(', ')}.`
 }
@@ -30,7 +32,7 @@ function describeResults(outcomes: readonly SchedulerRunResult[]): string {
  * idle.
  */
 function describePartitionWaste(
-  outcomes: readonly SchedulerRunResult[],
+  outcomes: ComparedSchedulerRuns,
   now_us: number,
   at: ReadonlyMap<Scheduler, ClusterStatusAtTime>,
 ): string | undefined {
@@ -64,8 +66,8 @@ function describeLockedMachines(at: ReadonlyMap<Scheduler, ClusterStatusAtTime>)
   return `With Mesos, ${formatCount(offers.locked, 'machine is', 'machines are')} locked by an offer while ${formatCount(offers.waits, 'task waits', 'tasks wait')}. The global scheduler has ${formatCount(at.get('global')?.running ?? 0, 'busy machine')}.`
 }
 
-/** Describes how long tasks make other tasks wait or leave machines idle. */
-function describeCoarseGrainedRun(outcomes: readonly SchedulerRunResult[], now_us: number): string | undefined {
+/** Describes a drawback of tasks with a long duration: other tasks must wait for them, or machines stay idle. */
+function describeCoarseGrainedRun(outcomes: ComparedSchedulerRuns, now_us: number): string | undefined {
   const coarse = outcomes.find(({ load }) => load === 'coarse')
   if (coarse === undefined) return undefined
   const { waits, idle } = getClusterStatusAt(coarse, now_us)
@@ -76,18 +78,18 @@ function describeCoarseGrainedRun(outcomes: readonly SchedulerRunResult[], now_u
     : `In the coarse-grained run, ${formatCount(idle, 'machine is', 'machines are')} idle, because Hadoop’s remaining long tasks cannot be split.`
 }
 
-function describeBusyMachines(outcomes: readonly SchedulerRunResult[], now_us: number): string {
+function describeBusyMachines(outcomes: ComparedSchedulerRuns, now_us: number): string {
   const parts = outcomes.map(
     (item) => `${getClusterStatusAt(item, now_us).running} (${getSchedulerRunLabels(item).nameInSentence})`,
   )
   return `Busy machines out of ${outcomes[0]?.machines.length ?? 0}: ${parts.join(', ')}.`
 }
 
-const formatUtilization = (outcomes: readonly SchedulerRunResult[], wanted: Scheduler) =>
+const formatUtilization = (outcomes: ComparedSchedulerRuns, wanted: Scheduler) =>
   `${Math.round((outcomes.find(({ scheduler }) => scheduler === wanted)?.figures.utilization ?? 0) * 100)}%`
 
 /** Explains why the compared runs give different results for this workload. */
-export function explainSchedulerWorkload(outcomes: readonly SchedulerRunResult[]): string {
+export function explainSchedulerWorkload(outcomes: ComparedSchedulerRuns): string {
   const load = outcomes[0]?.load ?? 'bursts'
   const [partition, offers] = [formatUtilization(outcomes, 'static'), formatUtilization(outcomes, 'mesos')]
   switch (load) {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import {
+  type ComparedSchedulerRuns,
   getSchedulerRunResult,
   SCHEDULER_RUNS_BY_WORKLOAD,
   TASK_GRANULARITY_RUNS,
@@ -28,7 +28,7 @@ export function drawGranularityThumbnail(rest: string, size: ElementSize): React
   return drawRows(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), taskGranularityUrlCodec.read(rest).now_us, size)
 }
 
-function drawRows(outcomes: readonly SchedulerRunResult[], now_us: number, { width, height }: ElementSize): ReactNode {
+function drawRows(outcomes: ComparedSchedulerRuns, now_us: number, { width, height }: ElementSize): ReactNode {
   const size = { width: width - 2 * MARGIN, height: height / outcomes.length }
   const scale = getSchedulerGanttScale(outcomes, size)
   return outcomes.map((outcome, i) => (

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import {
+  type ComparedSchedulerRuns,
   getSchedulerRunResult,
   isSchedulerRunCached,
   type SchedulerRunSpecs,
@@ -8,7 +8,7 @@ import {
 import { runCancelable } from '../../../runCancelable.ts'
 
 /** Returns the outcomes of the runs. The previous outcomes stay until the new ones have been computed. */
-export function useSchedulerRunResults(runs: SchedulerRunSpecs): readonly SchedulerRunResult[] | undefined {
+export function useSchedulerRunResults(runs: SchedulerRunSpecs): ComparedSchedulerRuns | undefined {
   const [outcomes, setOutcomes] = useState(() =>
     runs.every(isSchedulerRunCached) ? runs.map(getSchedulerRunResult) : undefined,
   )

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { useRef } from 'react'
 import {
   AGENT_USAGE_CATEGORIES,
@@ -73,7 +74,7 @@ export function getStackedAreaPath(
   y: Scale,
 ): string {
   const below = AGENT_USAGE_CATEGORIES.slice(0, AGENT_USAGE_CATEGORIES.indexOf(use))
-  const floors = history.map(({ counts }) => below.reduce((sum, one) => sum + counts[one], 0))
+  const floors = history.map(({ counts }) => sum(below, (category) => counts[category]))
   const top = history.map(({ counts }, i) => `V${y((floors[i] as number) + counts[use])}H${x(i + 1)}`)
   const back = floors.map((floor, i) => `V${y(floor)}H${x(i)}`).reverse()
   return `M0 ${y(floors[0] as number)}${top.join('')}${back.join('')}Z`

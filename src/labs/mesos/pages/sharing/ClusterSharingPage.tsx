@@ -5,7 +5,6 @@ import { clusterSharingUrlCodec, EARLIEST_REMEDY_TIME_s } from '../../../../page
 import {
   CLUSTER_SHARING_DURATION_s,
   SHARED_CLUSTER_AGENT_COUNT,
-  type StarvationRemedy,
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
@@ -15,6 +14,7 @@ import type { LabPageProps } from '../../../lab.ts'
 import { AgentMap } from '../../components/agent-map/AgentMap.tsx'
 import type { AgentMapCell } from '../../components/agent-map/cells.ts'
 import { describeAgentCell } from '../../components/agent-map/summary.ts'
+import chartStyles from './ClusterSharingChart.module.css'
 import { ClusterSharingChart } from './ClusterSharingChart.tsx'
 import styles from './ClusterSharingPage.module.css'
 import { ClusterSharingTimeline } from './ClusterSharingTimeline.tsx'
@@ -31,13 +31,14 @@ const SECOND_ms = 120
  * apply a remedy, such as a quota, and the rest of the run is then simulated again.
  */
 export function ClusterSharingPage(props: LabPageProps) {
-  const [{ now_s, tried, applied }, set] = usePageState(props, clusterSharingUrlCodec)
+  const [state, set] = usePageState(props, clusterSharingUrlCodec)
+  const { now_s, tried, applied } = state
   const history = useClusterSharingHistory(applied)
   const [playing, play] = useAutoplay(SECOND_ms, () => {
     set((old) => ({ now_s: Math.min(CLUSTER_SHARING_DURATION_s, old.now_s + 1) }))
     return now_s + 1 < CLUSTER_SHARING_DURATION_s
   })
-  // Remedies must be applied in chronological order.
+  // The user cannot apply a new remedy at a time before the last remedy that was applied.
   const earliest_s = Math.max(EARLIEST_REMEDY_TIME_s, applied.at(-1)?.at_s ?? 0)
   const canTry = !playing && now_s >= earliest_s && now_s < CLUSTER_SHARING_DURATION_s
   const forecasts = useRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
@@ -45,10 +46,9 @@ export function ClusterSharingPage(props: LabPageProps) {
     play(false)
     set({ now_s: to_s })
   }
-  const apply = (remedy: StarvationRemedy) =>
-    set((old) => ({ tried: undefined, applied: [...old.applied, { remedy, at_s: old.now_s }] }))
+
   const snapshot = history?.[now_s]
-  const counts = snapshot?.counts
+
   const done = tried === undefined || forecasts[tried] !== undefined || !canTry
   return (
     <div
@@ -69,15 +69,11 @@ export function ClusterSharingPage(props: LabPageProps) {
         <>
           <div className={styles.upper} data-aside>
             <StarvationRemedyPicker
+              {...state}
               history={history}
               forecasts={forecasts}
-              now_s={now_s}
               earliest_s={earliest_s}
-              tried={tried}
-              applied={applied}
-              onTry={(remedy) => set({ tried: remedy })}
-              onApply={apply}
-              onUndo={() => set((old) => ({ applied: old.applied.slice(0, -1) }))}
+              onChange={set}
             />
             <SharingAgentMap snapshot={snapshot} now_s={now_s} />
           </div>
@@ -89,13 +85,13 @@ export function ClusterSharingPage(props: LabPageProps) {
                   <svg width="20" height="14" aria-hidden="true">
                     <rect width="20" height="14" rx="2" fill={getAgentUsageFill(use)} />
                   </svg>
-                  {AGENT_USAGE_LABELS[use]} <b>{counts?.[use]}</b>
+                  {AGENT_USAGE_LABELS[use]} <b>{snapshot.counts[use]}</b>
                 </li>
               ))}
               {tried && forecasts[tried] && (
                 <li>
                   <svg width="26" height="14" aria-hidden="true">
-                    <path className={styles.future} d="M0 7H26" />
+                    <path className={chartStyles.future} d="M0 7H26" />
                   </svg>
                   Hadoop with the selected change
                 </li>

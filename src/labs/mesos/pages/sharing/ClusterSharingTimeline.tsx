@@ -1,12 +1,12 @@
-import { Pause, Play } from 'lucide-react'
 import { CLUSTER_SHARING_DURATION_s, CLUSTER_SHARING_EVENTS } from '../../../../page-models/mesos/sharing/workload.ts'
-import { Button } from '../../../../ui/controls/Button.tsx'
+import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
 import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
+import { SecondsSlider } from '../SecondsSlider.tsx'
 import styles from './ClusterSharingTimeline.module.css'
 
-/** The length of one manual step. */
+/** The simulated time by which the Next and Previous buttons move the playhead. */
 const STEP_s = 5
 
 interface ClusterSharingTimelineProps {
@@ -27,16 +27,7 @@ export function ClusterSharingTimeline({ now_s, playing, applied_s, onGo, onPlay
   return (
     <section className={styles.bar} aria-label="Timeline">
       <div className={styles.track}>
-        <input
-          type="range"
-          aria-label="Time"
-          aria-valuetext={`${now_s} of ${CLUSTER_SHARING_DURATION_s} seconds`}
-          min={0}
-          max={CLUSTER_SHARING_DURATION_s}
-          step={1}
-          value={now_s}
-          onChange={({ currentTarget }) => onGo(currentTarget.valueAsNumber)}
-        />
+        <SecondsSlider now_s={now_s} last_s={CLUSTER_SHARING_DURATION_s} onGo={onGo} />
         <ul className={styles.events}>
           {CLUSTER_SHARING_EVENTS.map(({ at_s, words }) => (
             <li key={at_s} style={{ left: `${(at_s / CLUSTER_SHARING_DURATION_s) * 100}%` }}>
@@ -47,15 +38,7 @@ export function ClusterSharingTimeline({ now_s, playing, applied_s, onGo, onPlay
       </div>
       <div className={styles.moves} data-aside>
         <TimelineNavigationButtons moves={moves} milestone="event">
-          <Button
-            weight="solid"
-            className={styles.play}
-            aria-label={playing ? 'Pause' : 'Play'}
-            title={`${playing ? 'Pause' : 'Play'} (Space)`}
-            onClick={onPlay}
-          >
-            {playing ? <Pause size={19} aria-hidden="true" /> : <Play size={19} aria-hidden="true" />}
-          </Button>
+          <PlayButton playing={playing} onClick={onPlay} />
         </TimelineNavigationButtons>
         <p>
           <b>{now_s} s</b> of {CLUSTER_SHARING_DURATION_s} s

@@ -3,8 +3,8 @@ import {
   type ClusterSharingHistory,
   meanHadoopAgentsInNextMinute,
 } from '../../../../page-models/mesos/sharing/history.ts'
+import type { ClusterSharingUrlState } from '../../../../page-models/mesos/sharing/urlState.ts'
 import {
-  type AppliedRemedy,
   SHARED_CLUSTER_AGENT_COUNT,
   STARVATION_REMEDIES,
   type StarvationRemedy,
@@ -14,17 +14,12 @@ import styles from './StarvationRemedyPicker.module.css'
 import { REMEDY_EXPLANATIONS, REMEDY_LABELS } from './text.ts'
 import type { RemedyForecasts } from './useHistories.ts'
 
-interface StarvationRemedyPickerProps {
+interface StarvationRemedyPickerProps extends ClusterSharingUrlState {
   history: ClusterSharingHistory
   forecasts: RemedyForecasts
-  now_s: number
   /** The earliest time at which a remedy can be previewed or applied. */
   earliest_s: number
-  tried: StarvationRemedy | undefined
-  applied: readonly AppliedRemedy[]
-  onTry: (remedy: StarvationRemedy | undefined) => void
-  onApply: (remedy: StarvationRemedy) => void
-  onUndo: () => void
+  onChange(change: (old: ClusterSharingUrlState) => Partial<ClusterSharingUrlState>): void
 }
 
 /**
@@ -32,7 +27,10 @@ interface StarvationRemedyPickerProps {
  * minute.
  */
 export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
-  const { history, forecasts, now_s, earliest_s, tried, applied, onTry, onApply, onUndo } = props
+  const { history, forecasts, now_s, earliest_s, tried, applied, onChange } = props
+  const apply = (remedy: StarvationRemedy) =>
+    onChange((old) => ({ tried: undefined, applied: [...old.applied, { remedy, at_s: old.now_s }] }))
+  const undo = () => onChange((old) => ({ applied: old.applied.slice(0, -1) }))
   const last = applied.at(-1)
   const canApply = tried !== undefined && forecasts[tried] !== undefined
   return (
@@ -57,7 +55,12 @@ export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
           return (
             <li key={remedy ?? 'nothing'} data-remedy={remedy ?? 'nothing'}>
               <label>
-                <input type="radio" name="remedy" checked={tried === remedy} onChange={() => onTry(remedy)} />
+                <input
+                  type="radio"
+                  name="remedy"
+                  checked={tried === remedy}
+                  onChange={() => onChange(() => ({ tried: remedy }))}
+                />
                 {remedy === undefined ? (last ? 'No further change' : 'No change') : REMEDY_LABELS[remedy]}
               </label>
               <span className={styles.bar} aria-hidden="true">
@@ -69,10 +72,10 @@ export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
         })}
       </ul>
       <div className={styles.do}>
-        <Button weight="solid" disabled={!canApply} onClick={() => tried !== undefined && onApply(tried)}>
+        <Button weight="solid" disabled={!canApply} onClick={() => tried !== undefined && apply(tried)}>
           Apply at {now_s} s
         </Button>
-        {last && <Button onClick={onUndo}>Undo the change at {last.at_s} s</Button>}
+        {last && <Button onClick={undo}>Undo the change at {last.at_s} s</Button>}
       </div>
       <p className={styles.why}>
         {now_s < earliest_s

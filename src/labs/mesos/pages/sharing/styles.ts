@@ -1,18 +1,19 @@
+import { index } from 'd3-array'
 import type { AgentUsageCategory } from '../../../../page-models/mesos/sharing/history.ts'
 import { SPARK_NOTEBOOKS } from '../../../../page-models/mesos/sharing/workload.ts'
-import { type FrameworkStyle, getFrameworkFill } from '../../model/frameworkStyle.ts'
+import { type FrameworkStylesByName, getFrameworkFill } from '../../model/frameworkStyle.ts'
 
 const STYLE_INDICES = { Hadoop: 0, MPI: 1, Spark: 2 } as const
 
 /** The frameworks' styles. All notebooks share Spark's style. */
-export const CLUSTER_SHARING_STYLES: ReadonlyMap<string, FrameworkStyle> = new Map([
-  ['Hadoop', { name: 'Hadoop', look: STYLE_INDICES.Hadoop, letters: 'H' }],
-  ['MPI', { name: 'MPI', look: STYLE_INDICES.MPI, letters: 'M' }],
-  ...SPARK_NOTEBOOKS.map((name): [string, FrameworkStyle] => [
-    name,
-    { name, look: STYLE_INDICES.Spark, letters: name },
-  ]),
-])
+export const CLUSTER_SHARING_STYLES: FrameworkStylesByName = index(
+  [
+    { name: 'Hadoop', look: STYLE_INDICES.Hadoop, letters: 'H' },
+    { name: 'MPI', look: STYLE_INDICES.MPI, letters: 'M' },
+    ...SPARK_NOTEBOOKS.map((name) => ({ name, look: STYLE_INDICES.Spark, letters: name })),
+  ],
+  ({ name }) => name,
+)
 
 /** Returns the fill of a category in the area chart and in the legend. */
 export const getAgentUsageFill = (use: AgentUsageCategory): string =>

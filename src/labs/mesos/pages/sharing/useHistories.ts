@@ -12,7 +12,7 @@ import {
 } from '../../../../page-models/mesos/sharing/workload.ts'
 import { runCancelable } from '../../../runCancelable.ts'
 
-/** Forecasts are computed only after the playhead has been still for this long. */
+/** Simulating the remedies is slow, so it starts only after the playhead has not moved for this long. */
 const FORECAST_DELAY_ms = 350
 
 /** Returns the run with the applied remedies. The previous run stays until the new one has been computed. */
