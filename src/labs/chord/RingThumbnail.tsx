@@ -7,10 +7,11 @@ import { RingFigure } from './components/ring/RingFigure.tsx'
 import { layOutChordRing } from './layout/ringShapes.ts'
 
 /**
- * The layers that a thumbnail never shows. The other layers (keys and key ranges) appear only if the thumbnail draws
+ * The toggles that are always off in a thumbnail. The other toggles (keys and key ranges) are on only if the thumbnail
+ * draws
  * every node.
  */
-const TOGGLES = { pointers: false, route: false, table: false } as const
+const TOGGLES = { pointers: false, route: false } as const
 const ZOOM = 0.55
 /** For a larger ring, the thumbnail shows an evenly spaced sample of the nodes. */
 const MAX_NODES = 64

@@ -3,8 +3,9 @@ import { describeStepTrigger, type QuestionGenerator, type QuizChoice } from '..
 import { generateWhoReceivesQuestion } from '../../features/predict/questionGenerators.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
+import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
+import { CHORD_POINTER_NAMES } from './model/pointerChanges.ts'
 
-const POINTERS = ['successor', 'predecessor'] as const
 /**
  * The pseudocode lines of the procedures that can change a pointer. Predict mode asks "Which pointer changes?" at all
  * of these lines, even if none changes. Otherwise the user would know that the answer is never "No pointer changes".
@@ -16,25 +17,23 @@ const askPointer: QuestionGenerator<ChordConfig> = (step, trace) => {
   const stateOf = (id: number, cursor: number) => trace.recording.stateAt(id, cursor) as ChordState | undefined
   const stateBefore = step.before as ChordState | undefined
   const ids = [...new Set([step.node, step.from, stateBefore?.predecessor])].filter((id) => typeof id === 'number')
-  const pointers = ids
-    .sort((a, b) => a - b)
-    .flatMap((id) =>
-      POINTERS.map((kind): QuizChoice => {
-        const [was, is] = [step.index - 1, step.index].map((cursor) => stateOf(id, cursor)?.[kind] ?? 'nil')
-        const why =
-          id === step.node
-            ? ''
-            : `, because only node ${step.node} runs in this step, and a node can change only its own pointers`
-        return {
-          label: `Node ${id}’s ${kind}`,
-          detail: `currently ${was}`,
-          isRight: was !== is,
-          // A nil pointer has no arrow, so also highlight its row on the node card.
-          figureSelector: `[data-pointer^="${kind} ${id} "]:not([data-tone=old]), [data-card="${id}"] [data-field=${kind}]`,
-          whyNot: `This pointer stays ${was}${why}.`,
-        }
-      }),
-    )
+  const pointers = sortIdsAscending(ids).flatMap((id) =>
+    CHORD_POINTER_NAMES.map((kind): QuizChoice => {
+      const [was, is] = [step.index - 1, step.index].map((cursor) => stateOf(id, cursor)?.[kind] ?? 'nil')
+      const why =
+        id === step.node
+          ? ''
+          : `, because only node ${step.node} runs in this step, and a node can change only its own pointers`
+      return {
+        label: `Node ${id}’s ${kind}`,
+        detail: `currently ${was}`,
+        isRight: was !== is,
+        // A nil pointer has no arrow, so also highlight its row on the node card.
+        figureSelector: `[data-pointer^="${kind} ${id} "]:not([data-tone=old]), [data-card="${id}"] [data-field=${kind}]`,
+        whyNot: `This pointer stays ${was}${why}.`,
+      }
+    }),
+  )
   return {
     kind: 'pointer',
     prompt: say`${describeStepTrigger(step, trace)} Which pointer changes?`,

@@ -1,4 +1,3 @@
-import type { Frame } from '../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
@@ -10,9 +9,13 @@ import { mainSession } from '../../store/session/session.ts'
 import type { StuckRunFix } from '../lab.ts'
 import { editConfigAndShowOutcome } from '../showOutcome.ts'
 import { listJoinedChordNodes } from './model/contacts.ts'
-import type { ChordRun } from './typedRun.ts'
+import type { ChordPointerName } from './model/pointerChanges.ts'
+import { countNodesWithStatus } from './model/ringSnapshot.ts'
+import type { ChordFrame, ChordRun } from './typedRun.ts'
 
-/** The fix is not offered for a ring with more nodes, because running the scenario again would take too long. */
+/**
+ * The fix is not offered for a ring with more nodes than this, because running the scenario again would take too long.
+ */
 const MAX_NODES = 64
 
 /**
@@ -24,7 +27,7 @@ export function suggestSuccessorListFix({ frame, scenario }: ChordRun): StuckRun
   if (successors > 1 || scenario.goal !== undefined || frame.addresses.length > MAX_NODES) return undefined
   const isCutOff = (id: DhtId) => pointsToCrashed(frame, id, 'successor')
   if (frame.networkPartition !== undefined || !listJoinedChordNodes(frame).some(isCutOff)) return undefined
-  const length = frame.addresses.filter((id) => frame.status(id) === 'crashed').length + 1
+  const length = countNodesWithStatus(frame, 'crashed') + 1
   return { label: 'Repair with successor lists', run: () => repair(length) }
 }
 
@@ -46,11 +49,11 @@ function stabilizeAtEnd({ recording, length, scenario }: ChordRun): void {
  * crashed node's predecessor. It goes counterclockwise, because each node builds its successor list from its
  * successor's list, which must be repaired first.
  */
-function repairActions(frame: Frame<ChordState>, { variant }: ChordConfig): ScenarioAction[] {
+function repairActions(frame: ChordFrame, { variant }: ChordConfig): ScenarioAction[] {
   const nodes = listJoinedChordNodes(frame).toReversed()
   const first = nodes.findIndex((node) => pointsToCrashed(frame, node, 'successor'))
   const inOrder = [...nodes.slice(first), ...nodes.slice(0, first)]
-  const atAffected = (pointer: Pointer, verb: string): ScenarioAction[] =>
+  const atAffected = (pointer: ChordPointerName, verb: string): ScenarioAction[] =>
     inOrder.filter((node) => pointsToCrashed(frame, node, pointer)).map((node) => ({ do: verb, node }))
   return [
     ...atAffected('predecessor', 'checkPredecessor'),
@@ -60,9 +63,7 @@ function repairActions(frame: Frame<ChordState>, { variant }: ChordConfig): Scen
   ]
 }
 
-type Pointer = 'successor' | 'predecessor'
-
-function pointsToCrashed(frame: Frame<ChordState>, node: DhtId, pointer: Pointer): boolean {
+function pointsToCrashed(frame: ChordFrame, node: DhtId, pointer: ChordPointerName): boolean {
   const target = (frame.state(node) as ChordState)[pointer]
   return target !== null && frame.status(target) === 'crashed'
 }

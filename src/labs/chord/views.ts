@@ -1,5 +1,4 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
@@ -27,6 +26,7 @@ import { ChordInspector } from './panes/ChordInspector.tsx'
 import { ChordParameters } from './settings/ChordParameters.tsx'
 import { RingSettings } from './settings/RingSettings.tsx'
 import { suggestSuccessorListFix } from './successorListRemedy.ts'
+import type { ChordFrame } from './typedRun.ts'
 
 const chordGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, ...chordGlossaryTerms }
 
@@ -50,7 +50,7 @@ export const chordViews = defineLabViews<ChordState, ChordConfig>({
   commands: createDhtCommands('chord', 'Run stabilization on all nodes'),
   lanes: dhtTimelineLanes,
   hiddenProperties: inapplicableChordProperties,
-  laneState(frame: Frame<ChordState>, address: Address) {
+  laneState(frame: ChordFrame, address: Address) {
     if (frame.status(address) === undefined) return 'absent'
     const status = getRingNodeStatus(frame, address as DhtId)
     return status === 'left' ? 'absent' : status

@@ -14,7 +14,7 @@ import {
   useHashedNames,
 } from './hashedNames.ts'
 
-/** With more nodes, the form shows a text field instead of a list. */
+/** With more nodes than this, the form shows a text field instead of a list. */
 const MAX_NODE_OPTIONS = 256
 
 interface DhtActionFormsProps {
@@ -38,7 +38,8 @@ interface DhtActionFormsProps {
 export function DhtActionForms({ bits, world, live, selected, keys, routingChoice, children }: DhtActionFormsProps) {
   const freeId = suggestFreeIdentifier(world, live, 2 ** bits)
   const first = selected !== undefined && live.includes(selected) ? selected : live[0]
-  // Start from the previous lookup, because users usually repeat it with one change: the key, start node, routing or
+  // Prefill the lookup form with the values of the previous lookup, because users usually repeat it with one change:
+  // the key, start node, routing or
   // ring.
   const latest = findLatestLookup(world)
   const start = latest !== undefined && live.includes(latest.from) ? latest.from : first
@@ -54,23 +55,27 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
     [live, names],
   )
   const nodeField = options.length > MAX_NODE_OPTIONS ? identifier : ({ kind: 'choice', options } as const)
-  const keyField = (key: DhtId) => ({ name: 'key', label: 'Key', ...identifier, initial: String(key) })
-  const startField = (id: DhtId | undefined) => ({
-    name: 'from',
-    label: 'Start at node',
+  const idField = (name: string, label: string, id: DhtId) => ({ name, label, ...identifier, initial: String(id) })
+  const liveNodeField = (name: string, label: string, id?: DhtId) => ({
+    name,
+    label,
     ...nodeField,
     initial: String(id),
   })
-  const sendRequest = (verb: string, { key, value, from, routing }: Readonly<Record<string, string>>) => {
-    const action = {
-      do: verb,
-      key: parseIdentifierOrName(key),
-      ...(value !== undefined && { value }),
-      from: parseIdentifierOrName(from),
-      ...(routing !== undefined && routing !== routingChoice?.defaultValue && { routing }),
+  const keyField = (key: DhtId) => idField('key', 'Key', key)
+  const startField = (id?: DhtId) => liveNodeField('from', 'Start at node', id)
+  const sendRequest =
+    (verb: string) =>
+    ({ key, value, from, routing }: Readonly<Record<string, string>>) => {
+      const action = {
+        do: verb,
+        key: parseIdentifierOrName(key),
+        ...(value !== undefined && { value }),
+        from: parseIdentifierOrName(from),
+        ...(routing !== undefined && routing !== routingChoice?.defaultValue && { routing }),
+      }
+      return hashNamesAndPerformAction(action, bits)
     }
-    return hashNamesAndPerformAction(action, bits)
-  }
   const join = ({ node, via }: Readonly<Record<string, string>>) => {
     const action = { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) }
     return hashNamesAndPerformAction(action, bits, node)
@@ -84,21 +89,18 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
           startField(start),
           ...(routingChoice ? [routingChoice.field] : []),
         ]}
-        onSubmit={(values) => sendRequest('lookup', values)}
+        onSubmit={sendRequest('lookup')}
       />
       <ActionForm
         label="Add a node"
-        fields={[
-          { name: 'node', label: 'New node', ...identifier, initial: String(freeId) },
-          { name: 'via', label: 'Join through node', ...nodeField, initial: String(first) },
-        ]}
+        fields={[idField('node', 'New node', freeId), liveNodeField('via', 'Join through node', first)]}
         onSubmit={join}
       />
       <MoreActionsMenu>
         <ActionForm
           label="Read a key"
           fields={[keyField(keys.stored), startField(first)]}
-          onSubmit={(values) => sendRequest('get', values)}
+          onSubmit={sendRequest('get')}
         />
         <ActionForm
           label="Write a key"
@@ -113,7 +115,7 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
             },
             startField(first),
           ]}
-          onSubmit={(values) => sendRequest('put', values)}
+          onSubmit={sendRequest('put')}
         />
         <ActionForm
           label="Crash many nodes"
@@ -136,7 +138,7 @@ export function findLatestLookup({ operations }: World<unknown>): DhtOperation |
 
 /** Returns an identifier for a new node: the middle of the widest gap between live nodes. */
 function suggestFreeIdentifier(world: World<unknown>, live: readonly DhtId[], size: number): DhtId {
-  let best: { gap: number; id: DhtId } = { gap: 0, id: 0 }
+  let best = { gap: 0, id: 0 }
   live.forEach((id, i) => {
     const next = live[(i + 1) % live.length] as DhtId
     const gap = (next - id + size) % size || size

@@ -1,7 +1,7 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../scene/frameFocus.ts'
-import { findFieldChangeInDisplayedStep } from '../../scene/frameFocus.ts'
 import pane from '../../ui/panes/NodeInspector.module.css'
+import { getStoredKeyChange } from './storedKeyChange.ts'
 
 /**
  * A list of up to this many keys is always shown in full. A longer list shows only as many keys as fit in
@@ -10,7 +10,12 @@ import pane from '../../ui/panes/NodeInspector.module.css'
 const MIN_SHOWN_KEYS = 3
 const MAX_TOTAL_DIGITS = 10
 
-/** Lists a node's stored keys, and highlights the keys that the current event adds or removes. */
+/** Ends a shortened list with a text such as "and 3 more". Renders nothing if the list is complete. */
+export function OmittedItemCount({ count }: { count: number }) {
+  return count > 0 && <span className={pane.none}>and {count} more</span>
+}
+
+/** Lists a node's stored keys, and highlights the keys that the current step adds or removes. */
 export function StoredKeyList<K extends object>({
   id,
   keys,
@@ -22,10 +27,7 @@ export function StoredKeyList<K extends object>({
   focus: DisplayedStepDetails
   formatTooltip(keys: K): string
 }) {
-  const change = findFieldChangeInDisplayedStep(focus, id, 'keys')
-  const before = (change?.before ?? keys) as K
-  const after = (change?.after ?? keys) as K
-  const all = [...new Set([...Object.keys(before), ...Object.keys(after)])]
+  const { before, after, all } = getStoredKeyChange(focus, id, keys)
   if (all.length === 0) return <span className={pane.none}>none</span>
   const shown =
     all.length <= MIN_SHOWN_KEYS
@@ -43,7 +45,7 @@ export function StoredKeyList<K extends object>({
           </span>
         )
       })}
-      {all.length > shown.length && <span className={pane.none}>and {all.length - shown.length} more</span>}
+      <OmittedItemCount count={all.length - shown.length} />
     </span>
   )
 }

@@ -3,10 +3,13 @@ import type { LabCommand } from '../lab.ts'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import { runMaintenanceOnAllNodes } from './maintenance.ts'
 
-/** The same default seed as in the "Crash many nodes" form. */
+/** The seed for choosing which nodes crash. It equals the default seed of the "Crash many nodes" form. */
 const DEFAULT_FAILURE_SEED = 1
 
-/** Returns the palette commands of a DHT lab. `maintenanceTitle` is the lab's name for one round of maintenance. */
+/**
+ * Returns a DHT lab's entries in the command palette. `maintenanceTitle` is the lab's name for one round of
+ * maintenance.
+ */
 export const createDhtCommands = (lab: string, maintenanceTitle: string): readonly LabCommand[] => [
   {
     id: `${lab}-fail-half`,

@@ -1,6 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
 
 /** Returns the nodes that take part in a run, sorted by identifier. */
@@ -11,5 +12,5 @@ export function dhtTimelineLanes(recording: Recording<unknown>, length: number):
     if (node !== null) participants.add(node as DhtId)
     if (step.from !== null) participants.add(step.from as DhtId)
   }
-  return [...participants].sort((a, b) => a - b)
+  return sortIdsAscending(participants)
 }

@@ -1,5 +1,6 @@
 import { bisectLeft } from 'd3-array'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 
 /**
  * The maximum number of nodes for which the table lists every node. A larger table would take too long to render at
@@ -22,8 +23,7 @@ export function selectRingTableRows(
   const { length } = ids
   const indexes = (selected === undefined ? inFocus : [...inFocus, selected]).flatMap((id) => {
     const at = bisectLeft(ids, id)
-    const after = ids[at] === id ? at + 1 : at
-    return [at - 1, ...(ids[at] === id ? [at] : []), after].map((index) => (index + length) % length)
+    return (ids[at] === id ? [at - 1, at, at + 1] : [at - 1, at]).map((index) => (index + length) % length)
   })
-  return [...new Set(indexes)].sort((a, b) => a - b).map((index) => ids[index] as DhtId)
+  return sortIdsAscending(new Set(indexes)).map((index) => ids[index] as DhtId)
 }

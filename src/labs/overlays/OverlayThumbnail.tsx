@@ -1,5 +1,5 @@
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
-import { type PixelRect, rectCenter } from '../../scene/graphics/geometry.ts'
+import { type PixelRect, rectAround, rectCenter } from '../../scene/graphics/geometry.ts'
 import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { CanKeyMarkers } from './components/can/CanKeyMarkers.tsx'
@@ -23,12 +23,7 @@ function composeBareFigure(picture: OverlayViewModel, bounds: PixelRect): Overla
   const { rules, request } = picture
   if (rules.overlay === 'can') {
     const side = Math.min(bounds.width, bounds.height)
-    const { x, y } = rectCenter(bounds)
-    const plan = layOutCanFigure(
-      picture,
-      { x: x - side / 2, y: y - side / 2, width: side, height: side },
-      { ...bounds, width: 0 },
-    )
+    const plan = layOutCanFigure(picture, rectAround(rectCenter(bounds), side), { ...bounds, width: 0 })
     return {
       plan,
       background: (

@@ -15,16 +15,16 @@ export default {
   Drawing({ frame, config, width, height }) {
     const model = buildRaftViewModel(frame, config)
     const zoom = height / HEIGHT
-    const entries = Math.max(...model.servers.map(({ log }) => log.length))
+
     // A thumbnail has no text, so the logs also use the 70 px that their row headers would need.
-    const layout = layOutRaftStage(model.config, { entries, term: 1 }, width / zoom + 70, HEIGHT)
+    const layout = layOutRaftStage(config, { entries: model.longestLogLength, term: 1 }, width / zoom + 70, HEIGHT)
     return (
       <g transform={`scale(${zoom})`}>
         <SvgGroupWithHiddenText>
           <g transform="translate(-70 0)">
             <RaftLogs model={model} layout={layout} />
           </g>
-          <RaftNodes model={{ ...model, config: { ...model.config, clients: [] } }} layout={layout} />
+          <RaftNodes model={{ ...model, config: { ...config, clients: [] } }} layout={layout} />
         </SvgGroupWithHiddenText>
         <ThumbnailMessages messages={layOutRaftMessages(model, layout, false)} />
       </g>

@@ -256,10 +256,10 @@ test('part of the ring stays visible at every pan and zoom', () => {
       fc.double({ min: 0, max: 1, noNaN: true }),
       (k, right, down) => {
         const camera = { k, x: -right * (k - 1) * stage.width, y: -down * (k - 1) * stage.height }
-        const kept = keepRingVisible(layout, camera)
+        const kept = keepRingVisible(camera, layout)
         expect(kept.k).toBe(k)
         expect(visibleRingArcs(zoomRingLayout(layout, kept), viewportBounds(stage))).not.toEqual([])
-        const again = keepRingVisible(layout, kept)
+        const again = keepRingVisible(kept, layout)
         expect(distance({ x: again.x, y: again.y }, { x: kept.x, y: kept.y })).toBeLessThan(1e-6)
       },
     ),
@@ -267,5 +267,5 @@ test('part of the ring stays visible at every pan and zoom', () => {
   // Without the correction, zooming in on the center of the ring would show nothing.
   const middle = { k: 20, x: -19 * layout.centre.x, y: -19 * layout.centre.y }
   expect(visibleRingArcs(zoomRingLayout(layout, middle), viewportBounds(stage))).toEqual([])
-  expect(keepRingVisible(layout, DEFAULT_CAMERA)).toBe(DEFAULT_CAMERA)
+  expect(keepRingVisible(DEFAULT_CAMERA, layout)).toBe(DEFAULT_CAMERA)
 })

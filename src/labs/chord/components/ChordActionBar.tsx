@@ -1,6 +1,5 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { ChordOperation, ChordState } from '../../../protocols/chord/messages.ts'
+import type { ChordOperation } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
@@ -13,6 +12,7 @@ import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
 import { isShallowEqualList } from '../model/ringSnapshot.ts'
 import { listChordToggles } from '../model/ringToggles.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import styles from './ChordActionBar.module.css'
 
 const ROUTING_OPTIONS = [
@@ -22,7 +22,7 @@ const ROUTING_OPTIONS = [
 
 interface ChordActionBarProps {
   config: ChordConfig
-  frame: Frame<ChordState>
+  frame: ChordFrame
   selected: DhtId | undefined
 }
 
@@ -64,5 +64,5 @@ export function ChordActionBar({ config, frame, selected }: ChordActionBarProps)
   )
 }
 
-/** The keys used in the lecture slides. */
+/** The keys that the forms suggest: one to look up, and one to read or write. Both come from the lecture slides. */
 const DEFAULT_KEYS = { sought: 37, stored: 14 } as const

@@ -1,28 +1,29 @@
 import { useMemo } from 'react'
-import type { Frame } from '../../../engine/record/frame.ts'
-import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/messages.ts'
+import { formatKeysForLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import { useView } from '../../../store/view.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
-import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { formatIdList } from '../layout/formatIdList.ts'
 import { MAX_RING_SIZE_FOR_NARROW_CARDS } from '../layout/stageLayout.ts'
 import { assignNodeCardSlots, CARD_SLOTS_IN_COLUMN, cardSlotsAroundRing } from '../model/cardSlots.ts'
-import { chipStyleForRingNodeStatus, formatOwnedKeyRange, formatPointer } from '../model/nodeText.ts'
+import { chipStyleForRingNodeStatus, formatOwnedKeyRange } from '../model/nodeText.ts'
+import type { ChordPointerName } from '../model/pointerChanges.ts'
 import { getRingNodeStatus, isShallowEqualList } from '../model/ringSnapshot.ts'
 import { type ChordNodeInStep, getSuccessorListChange } from '../model/successorLists.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import styles from './ChordNodeCards.module.css'
+import { renderChordPointer } from './renderPointer.tsx'
 
 /** A card lists at most this many keys. With more, it shows the node's key range. */
 const MAX_LISTED_KEYS = 2
 
-/** The number of characters that fit on a card for the whole successor list, including the first successor. */
+/** A card has space for this many characters of the successor list, counting the first successor. */
 const MAX_LIST_LENGTH = 10
 
 interface ChordNodeCardsProps {
-  frame: Frame<ChordState>
+  frame: ChordFrame
   focus: DisplayedStepDetails
   /** The number of identifiers in the ring. */
   size: number
@@ -52,8 +53,9 @@ export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, show
         const state = id === undefined ? undefined : frame.state(id)
         if (id === undefined || state === undefined) return <EmptySlot key={`place ${slot}`} />
         const status = getRingNodeStatus(frame, id)
+        const node = { id, state, focus }
         const chosen = id === selected
-        const keyCount = showsKeys && isFull && status === 'member' ? Object.keys(state.keys).length : 0
+        const keyCount = showsKeys && isFull ? Object.keys(state.keys).length : 0
         return (
           <button
             type="button"
@@ -66,22 +68,22 @@ export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, show
           >
             <span className={styles.head}>
               <NodeChip address={id} tone={chipStyleForRingNodeStatus(status)} selected={chosen} />
-              {keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
+              {status !== 'member' ? (
+                <small>{status}</small>
+              ) : keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
                 <small className={styles.keys}>
                   {keyCount === 1 ? 'key' : 'keys'}
                   <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysForLabel} focus={focus} />
                 </small>
               ) : (
-                <small className={status === 'member' ? styles.owned : undefined}>
-                  {status === 'member' && (
-                    <span className={styles.owns}>{state.predecessor === null ? 'key range ' : 'owns '}</span>
-                  )}
-                  {status === 'member' ? formatOwnedKeyRange(id, state, size) : status}
+                <small className={styles.owned}>
+                  <span className={styles.owns}>{state.predecessor === null ? 'key range ' : 'owns '}</span>
+                  {formatOwnedKeyRange(id, state, size)}
                 </small>
               )}
             </span>
-            <PointerRow kind="successor" id={id} state={state} focus={focus} />
-            <PointerRow kind="predecessor" id={id} state={state} focus={focus} />
+            <PointerRow kind="successor" node={node} />
+            <PointerRow kind="predecessor" node={node} />
           </button>
         )
       })}
@@ -100,36 +102,34 @@ function EmptySlot() {
   )
 }
 
-function PointerRow({ kind, id, state, focus }: ChordNodeInStep & { kind: 'successor' | 'predecessor' }) {
-  const change = findFieldChangeInDisplayedStep(focus, id, kind)
+function PointerRow({ kind, node }: { kind: ChordPointerName; node: ChordNodeInStep }) {
+  const isSuccessor = kind === 'successor'
+  const isChanged = findFieldChangeInDisplayedStep(node.focus, node.id, kind) !== undefined
+  const pointer = renderChordPointer(node, kind)
   return (
     <span className={styles.pointer} data-field={kind}>
       <svg width="34" height="12" viewBox="0 0 34 12" aria-hidden="true">
         <path
-          className={kind === 'successor' ? styles.solid : styles.dashed}
-          d={kind === 'successor' ? 'M0 6H28' : 'M34 6H5'}
+          className={isSuccessor ? styles.solid : styles.dashed}
+          d={isSuccessor ? 'M0 6H28' : 'M34 6H5'}
           markerEnd={`url(#head-${kind})`}
         />
       </svg>
-      <span>{kind === 'successor' ? 'succ' : 'pred'}</span>
-      {change === undefined ? (
-        <b>{state[kind] ?? 'nil'}</b>
-      ) : (
-        <ValueDiff before={formatPointer(change.before)} after={formatPointer(change.after)} />
-      )}
-      {kind === 'successor' && <FurtherSuccessors id={id} state={state} focus={focus} />}
+      <span>{isSuccessor ? 'succ' : 'pred'}</span>
+      {isChanged ? pointer : <b>{pointer}</b>}
+      {isSuccessor && <FurtherSuccessors node={node} isSuccessorChanged={isChanged} />}
     </span>
   )
 }
 
-/** The successor list after its first entry. It is highlighted if the event changes it. */
-function FurtherSuccessors({ id, state, focus }: ChordNodeInStep) {
-  const { before, after } = getSuccessorListChange(id, state, focus)
+/** The successor list after its first entry. These entries are highlighted if the step changes them. */
+function FurtherSuccessors({ node, isSuccessorChanged }: { node: ChordNodeInStep; isSuccessorChanged: boolean }) {
+  const { before, after } = getSuccessorListChange(node)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null
-  // When the successor changes, the row shows both its old and its new value. Only two more digits fit after them, so
-  // hide longer identifiers.
-  if (findFieldChangeInDisplayedStep(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
+  // When the successor changes, the row shows both the old and the new successor. That leaves space for only two more
+  // digits, so the rest of the list is hidden if its identifiers are longer.
+  if (isSuccessorChanged && String(rest[0]).length > 2) return null
   const changed = !isShallowEqualList(rest, old)
   const maxLength = MAX_LIST_LENGTH - String(after[0]).length
   return <small className={`${styles.rest} ${changed ? styles.changed : ''}`}>{formatIdList(rest, maxLength)}</small>

@@ -2,17 +2,14 @@ import { type CSSProperties, useMemo } from 'react'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
+import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { ZoomButtons } from '../../../ui/stage/zoom/ZoomButtons.tsx'
 import { findRingNodeAtPoint } from '../layout/ringShapes.ts'
-import {
-  hasFullWidthNodeCards,
-  hasTwoCardColumns,
-  RING_STAGE_MEDIUM_BREAKPOINT_px,
-  RING_STAGE_WIDE_BREAKPOINT_px,
-} from '../layout/stageLayout.ts'
+import type { RingSidePanelLayout } from '../layout/sidePanelLayout.ts'
+import { hasFullWidthNodeCards, hasTwoCardColumns } from '../layout/stageLayout.ts'
 import { buildChordStageShapes, isSpaceAroundRingEmpty } from '../layout/stageShapes.ts'
 import { findCurrentWrongLookupResult, findVisibleLookupComparison } from '../model/lookupComparison.ts'
 import { findPointerChangesDuringRun } from '../model/pointerChanges.ts'
@@ -43,9 +40,7 @@ import { useChordStageLayout } from './useChordStageLayout.ts'
 import { useInspectedChordNode } from './useInspectedNode.ts'
 import { useShownLookupPaths } from './useShownLookupPaths.ts'
 
-/**
- * The stage checks after every step whether the ring has split. It skips this check for a ring with more nodes than
- * this.
+/** After every step, the stage checks whether the ring has split. A ring with more nodes than this is not checked.
  */
 const MAX_NODES_FOR_SPLIT_CHECK = 64
 const CRASH_ACTIONS: readonly string[] = ['crash', 'fail', 'failPart']
@@ -55,6 +50,9 @@ export function ChordStage() {
   const opened = useChordRun()
   return opened === undefined ? null : <Stage opened={opened} />
 }
+
+const toPanelStyle = ({ width, height, right, scale }: RingSidePanelLayout) =>
+  ({ width, height, right, '--scale': scale }) as CSSProperties
 
 function Stage({ opened }: { opened: ChordRun }) {
   const { frame } = opened
@@ -75,15 +73,13 @@ function Stage({ opened }: { opened: ChordRun }) {
   const showsFingers = config.routing === 'finger' ? toggles.fingers : isSearching
   // The side panel shows either the compared lookups or the finger table. The table has priority if the user has
   // clicked a node, or if a node is searching its fingers for the next hop.
-  // The successor lists replace both, because they appear only on request.
+  // If the user has turned on the successor lists, the panel shows those lists instead of the lookups or the table.
   const hasLists = toggles.lists === true && !toggles.table
   const hasTable =
     showsFingers && !hasLists && !toggles.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
   const hasSidePanel = hasLists || fingers !== undefined || (comparison !== undefined && !toggles.table)
-  const stageLayoutResult = useChordStageLayout(stage, config, hasSidePanel, frame.addresses.length)
-  const layout = stageLayoutResult?.ring
-  const side = stageLayoutResult?.side
+  const { ring: layout, side, summary } = useChordStageLayout(stage, config, hasSidePanel, frame.addresses.length) ?? {}
 
   const isAtEnd = isAtEndOfRun(opened)
   const runChanges = useMemo(
@@ -91,6 +87,7 @@ function Stage({ opened }: { opened: ChordRun }) {
     [isAtEnd, hasSidePanel, frame],
   )
   const showsWholeRun = runChanges !== undefined
+
   const stepFocus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const focus = useMemo(() => {
     if (runChanges === undefined) return stepFocus
@@ -100,12 +97,23 @@ function Stage({ opened }: { opened: ChordRun }) {
 
   const selected = fingers?.table.owner ?? inspected
   const ring = useRingViewport(box, { frame, focus, selected, layout, size, toggles })
-  const { scene, hovered } = ring
+  const { scene, hovered, movable } = ring
   const hasFingerTable = fingers !== undefined
   const shapes = useMemo(() => {
     if (scene === undefined) return undefined
-    const content = { frame, scenario, focus, toggles, selected, hovered, comparison, shownPaths }
-    return buildChordStageShapes(scene, { ...content, broken, showsWholeRun, hasFingerTable })
+    return buildChordStageShapes(scene, {
+      frame,
+      scenario,
+      focus,
+      toggles,
+      selected,
+      hovered,
+      comparison,
+      shownPaths,
+      broken,
+      showsWholeRun,
+      hasFingerTable,
+    })
   }, [
     scene,
     frame,
@@ -131,6 +139,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const newcomer = shapes?.newcomer?.id
   const zoom = layout?.zoom ?? 1
   const width = size?.width ?? 0
+  const isPhone = width < STAGE_PHONE_BREAKPOINT_px
   const columns = size && !side && hasTwoCardColumns(size, zoom, presenting) ? 'two' : undefined
   const hasOuterIntervals = hasFingerTable && shapes !== undefined && isSpaceAroundRingEmpty(shapes)
   // Whether to show the notice about crashed nodes and the lookup success rate. On a phone, this notice appears in the
@@ -138,8 +147,8 @@ function Stage({ opened }: { opened: ChordRun }) {
   const showsSuccessRate =
     !toggles.table &&
     !hasLists &&
-    width >= RING_STAGE_MEDIUM_BREAKPOINT_px &&
-    (side !== undefined || !presenting || width >= RING_STAGE_WIDE_BREAKPOINT_px) &&
+    !isPhone &&
+    (side !== undefined || !presenting || width >= STAGE_WIDE_BREAKPOINT_px) &&
     frame.addresses.some((id) => frame.status(id) === 'crashed')
   const notice = wrongAnswer ? (
     <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>
@@ -150,18 +159,13 @@ function Stage({ opened }: { opened: ChordRun }) {
   )
   const panelNotice = side !== undefined && !side.panel.isBelowRing && !hasLists && notice
   const lookups = comparison && (
-    <LookupComparisonPanel
-      comparison={comparison}
-      frame={frame}
-      scenario={opened.scenario}
-      hasPlot={width >= RING_STAGE_MEDIUM_BREAKPOINT_px}
-    />
+    <LookupComparisonPanel comparison={comparison} frame={frame} scenario={opened.scenario} hasPlot={!isPhone} />
   )
   const rightOfRing = side ? width - side.bounds.right : 0
   return (
     <StageFigure
       stage={{ ...stage, selected: frame.status(selected as DhtId) === undefined ? undefined : selected }}
-      figureClass={`${hasSidePanel ? '' : styles.figure} ${ring.movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
+      figureClass={`${hasSidePanel ? '' : styles.figure} ${movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
       label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       menuOf={(id) => [
@@ -171,12 +175,12 @@ function Stage({ opened }: { opened: ChordRun }) {
       getDragBehavior={(target) =>
         // On a ring that can be panned, dragging normally moves the view. The user must select a node before dragging
         // it.
-        visibleShapes && 'node' in target && (!ring.movable || target.node === clicked)
+        visibleShapes && 'node' in target && (!movable || target.node === clicked)
           ? createRingNodeDragBehavior(visibleShapes, target.node as DhtId)
           : undefined
       }
       background={size && scene?.usesCanvas && <RingCanvas scene={scene} size={size} toggles={toggles} />}
-      nodeUnder={ring.movable && shapes ? (at) => findRingNodeAtPoint(shapes, at) : undefined}
+      nodeUnder={movable && shapes ? (at) => findRingNodeAtPoint(shapes, at) : undefined}
       onHover={ring.hover}
       staticShapes={
         shapes && (
@@ -186,8 +190,8 @@ function Stage({ opened }: { opened: ChordRun }) {
               chosen={fingers?.table.owner ?? clicked}
               hasInnerDial={hasOuterIntervals}
               beneath={
-                // Only very large rings are drawn on a canvas. They have too many machines to tell apart by color, so
-                // the machines' arcs are left out.
+                // A ring that is large enough for a canvas has too many machines to tell apart by color, so the
+                // machines' arcs are left out.
                 shapes.scene.usesCanvas || (
                   <MachineKeyRangeArcs world={frame} scene={shapes.scene} scenario={opened.scenario} />
                 )
@@ -217,7 +221,7 @@ function Stage({ opened }: { opened: ChordRun }) {
       tableView={<ChordTableView frame={frame} focus={stepFocus} ids={ids} config={config} selected={inspected} />}
       actions={actions}
     >
-      {!presenting && !side && !(isAtEnd && stageLayoutResult?.summary) && (
+      {!presenting && !side && !(isAtEnd && summary) && (
         <p className={styles.scale}>Identifiers 0 to {(identifiers - 1).toLocaleString('en')}, clockwise</p>
       )}
       {layout && ids.length === 0 && (
@@ -228,14 +232,7 @@ function Stage({ opened }: { opened: ChordRun }) {
       {side ? (
         <div
           className={`${styles.side} ${scene?.box ? styles.onRing : ''}`}
-          style={
-            {
-              width: side.panel.width,
-              height: side.panel.height,
-              right: side.panel.right,
-              '--scale': side.panel.scale,
-            } as CSSProperties
-          }
+          style={toPanelStyle(side.panel)}
           data-below-ring={side.panel.isBelowRing || undefined}
         >
           {fingers ? (
@@ -274,8 +271,8 @@ function Stage({ opened }: { opened: ChordRun }) {
           {notice}
         </div>
       )}
-      {stageLayoutResult?.summary !== undefined && !toggles.table && (
-        <div className={styles.summary} style={{ width: stageLayoutResult.summary }}>
+      {summary !== undefined && !toggles.table && (
+        <div className={styles.summary} style={{ width: summary }}>
           <SummaryCardContainer className={styles.slot} />
         </div>
       )}

@@ -1,19 +1,21 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { renderValueChange, ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
 import { buildFingerRows, formatFingerStartFormula } from '../model/fingerRows.ts'
-import { formatOwnedKeyRange, formatPointer } from '../model/nodeText.ts'
+import { formatOwnedKeyRange } from '../model/nodeText.ts'
 import { getRingNodeStatus } from '../model/ringSnapshot.ts'
+import type { ChordNodeInStep } from '../model/successorLists.ts'
 import { getSuccessorListChange } from '../model/successorLists.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import styles from './ChordTableView.module.css'
+import { renderChordPointer } from './renderPointer.tsx'
 
 interface ChordTableViewProps {
-  frame: Frame<ChordState>
+  frame: ChordFrame
   focus: DisplayedStepDetails
   ids: readonly DhtId[]
   config: ChordConfig
@@ -43,12 +45,13 @@ export function ChordTableView({ frame, focus, ids, config, selected }: ChordTab
         ]}
         rows={shown.map((id) => {
           const state = frame.state(id) as ChordState
+          const node = { id, state, focus }
           const cells = [
             id,
             getRingNodeStatus(frame, id),
-            renderPointer(state, focus, id, 'successor'),
-            hasLists && renderFurtherSuccessors(id, state, focus),
-            renderPointer(state, focus, id, 'predecessor'),
+            renderChordPointer(node, 'successor'),
+            hasLists && renderFurtherSuccessors(node),
+            renderChordPointer(node, 'predecessor'),
             formatOwnedKeyRange(id, state, 2 ** config.bits),
             Object.keys(state.keys).join(', '),
           ]
@@ -83,14 +86,8 @@ function formatCaption(shown: number, all: number): string {
 }
 
 /** Renders the successor list without its first entry. */
-function renderFurtherSuccessors(id: DhtId, state: ChordState, focus: DisplayedStepDetails) {
-  const { before, after } = getSuccessorListChange(id, state, focus)
+function renderFurtherSuccessors(node: ChordNodeInStep) {
+  const { before, after } = getSuccessorListChange(node)
   const [old, now] = [before.slice(1).join(', '), after.slice(1).join(', ')]
   return old === now ? now : <ValueDiff before={old || 'nil'} after={now || 'nil'} />
-}
-
-function renderPointer(state: ChordState, focus: DisplayedStepDetails, id: DhtId, field: 'successor' | 'predecessor') {
-  const change = findFieldChangeInDisplayedStep(focus, id, field)
-  if (change === undefined) return state[field] ?? 'nil'
-  return <ValueDiff before={formatPointer(change.before)} after={formatPointer(change.after)} />
 }

@@ -1,9 +1,7 @@
-import type { Frame } from '../../../engine/record/frame.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { type ChordLookupProgress, formatLookupProgress, type LookupComparison } from '../model/lookupComparison.ts'
-import type { ChordScenario } from '../typedRun.ts'
+import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './LookupComparisonPanel.module.css'
 import { MeanHopsPlot } from './MeanHopsPlot.tsx'
 import { type ShownLookupPaths, useShownLookupPaths } from './useShownLookupPaths.ts'
@@ -14,7 +12,7 @@ const TAIL_NODES = 2
 
 interface LookupComparisonPanelProps {
   comparison: LookupComparison
-  frame: Frame<ChordState>
+  frame: ChordFrame
   scenario: ChordScenario
   /** Whether to show the plot of mean hops. */
   hasPlot: boolean
@@ -87,20 +85,17 @@ function LookupPath({ path }: { path: readonly DhtId[] }) {
   const isTruncated = path.length > HEAD_NODES + TAIL_NODES + 1
   const first = isTruncated ? path.slice(0, HEAD_NODES) : path
   const last = isTruncated ? path.slice(-TAIL_NODES) : []
+  // A path may visit a node twice, so the React key is the index instead of the node's identifier.
+  const renderNode = (id: DhtId, index: number) => (
+    <li key={index}>
+      <NodeChip address={id} tone={index === 0 ? 'plain' : 'faint'} />
+    </li>
+  )
   return (
     <ol className={styles.route} aria-label={path.join(', ')}>
-      {first.map((id, i) => (
-        // A path may visit a node twice, so the React key is the index instead of the node's identifier.
-        <li key={i}>
-          <NodeChip address={id} tone={i === 0 ? 'plain' : 'faint'} />
-        </li>
-      ))}
+      {first.map(renderNode)}
       {isTruncated && <li className={styles.more}>{path.length - HEAD_NODES - TAIL_NODES} more</li>}
-      {last.map((id, i) => (
-        <li key={path.length - TAIL_NODES + i}>
-          <NodeChip address={id} tone="faint" />
-        </li>
-      ))}
+      {last.map((id, i) => renderNode(id, path.length - TAIL_NODES + i))}
     </ol>
   )
 }

@@ -1,17 +1,17 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordLookupStatistics } from '../../../protocols/chord/checks/lookupStatistics.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type ChordSettings, chordSettingsOf } from '../../../protocols/chord/settings.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
 import { formatRingCount, formatRingMembers } from '../model/ringCycles.ts'
-import type { ChordScenario } from '../typedRun.ts'
+import { countNodesWithStatus } from '../model/ringSnapshot.ts'
+import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './LookupSuccessRateNotice.module.css'
 
 /** The largest fraction of failed nodes that the experiment accepts. */
 const MAX_FAILED_FRACTION = 0.95
 
 interface LookupSuccessRateNoticeProps {
-  frame: Frame<ChordState>
+  frame: ChordFrame
   scenario: ChordScenario
   /** Whether the nodes fail to form exactly one ring. The notice then lists the rings that they form. */
   broken?: boolean
@@ -19,10 +19,10 @@ interface LookupSuccessRateNoticeProps {
 
 /** Shows how many nodes are down and what percentage of lookups still reach the correct node (CS162 slide 30). */
 export function LookupSuccessRateNotice({ frame, scenario, broken = false }: LookupSuccessRateNoticeProps) {
-  const down = frame.addresses.filter((address) => frame.status(address) === 'crashed').length
+  const down = countNodesWithStatus(frame, 'crashed')
   if (down === 0) return null
   const reach = getLookupStatistics(frame, scenario)
-  const members = frame.addresses.filter((address) => frame.status(address) !== 'stopped').length
+  const members = frame.addresses.length - countNodesWithStatus(frame, 'stopped')
   const found = reach?.found ?? 0
   const settings = chordSettingsOf(scenario)
   return (
@@ -71,7 +71,7 @@ function experimentUrl(scenario: ChordScenario, nodes: number, down: number): st
   return `#/chord/experiments/failures/${query}`
 }
 
-/** Describes how the success rate was measured. */
+/** Says whether the success rate comes from all possible lookups or from a sample. */
 export function describeSuccessRateMethod(reach: Pick<ChordLookupStatistics, 'complete'> | undefined): string {
   return reach?.complete
     ? 'Measured by simulating a lookup of every key from every live node'
@@ -84,6 +84,6 @@ export function describeSuccessRateMethod(reach: Pick<ChordLookupStatistics, 'co
  */
 export function formatLookupSuccessRate(share: number): string {
   if (share === 1) return '100%'
-  const percent = Math.min(99.9, Math.max(share === 0 ? 0 : 0.1, 100 * share))
+  const percent = clamp(100 * share, share === 0 ? 0 : 0.1, 99.9)
   return `${percent.toFixed(1)}%`
 }

@@ -1,17 +1,17 @@
+import { range } from 'd3-array'
 import { scaleLinear, scaleLog } from 'd3-scale'
 import { line } from 'd3-shape'
-import type { Frame } from '../../../engine/record/frame.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
-import type { ChordScenario } from '../typedRun.ts'
+import { countNodesWithStatus } from '../model/ringSnapshot.ts'
+import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './MeanHopsPlot.module.css'
 
-/** In pixels before zoom. */
+/** The size of the plot, in pixels before zoom. */
 const WIDTH = 246
 const HEIGHT = 132
 const MARGIN = { right: 18, top: 8, bottom: 22 } as const
-/** The width of a digit, and the gap between a tick's label and its axis, in pixels. */
 const DIGIT_WIDTH = 7.8
+/** The distance between a tick's label and its axis, in pixels. */
 const GAP = 6
 const AXIS_MAX_NODES = 1000
 const SAMPLES = 40
@@ -31,10 +31,10 @@ const expectedFingerHops = (n: number) => Math.log2(n) / 2
  * Plots the mean number of hops against the ring size: the theoretical curves of both routing methods, and the measured
  * values for this ring. The last hop to the owner is not counted, as in Stoica et al. 2003, section V-C.
  */
-export function MeanHopsPlot({ frame, scenario }: { frame: Frame<ChordState>; scenario: ChordScenario }) {
+export function MeanHopsPlot({ frame, scenario }: { frame: ChordFrame; scenario: ChordScenario }) {
   const fingers = getLookupStatistics(frame, scenario, 'finger')
   const successors = getLookupStatistics(frame, scenario, 'successor')
-  const n = frame.addresses.filter((address) => frame.status(address) === 'up').length
+  const n = countNodesWithStatus(frame, 'up')
   if (fingers === undefined || successors === undefined) return null
   // Show the mean for successor-only routing only if all lookups were measured. These paths vary widely in length, so
   // the mean of a small sample would be unreliable.
@@ -44,17 +44,14 @@ export function MeanHopsPlot({ frame, scenario }: { frame: Frame<ChordState>; sc
   ]
   const maxHops = Math.max(24, 12 * Math.ceil((1.4 * Math.max(...measured.map(({ hops }) => hops))) / 12))
   const left = GAP + Math.max(2.5, String(maxHops).length) * DIGIT_WIDTH
-  const x = scaleLog()
-    .domain([1, Math.max(AXIS_MAX_NODES, n)])
-    .range([left, WIDTH - MARGIN.right])
-  const y = scaleLinear()
-    .domain([0, maxHops])
-    .range([HEIGHT - MARGIN.bottom, MARGIN.top])
+  const [right, bottom] = [WIDTH - MARGIN.right, HEIGHT - MARGIN.bottom]
+  const maxNodes = Math.max(AXIS_MAX_NODES, n)
+  const x = scaleLog([1, maxNodes], [left, right])
+  const y = scaleLinear([0, maxHops], [bottom, MARGIN.top])
   const curve = (expectedHops: (n: number) => number) => {
-    const last = x.domain()[1] as number
-    const sizes = Array.from({ length: SAMPLES + 1 }, (_, i) => last ** (i / SAMPLES)).filter(
-      (size) => expectedHops(size) <= maxHops,
-    )
+    const sizes = range(SAMPLES + 1)
+      .map((i) => maxNodes ** (i / SAMPLES))
+      .filter((size) => expectedHops(size) <= maxHops)
     return line<number>(x, (size) => y(expectedHops(size)))(sizes) ?? ''
   }
   const exactText = measured.map(({ name, hops }) => `${hops.toFixed(2)} hops with ${name}`).join(', ')
@@ -66,7 +63,7 @@ export function MeanHopsPlot({ frame, scenario }: { frame: Frame<ChordState>; sc
       <figcaption>Mean hops in a ring of N nodes</figcaption>
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={description}>
         <title>{description}</title>
-        <path className={styles.axis} d={`M${left} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}H${WIDTH - MARGIN.right}`} />
+        <path className={styles.axis} d={`M${left} ${MARGIN.top}V${bottom}H${right}`} />
         {[0, maxHops / 2, maxHops].map((tick) => (
           <text key={tick} className={styles.tick} x={left - 6} y={y(tick)} dy="0.36em" textAnchor="end">
             {tick}
@@ -77,7 +74,7 @@ export function MeanHopsPlot({ frame, scenario }: { frame: Frame<ChordState>; sc
             {tick}
           </text>
         ))}
-        <path className={styles.here} d={`M${x(n)} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}`} />
+        <path className={styles.here} d={`M${x(n)} ${MARGIN.top}V${bottom}`} />
         <path className={styles.successors} d={curve(expectedSuccessorHops)} />
         <path className={styles.fingers} d={curve(expectedFingerHops)} />
         <text className={styles.successorsLabel} x={WIDTH} y={y(maxHops) + 12} dy="0.72em" textAnchor="end">

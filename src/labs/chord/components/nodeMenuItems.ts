@@ -39,9 +39,8 @@ export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, sce
     const item = MAINTENANCE_ITEMS[verb]
     return item ? [{ ...item, disabled: hasNoSuccessor, run: () => performAction({ do: verb, node }) }] : []
   })
-  const [stabilize, ...rest] = buttons
-  const lookups = repeatLookupItems(node, world, scenario)
-  return stabilize === undefined ? maintenanceItems : [...lookups, stabilize, ...maintenanceItems, ...rest]
+  // The first button is "Stabilize", so the other maintenance operations follow it.
+  return [...repeatLookupItems(node, world, scenario), ...buttons.toSpliced(1, 0, ...maintenanceItems)]
 }
 
 /**

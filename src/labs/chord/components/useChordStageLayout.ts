@@ -2,17 +2,13 @@ import { use, useMemo } from 'react'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { ComparedRunNameContext } from '../../../store/compareSide.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { StageState } from '../../../ui/stage/useStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { layOutRingWithSidePanel, type RingSidePanelLayout } from '../layout/sidePanelLayout.ts'
-import {
-  layOutRingWithCards,
-  RING_STAGE_MEDIUM_BREAKPOINT_px,
-  summaryCardWidthBesideRing,
-  withSpaceForMachineLabels,
-} from '../layout/stageLayout.ts'
+import { layOutRingWithCards, summaryCardWidthBesideRing, withSpaceForMachineLabels } from '../layout/stageLayout.ts'
 
 /**
  * The positions of the ring and of the content beside it. That content is either a side panel (`side`), or node cards
@@ -34,8 +30,8 @@ export function useChordStageLayout(
   hasSidePanel: boolean,
   nodeCount: number,
 ): ChordStageLayout | undefined {
-  // Whether to reserve space for the summary card beside the ring. A ring with many nodes needs that space for its zoom
-  // buttons.
+  // Whether to reserve space for the summary card beside the ring. A ring with many nodes gets no summary card there,
+  // because its zoom buttons need that space.
   const hasSummary =
     !isRingDense(nodeCount) &&
     use(ComparedRunNameContext) === undefined &&
@@ -43,7 +39,7 @@ export function useChordStageLayout(
     !presenting
   return useMemo(() => {
     if (size === undefined) return undefined
-    const zoom = size.width < RING_STAGE_MEDIUM_BREAKPOINT_px ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom
+    const zoom = size.width < STAGE_PHONE_BREAKPOINT_px ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom
     const lettered = (ring: RingLayout) => (virtualNodes > 1 ? withSpaceForMachineLabels(ring) : ring)
     if (hasSidePanel) {
       const { ring, ...side } = layOutRingWithSidePanel(size, 2 ** bits, zoom, presenting)

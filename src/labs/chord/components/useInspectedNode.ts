@@ -1,11 +1,10 @@
 import { useMemo } from 'react'
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { findLookupComparison } from '../model/lookupComparison.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { useChordRun } from '../typedRun.ts'
 
 /**
@@ -22,12 +21,12 @@ export function useInspectedChordNode(): DhtId | undefined {
   return chosen === selected && chosen !== undefined ? selected : (routingNode ?? selected)
 }
 
-function findRoutingNode(frame: Frame<ChordState>, config: ChordConfig): DhtId | undefined {
+function findRoutingNode(frame: ChordFrame, config: ChordConfig): DhtId | undefined {
   const { last } = frame
   if (last === undefined || last.node === null) return undefined
-  if (last.notes.some(({ line }) => line === 'timeout.retry')) return last.node as DhtId
-  const isForwardLine = (line: string | undefined) => line === 'lookup.forward' || line === 'lookup.last'
-  if (last.sent.length === 0 || !last.notes.some(({ line }) => isForwardLine(line))) return undefined
-  const searched = last.notes.some(({ line }) => line === 'closest.if')
-  return searched || findLookupComparison(frame, config) !== undefined ? (last.node as DhtId) : undefined
+  const hasRunLine = (id: string) => last.notes.some(({ line }) => line === id)
+  const hasForwarded = last.sent.length > 0 && (hasRunLine('lookup.forward') || hasRunLine('lookup.last'))
+  const isFollowed =
+    hasRunLine('timeout.retry') || (hasForwarded && (hasRunLine('closest.if') || findLookupComparison(frame, config)))
+  return isFollowed ? (last.node as DhtId) : undefined
 }

@@ -5,7 +5,7 @@ export type ShownLookupPaths = 'first' | 'second' | 'both'
 
 const TOGGLES = ['first path', 'second path'] as const
 
-/** Returns the selection of lookup paths and its setter. The selection is stored with the other layer switches. */
+/** Returns the selection of lookup paths and its setter. The selection is stored as two toggles, one for each path. */
 export function useShownLookupPaths(): readonly [ShownLookupPaths, (shown: ShownLookupPaths) => void] {
   const toggles = useView((view) => view.toggles)
   const setToggle = useView((view) => view.setToggle)

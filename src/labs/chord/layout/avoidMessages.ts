@@ -1,19 +1,22 @@
-import { isRectFree, type PixelRect, type Point, pointOnCurve, rectAround } from '../../../scene/graphics/geometry.ts'
+import { isRectFree, type PixelRect, pointOnCurve, rectAround } from '../../../scene/graphics/geometry.ts'
 import { MESSAGE_LABEL_DIMENSIONS } from '../../../scene/graphics/messagePlacement.ts'
-import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from './fingerArrows.ts'
+import type { FingerArrow } from './fingerArrows.ts'
+import { fingerLabelRect, fingerLabelRects } from './fingerArrows.ts'
 import { candidateFingerLabelPositions, rectsAlongCurve } from './fingerLabelPositions.ts'
 import type { ChordMessageShape } from './messageShapes.ts'
+import type { RingNodeShape } from './nodeShapes.ts'
+import { squareAroundRingNode } from './nodeShapes.ts'
 
 /**
- * Returns the rectangles that the messages cover: one for each message's label (its capsule), and small squares along
- * each path.
+ * Returns the rectangles that the messages cover: one for each message's label, and small squares along each message's
+ * path.
  */
 export function rectsCoveredByMessages(messages: readonly ChordMessageShape[], zoom: number): PixelRect[] {
-  return messages.flatMap(({ curve, rest, width }) => [
-    rectAround(pointOnCurve(curve, rest), width, MESSAGE_LABEL_DIMENSIONS.height * zoom),
-    ...rectsAlongCurve(curve, zoom),
-  ])
+  return messages.flatMap((message) => [chordMessageLabelRect(message, zoom), ...rectsAlongCurve(message.curve, zoom)])
 }
+
+export const chordMessageLabelRect = ({ curve, rest, width }: ChordMessageShape, zoom: number): PixelRect =>
+  rectAround(pointOnCurve(curve, rest), width, MESSAGE_LABEL_DIMENSIONS.height * zoom)
 
 /**
  * Moves the finger labels that a message's path crosses. A label first tries other positions along the finger's arrow.
@@ -22,28 +25,20 @@ export function rectsCoveredByMessages(messages: readonly ChordMessageShape[], z
 export function moveFingerLabelsOffMessages(
   fingers: readonly FingerArrow[],
   messages: readonly ChordMessageShape[],
-  nodes: readonly { readonly at: Point; readonly radius: number }[],
+  nodes: readonly RingNodeShape[],
   zoom: number,
 ): readonly FingerArrow[] {
   const covered = rectsCoveredByMessages(messages, zoom)
-  const height = FINGER_LABEL_SIZE.height * zoom
-  const labels = fingers
-    .filter(({ label }) => label !== '')
-    .map((finger) => ({ finger, at: finger.labelAt, width: fingerLabelWidth(finger.label, zoom) }))
-  return fingers.map((finger): FingerArrow => {
-    const own = labels.find((label) => label.finger === finger)
-    if (own === undefined) return finger
-    if (isRectFree(rectAround(own.at, own.width, height), covered)) return finger
-    const taken = [
-      ...covered,
-      ...labels.filter((other) => other !== own).map(({ at, width }) => rectAround(at, width, height)),
-      ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
-    ]
-    const position = candidateFingerLabelPositions(finger.curve, own.width, height).find((at) =>
-      isRectFree(rectAround(at, own.width, height), taken),
+  const placed = [...fingers]
+  for (const [i, finger] of fingers.entries()) {
+    const { label, curve } = finger
+    const rect = fingerLabelRect(label, finger.labelAt, zoom)
+    if (label === '' || isRectFree(rect, covered)) continue
+    const taken = [...covered, ...fingerLabelRects(placed.toSpliced(i, 1), zoom), ...nodes.map(squareAroundRingNode)]
+    const labelAt = candidateFingerLabelPositions(curve, rect.width, rect.height).find((at) =>
+      isRectFree(fingerLabelRect(label, at, zoom), taken),
     )
-    if (position === undefined) return finger
-    own.at = position
-    return { ...finger, labelAt: position }
-  })
+    if (labelAt) placed[i] = { ...finger, labelAt }
+  }
+  return placed
 }

@@ -1,21 +1,21 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { successorPointerPath } from '../../dht/ring/ringPointers.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { createRingNodeRadiusLookup } from './nodeShapes.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
 /**
- * Shows which rings the nodes form. Rings are defined by each node's first live successor, which Zave 2017 calls the
+ * Adjusts the successor arrows so that they show which rings the nodes form. Rings are defined by each node's first
+ * live successor, which Zave 2017 calls the
  * best successor.
  *
  * If a node's successor is down, the arrow to it gets the `old` style, and a second arrow points to the first live
  * successor. Pale background arrows get the normal color, unless the ring has many nodes.
  */
-export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Frame<ChordState>): ChordRingShapes {
+export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: ChordFrame): ChordRingShapes {
   const dense = isRingDense(shapes.nodes.length)
   const { best } = analyzeChordRing(frame)
   const arrow = createSuccessorArrowBuilder(shapes)
@@ -31,7 +31,7 @@ export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Fra
 }
 
 /** Describes the nodes whose successor is down: "Node 60’s first live successor is node 25". */
-export function describeFirstLiveSuccessors(frame: Frame<ChordState>): string {
+export function describeFirstLiveSuccessors(frame: ChordFrame): string {
   const { best, states } = analyzeChordRing(frame)
   return [...best]
     .flatMap(([id, next]) =>

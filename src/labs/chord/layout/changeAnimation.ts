@@ -1,7 +1,6 @@
-import type { Frame } from '../../../engine/record/frame.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
 /** The keys that the last step transferred from one node to another. */
 export interface RingKeyTransfer {
@@ -12,7 +11,7 @@ export interface RingKeyTransfer {
 /** At most this many keys are animated, because more would blur together. */
 const MAX_ANIMATED_KEYS = 8
 
-export function findKeyTransfer({ last, recording }: Frame<ChordState>): RingKeyTransfer | undefined {
+export function findKeyTransfer({ last, recording }: ChordFrame): RingKeyTransfer | undefined {
   if (last?.kind !== 'message' || last.causedBy === null || last.before?.keys === last.after?.keys) return undefined
   const held = recording.step(last.causedBy)?.before?.keys ?? {}
   const keys = Object.keys(last.after?.keys ?? {}).filter((key) => key in held && !(key in (last.before?.keys ?? {})))
@@ -26,8 +25,8 @@ export function interpolateOnRing({ size }: RingLayout, from: DhtId, to: DhtId, 
 }
 
 /**
- * Returns the target of a pointer at time `t` (0 to 1) of its animation from `old` to `next`. The pointer never passes
- * over its own node.
+ * Returns the ring position at which a pointer's arrow ends at time `t` (0 to 1) of its animation from `old` to `next`.
+ * The end moves around the ring without passing `node`, where the arrow starts.
  */
 export function interpolatePointerTarget(
   { size }: RingLayout,

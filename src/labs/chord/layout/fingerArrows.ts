@@ -1,7 +1,4 @@
-import type { World } from '../../../engine/kernel/world.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
@@ -15,17 +12,18 @@ import { fingerCurve } from '../../dht/ring/ringPointers.ts'
 import {
   buildFingerRows,
   findReplacedFingerTargets,
+  firstFingerNumberOf,
   formatFingerIndexRange,
   groupFingersByTarget,
 } from '../model/fingerRows.ts'
 import { candidateFingerLabelPositions, rectsAlongCurve } from './fingerLabelPositions.ts'
-import { createRingNodeRadiusLookup, type RingNodeShape } from './nodeShapes.ts'
+import type { RingWithNodes } from './nodeShapes.ts'
 
 /** An arrow across the ring from a node to the target of one or more of its fingers. */
 export interface FingerArrow {
   readonly from: DhtId
   readonly to: DhtId
-  /** Empty if there is no space for a label. */
+  /** The finger numbers, such as "i = 0 to 4". Empty if there is no space for a label. */
   readonly label: string
   readonly labelAt: Point
   readonly curve: BezierCurve
@@ -39,7 +37,10 @@ export interface FingerArrow {
 /** The label's height, font size and padding, in pixels before zoom. */
 export const FINGER_LABEL_SIZE = { height: 20, fontSize: 14, padding: 8 } as const
 
-/** The width of the square that stands for a node, in radii. A full square would waste the space at its corners. */
+/**
+ * Labels avoid a square around each node. The square is this many radii wide: less than 2, because a circle leaves the
+ * corners free.
+ */
 const NODE_OBSTACLE_WIDTH = 1.7
 
 /** Returns the width of a finger's label in pixels. */
@@ -47,41 +48,36 @@ export function fingerLabelWidth(label: string, zoom: number): number {
   return (estimateTextWidth(label, FINGER_LABEL_SIZE.fontSize) + FINGER_LABEL_SIZE.padding) * zoom
 }
 
-/**
- * Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
+/** Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
  * no arrow.
  */
-export function layOutFingerArrows(
-  world: World<ChordState>,
-  focus: DisplayedStepDetails,
-  layout: RingLayout,
-  id: DhtId,
-  nodes: readonly RingNodeShape[],
-  firstFinger: number,
-): FingerArrow[] {
-  const state = world.state(id)
-  if (state === undefined || world.status(id) !== 'up') return []
-  const radius = createRingNodeRadiusLookup(nodes)
+export function layOutFingerArrows({ frame, focus, layout, nodes, radiusOf }: RingWithNodes, id: DhtId): FingerArrow[] {
+  const state = frame.state(id)
+  if (state === undefined || frame.status(id) !== 'up') return []
+  const firstFinger = firstFingerNumberOf(frame)
+  const unlabeledArrowTo = (to: DhtId, tone: FingerArrow['tone']): FingerArrow => {
+    const curve = fingerCurve(layout, id, to, radiusOf(id), radiusOf(to))
+    return { from: id, to, label: '', labelAt: curve.from, curve, tone }
+  }
   const taken = nodes.map((node) => rectAround(node.at, NODE_OBSTACLE_WIDTH * node.radius))
   const rows = buildFingerRows(id, state, focus, Math.log2(layout.size))
   const replaced = findReplacedFingerTargets(rows)
     .filter((to) => to !== id)
-    .map((to): FingerArrow => {
-      const curve = fingerCurve(layout, id, to, radius(id), radius(to))
-      return { from: id, to, label: '', labelAt: curve.from, curve, tone: 'old' }
-    })
+    .map((to) => unlabeledArrowTo(to, 'old'))
   const groups = groupFingersByTarget(rows)
     .filter(({ to }) => to !== id)
-    .map((group) => ({ ...group, curve: fingerCurve(layout, id, group.to, radius(id), radius(group.to)) }))
+    .map((group) => ({ ...group, arrow: unlabeledArrowTo(group.to, group.changed ? 'new' : 'plain') }))
   const current = groups.map((group): FingerArrow => {
-    const { to, curve, first, last } = group
-    const arrow = { from: id, to, curve, tone: group.changed ? 'new' : 'plain' } as const
+    const { arrow, first, last } = group
     // With machine letters and identifiers on the ring, finger labels would be too much text. The inspector lists the
     // fingers.
-    if (layout.lettered) return { ...arrow, label: '', labelAt: curve.from }
-    const otherArrows = groups.flatMap((other) => (other === group ? [] : rectsAlongCurve(other.curve, layout.zoom)))
+    if (layout.lettered) return arrow
+    const otherArrows = groups.flatMap((other) =>
+      other === group ? [] : rectsAlongCurve(other.arrow.curve, layout.zoom),
+    )
     const fullLabel = formatFingerIndexRange(group, firstFinger)
-    // A label on another arrow would seem to name that arrow, so a shorter label is the better choice.
+    // A label that overlaps another arrow would seem to belong to that arrow. So try a shorter label before allowing
+    // that.
     const shortLabel = first === last ? `${first + firstFinger}` : `${first + firstFinger}–${last + firstFinger}`
     const choices = [
       { label: fullLabel, avoided: otherArrows, mayCoverRing: false },
@@ -89,13 +85,12 @@ export function layOutFingerArrows(
       { label: fullLabel, avoided: [], mayCoverRing: true },
     ]
     for (const { label, avoided, mayCoverRing } of choices) {
-      const width = fingerLabelWidth(label, layout.zoom)
-      const labelAt = placeLabel(curve, width, layout, [...taken, ...avoided], mayCoverRing)
+      const labelAt = placeLabel(arrow.curve, label, layout, [...taken, ...avoided], mayCoverRing)
       if (labelAt === undefined) continue
-      taken.push(rectAround(labelAt, width, FINGER_LABEL_SIZE.height * layout.zoom))
+      taken.push(fingerLabelRect(label, labelAt, layout.zoom))
       return { ...arrow, label, labelAt }
     }
-    return { ...arrow, label: '', labelAt: curve.from }
+    return arrow
   })
   return [...replaced, ...current]
 }
@@ -103,12 +98,12 @@ export function layOutFingerArrows(
 /** Returns a position at or near the middle of the curve where the label covers no node and no other label. */
 function placeLabel(
   curve: BezierCurve,
-  width: number,
+  label: string,
   { centre, radius, zoom }: RingLayout,
   taken: readonly PixelRect[],
   mayCoverRing: boolean,
 ): Point | undefined {
-  const height = FINGER_LABEL_SIZE.height * zoom
+  const { width, height } = fingerLabelRect(label, centre, zoom)
   const isClearOfBand = ({ x, y }: Point) =>
     Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
     radius - (KEY_RANGE_BAND_WIDTH / 2) * zoom
@@ -118,9 +113,11 @@ function placeLabel(
   return mayCoverRing ? free[0] : free.find(isClearOfBand)
 }
 
-/** Returns the rectangles of the fingers' labels. */
-export function fingerLabelRects(fingers: readonly FingerArrow[], zoom: number): PixelRect[] {
-  return fingers
-    .filter(({ label }) => label !== '')
-    .map(({ label, labelAt }) => rectAround(labelAt, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom))
-}
+export const hasFingerLabel = ({ label }: FingerArrow): boolean => label !== ''
+
+/** Returns the rectangle of a finger's label that is centered on `at`. */
+export const fingerLabelRect = (label: string, at: Point, zoom: number): PixelRect =>
+  rectAround(at, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom)
+
+export const fingerLabelRects = (fingers: readonly FingerArrow[], zoom: number): PixelRect[] =>
+  fingers.filter(hasFingerLabel).map(({ label, labelAt }) => fingerLabelRect(label, labelAt, zoom))

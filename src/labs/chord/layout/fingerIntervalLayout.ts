@@ -3,15 +3,14 @@ import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
-import type { FingerRow } from '../model/fingerRows.ts'
-import type { FingerRange } from '../model/fingerTable.ts'
+import type { FingerRange, FingerRow } from '../model/fingerRows.ts'
 
 /**
  * The distance of the finger intervals from the ring, in pixels before zoom. If labels occupy the space outside the
  * ring, the intervals are drawn inside.
  */
 export const FINGER_INTERVAL_OFFSET = { outside: 32, inside: -15 } as const
-/** The gap at the end of an interval, which shows that the end is excluded. */
+/** An interval's arc stops this many pixels before the end of the interval, to show that the end is excluded. */
 const END_GAP = 5
 const LABEL = { fontSize: 13, highlightedFontSize: 15, height: 17, gap: 8 } as const
 /**
@@ -20,7 +19,7 @@ const LABEL = { fontSize: 13, highlightedFontSize: 15, height: 17, gap: 8 } as c
  */
 const CORNERS = [0.1, 0.4, 0.6, 0.9] as const
 
-/** A label outside the intervals, centered on `at`. */
+/** The label of a finger's start or interval. It lies outside the interval arcs and is centered on `at`. */
 export interface FingerIntervalLabel {
   readonly text: string
   readonly at: Point
@@ -29,7 +28,8 @@ export interface FingerIntervalLabel {
 }
 
 /**
- * Returns the clockwise arc of the interval [start, end), `offset` pixels outside the ring. It may pass identifier 0.
+ * Returns the clockwise arc of the interval [start, end), `offset` pixels outside the ring. The arc may wrap around
+ * past identifier 0.
  */
 export function fingerIntervalPath(layout: RingLayout, start: DhtId, end: DhtId, offset: number): string {
   const radius = layout.radius + offset

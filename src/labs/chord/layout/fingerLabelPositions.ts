@@ -1,5 +1,7 @@
+import { range } from 'd3-array'
 import {
   type BezierCurve,
+  distance,
   type PixelRect,
   type Point,
   pointOnCurve,
@@ -27,16 +29,15 @@ const PATH_SAMPLES = 40
 
 /** Returns small squares along a curve, which a label can avoid like any other obstacle. */
 export function rectsAlongCurve(curve: BezierCurve, zoom: number): PixelRect[] {
-  return Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => rectAround(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom))
+  return range(PATH_SAMPLES + 1).map((i) => rectAround(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom))
 }
 
 /** Returns a position for a label beside a curve, `offset` label heights away from it. */
 function besideCurve(curve: BezierCurve, t: number, offset: number, width: number, height: number): Point {
   const at = pointOnCurve(curve, t)
   const [before, after] = [pointOnCurve(curve, t - 0.02), pointOnCurve(curve, t + 0.02)]
-  const tangent = { x: after.x - before.x, y: after.y - before.y }
-  const length = Math.hypot(tangent.x, tangent.y) || 1
-  const normal = { x: -tangent.y / length, y: tangent.x / length }
+  const length = distance(after, before) || 1
+  const normal = { x: (before.y - after.y) / length, y: (after.x - before.x) / length }
   const reach = (Math.abs(normal.x) * width + Math.abs(normal.y) * height) / 2 + (Math.abs(offset) - 0.5) * height
   return { x: at.x + Math.sign(offset) * normal.x * reach, y: at.y + Math.sign(offset) * normal.y * reach }
 }

@@ -1,58 +1,54 @@
-import type { Frame } from '../../../engine/record/frame.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { distance, isRectFree, type PixelRect, rectAround } from '../../../scene/graphics/geometry.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { findActiveFingerIndex } from '../model/fingerSearch.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { rectsCoveredByMessages } from './avoidMessages.ts'
 import { FINGER_LABEL_SIZE, fingerLabelRects } from './fingerArrows.ts'
+import { squareAroundRingNode } from './nodeShapes.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
-/** The candidate distances of the label inside the ring, best first, in pixels before zoom. */
+/**
+ * The distances from the ring toward its center at which the label may be placed, best first, in pixels before zoom.
+ */
 const LABEL_DEPTHS = [30, 52, 74, 96] as const
 /** The font size of the label, in pixels before zoom. */
 const FONT_SIZE = 15
+
+type ShapesToAvoid = Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>
 
 /**
  * Marks the start, n + 2^i, of the finger that a node uses or looks up in the last step.
  *
  * @param shapes the other shapes on the ring. The label avoids their nodes, finger labels and messages.
  */
-export function layOutFingerStartMarker(
-  frame: Frame<ChordState>,
-  layout: RingLayout,
-  shapes?: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
-) {
-  const { last } = frame
-  const i = last === undefined ? undefined : findActiveFingerIndex(last)
-  if (last === undefined || i === undefined) return undefined
-  const node = last.node as DhtId
+export function layOutFingerStartMarker(frame: ChordFrame, layout: RingLayout, shapes?: ShapesToAvoid) {
+  const i = frame.last && findActiveFingerIndex(frame.last)
+  if (i === undefined) return undefined
+  const node = frame.last?.node as DhtId
   const start = fingerStart(node, i, layout.size)
-  const label = placeLabel(
-    layout,
-    node,
-    i,
-    start,
-    shapes === undefined ? [] : collectRingLabelObstacles(shapes, layout.zoom),
-  )
+  const obstacles = shapes ? collectRingLabelObstacles(shapes, layout.zoom) : []
+  const label = placeLabel(layout, `${node} + 2${i} = ${start}`, start, obstacles)
   return { node, i, start, at: ringPointOf(layout, start), label }
 }
 
-/** The label is the sum with its result, or only the result if space is short. `anchor` is the label's end at `at`. */
-function placeLabel(layout: RingLayout, node: DhtId, i: number, start: DhtId, obstacles: readonly PixelRect[]) {
-  const sum = `${node} + 2${i} = ${start}`
+/**
+ * Places the label of a finger's start inside the ring. The label shows the whole `sum` if that fits, and otherwise
+ * only `start`. `anchor` says which end of the text lies at `at`.
+ */
+function placeLabel(layout: RingLayout, sum: string, start: DhtId, obstacles: readonly PixelRect[]) {
+  const { centre, radius, zoom } = layout
   for (const text of [sum, `${start}`]) {
-    const width = estimateTextWidth(text, FONT_SIZE * layout.zoom)
-    for (const inside of LABEL_DEPTHS) {
-      const at = ringPointOf(layout, start, -inside * layout.zoom)
-      const anchor = at.x < layout.centre.x ? ('start' as const) : ('end' as const)
-      const middle = { x: at.x + (anchor === 'start' ? width / 2 : -width / 2), y: at.y }
-      const height = FINGER_LABEL_SIZE.height * layout.zoom
+    const width = estimateTextWidth(text, FONT_SIZE * zoom)
+    for (const depth of LABEL_DEPTHS) {
+      const at = ringPointOf(layout, start, -depth * zoom)
+      const anchor = at.x < centre.x ? ('start' as const) : ('end' as const)
+      const middle = { x: at.x + (anchor === 'start' ? width : -width) / 2, y: at.y }
       const end = { x: 2 * middle.x - at.x, y: at.y }
-      const isInside = distance(end, layout.centre) < layout.radius - (KEY_RANGE_BAND_WIDTH / 2) * layout.zoom
-      if (isInside && isRectFree(rectAround(middle, width, height), obstacles))
+      const isInside = distance(end, centre) < radius - (KEY_RANGE_BAND_WIDTH / 2) * zoom
+      if (isInside && isRectFree(rectAround(middle, width, FINGER_LABEL_SIZE.height * zoom), obstacles))
         return { at, anchor, hasSum: text === sum }
     }
   }
@@ -60,12 +56,9 @@ function placeLabel(layout: RingLayout, node: DhtId, i: number, start: DhtId, ob
 }
 
 /** Returns the areas that a label inside the ring must not cover. */
-export function collectRingLabelObstacles(
-  { nodes, fingers, messages }: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
-  zoom: number,
-): PixelRect[] {
+export function collectRingLabelObstacles({ nodes, fingers, messages }: ShapesToAvoid, zoom: number): PixelRect[] {
   return [
-    ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
+    ...nodes.map(squareAroundRingNode),
     ...fingerLabelRects(fingers, zoom),
     ...rectsCoveredByMessages(messages, zoom),
   ]

@@ -1,11 +1,15 @@
 import { sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { FingerRange } from '../model/fingerRows.ts'
 import { type FingerRow, isFingerChanged } from '../model/fingerRows.ts'
 import type { FingerCheckResult } from '../model/fingerSearch.ts'
-import { type FingerRange, type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
+import { type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
 
-/** One displayed row: one finger, or consecutive fingers that point to the same node. */
+/**
+ * One row of the displayed finger table. It shows one finger, or several consecutive fingers that point to the same
+ * node.
+ */
 export interface DisplayedFingerRow extends FingerRange, Omit<FingerRow, 'i'> {
   readonly isStale: boolean
   readonly result: FingerCheckResult | undefined
@@ -19,7 +23,7 @@ export interface FingerTableLayout {
   readonly shape: 'rows' | 'strip'
   readonly lines: readonly DisplayedFingerRow[]
   readonly columns: readonly { readonly name: FingerColumn; readonly width: number }[]
-  /** Whether each start is shown with its calculation. */
+  /** Whether each finger's start is shown with its calculation, such as "80 + 16 = 96". */
   readonly hasSums: boolean
   readonly rowHeight: number
 }
@@ -45,11 +49,10 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
   // A changed entry shows "old → new" and needs a wider column. If identifiers are short, reserve that width even
   // without a change, so that the columns do not move between steps.
   const hasChange = table.rows.some(isFingerChanged) || (digits <= 4 && table.search === undefined)
-  const fitting = firstFitting(width, (hasSums, hasIntervals) => [
-    ...leadingColumns(idWidth, lines.length < bits, hasSums, hasIntervals),
-    { name: 'node', width: hasChange ? 2 * idWidth + 52 : idWidth + 30 },
-    ...(table.search ? [{ name: 'result', width: 104 } as const] : []),
-  ])
+  const fitting = fitColumns(width, idWidth, lines.length < bits, {
+    node: hasChange ? 2 * idWidth + 52 : idWidth + 30,
+    result: table.search && 104,
+  })
   if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min) return { shape: 'rows', lines, rowHeight, ...fitting }
   return stripLayout(table, width, idWidth + 10)
 }
@@ -66,33 +69,34 @@ export function layOutPresenterFingerTable(table: FingerTableModel, size: Elemen
   const lines = mergeRows(table, capacity)
   const entry = Math.max(42, idWidth + 12)
   const result = Math.max(MIN_RESULT_WIDTH, idWidth + 50)
-  const fitting = firstFitting(size.width, (hasSums, hasIntervals) => [
-    ...leadingColumns(idWidth, capacity < bits, hasSums, hasIntervals),
-    { name: 'node', width: table.search ? entry : entry + result },
-    ...(table.search ? [{ name: 'result', width: result } as const] : []),
-  ])
+  const fitting = fitColumns(size.width, idWidth, capacity < bits, {
+    node: table.search ? entry : entry + result,
+    result: table.search && result,
+  })
   if (fitting === undefined || lines.length > capacity) return layOutFingerTable(table, size)
   const rowHeight = Math.min(ROW_HEIGHT.max, Math.floor(space / lines.length))
   return { shape: 'rows', lines, rowHeight, ...fitting }
 }
 
-type Columns = FingerTableLayout['columns']
-
-/** Returns the columns before the node column. `number` is the width of an identifier. */
-function leadingColumns(number: number, isMerged: boolean, hasSums: boolean, hasIntervals: boolean): Columns {
-  return [
-    { name: 'index', width: isMerged ? 70 : 30 },
-    { name: 'start', width: hasSums ? 2 * number + 96 : Math.max(56, number + 12) },
-    ...(hasIntervals ? [{ name: 'interval', width: 2 * number + (hasSums ? 62 : 36) } as const] : []),
-  ]
-}
-
-function firstFitting(width: number, columnsWith: (hasSums: boolean, hasIntervals: boolean) => Columns) {
-  return [
-    { hasSums: true, columns: columnsWith(true, true) },
-    { hasSums: false, columns: columnsWith(false, true) },
-    { hasSums: false, columns: columnsWith(false, false) },
-  ].find(({ columns }) => sum(columns, (column) => column.width) <= width)
+/**
+ * Returns the most detailed set of columns that fits in `width`, or undefined if none fits.
+ *
+ * @param last the widths of the last two columns. The result column appears only while a node searches its table.
+ */
+function fitColumns(width: number, idWidth: number, isMerged: boolean, last: { node: number; result?: number }) {
+  const choice = (hasSums: boolean, hasIntervals: boolean) => {
+    const columns: FingerTableLayout['columns'][number][] = [
+      { name: 'index', width: isMerged ? 70 : 30 },
+      { name: 'start', width: hasSums ? 2 * idWidth + 96 : Math.max(56, idWidth + 12) },
+    ]
+    if (hasIntervals) columns.push({ name: 'interval', width: 2 * idWidth + (hasSums ? 62 : 36) })
+    columns.push({ name: 'node', width: last.node })
+    if (last.result) columns.push({ name: 'result', width: last.result })
+    return { hasSums, columns }
+  }
+  return [choice(true, true), choice(false, true), choice(false, false)].find(
+    ({ columns }) => sum(columns, (column) => column.width) <= width,
+  )
 }
 
 function stripLayout(table: FingerTableModel, width: number, cellWidth: number): FingerTableLayout {
@@ -117,10 +121,7 @@ function mergeRows({ rows, stale, search, highlight }: FingerTableModel, max: nu
     const previous = lines.at(-1)
     const isEqual =
       previous !== undefined &&
-      previous.before === line.before &&
-      previous.after === line.after &&
-      previous.isStale === line.isStale &&
-      previous.result === line.result &&
+      (['before', 'after', 'isStale', 'result'] as const).every((field) => previous[field] === line[field]) &&
       isHighlighted(previous) === isHighlighted(line)
     if (isEqual && lines.length + rows.length - i > max)
       lines[lines.length - 1] = { ...previous, last: i, end: line.end }

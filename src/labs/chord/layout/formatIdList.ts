@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 
 /** The length of ", " and of " …", in characters. */
@@ -22,9 +23,8 @@ export function formatIdList(list: readonly DhtId[], maxLength: number): string 
  * for the overflow marker.
  */
 export function countFittingEntries(widths: readonly number[], availableWidth: number, overflowWidth: number): number {
-  const sum = (count: number) => widths.slice(0, count).reduce((total, width) => total + width, 0)
-  if (sum(widths.length) <= availableWidth) return widths.length
+  if (sum(widths) <= availableWidth) return widths.length
   let count = 1
-  while (count + 1 < widths.length && sum(count + 1) + overflowWidth <= availableWidth) count++
+  while (count + 1 < widths.length && sum(widths.slice(0, count + 1)) + overflowWidth <= availableWidth) count++
   return count
 }

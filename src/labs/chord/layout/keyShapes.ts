@@ -1,10 +1,10 @@
-import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
-import { findRingNodeIndex, getKeyRangeStart, listStoredRingKeys, type RingSnapshot } from '../model/ringSnapshot.ts'
+import { chordQueryIn } from '../model/chordQueryIn.ts'
+import { getKeyRangeStart, listStoredRingKeys, type RingSnapshot } from '../model/ringSnapshot.ts'
 import type { RingViewport } from './ringViewport.ts'
 
 /** The arc of the ring that a node owns. */
@@ -39,35 +39,31 @@ export function layOutKeyRangeArcs(
   focus: DisplayedStepDetails,
   selected: DhtId | undefined,
 ): KeyRangeArc[] {
-  const { ids, predecessors } = snapshot
   const arcs: KeyRangeArc[] = []
-  const add = (index: number | undefined, tone: KeyRangeArc['tone']) => {
-    const predecessor = index === undefined ? undefined : getKeyRangeStart(snapshot, index)
-    if (index === undefined || predecessor === undefined) return
-    const owner = ids[index] as DhtId
-    arcs.push({ owner, path: keyRangeBandSvgPath(layout, predecessor, owner), tone })
-  }
-  if (usesCanvas) add(selected === undefined ? undefined : findRingNodeIndex(snapshot, selected), 'selected')
-  else {
+  const add = (owner: DhtId, from: DhtId, to: DhtId, tone: KeyRangeArc['tone']) =>
+    arcs.push({ owner, path: keyRangeBandSvgPath(layout, from, to), tone })
+  if (usesCanvas) {
+    const start = getKeyRangeStart(snapshot, snapshot.ids.indexOf(selected as DhtId))
+    if (selected !== undefined && start !== undefined) add(selected, start, selected, 'selected')
+  } else {
     // Alternate the grays over all nodes that own a range, including hidden nodes, so that the colors do not depend on
     // the viewport.
     let dark = false
     const shown = new Set(visible)
-    predecessors.forEach((_, index) => {
-      if (getKeyRangeStart(snapshot, index) === undefined) return
+    snapshot.ids.forEach((id, index) => {
+      const start = getKeyRangeStart(snapshot, index)
+      if (start === undefined) return
       dark = !dark
-      if (shown.has(index)) add(index, ids[index] === selected ? 'selected' : dark ? 'b' : 'a')
+      if (shown.has(index)) add(id, start, id, id === selected ? 'selected' : dark ? 'b' : 'a')
     })
   }
   const change = focus.changes.find((candidate) => candidate.field === 'predecessor')
-  if (change !== undefined && typeof change.before === 'number' && typeof change.after === 'number') {
-    const path = keyRangeBandSvgPath(layout, change.before, change.after)
-    arcs.push({ owner: change.node as DhtId, path, tone: 'moving' })
-  }
+  if (typeof change?.before === 'number' && typeof change.after === 'number')
+    add(change.node as DhtId, change.before, change.after, 'moving')
   return arcs
 }
 
-/** The identifier that a query searches for. */
+/** The identifier that a lookup searches for. */
 export interface ChordLookupTarget {
   readonly key: DhtId
   /** True for a user's key. False for an identifier that a join or finger lookup searches for. */
@@ -76,10 +72,9 @@ export interface ChordLookupTarget {
 
 /** Returns the target of the query in the next or last message, or undefined if that message has no query. */
 export function findChordLookupTarget({ nextArrival, lastStep }: DisplayedStepDetails): ChordLookupTarget | undefined {
-  const message = [nextArrival, lastStep].find((step) => step?.messageId != null)?.input as ChordMessage | undefined
-  if (message === undefined || !('query' in message)) return undefined
-  const { key, do: verb } = message.query
-  return { key, isKey: verb !== 'finger' && verb !== 'join' }
+  const message = [nextArrival, lastStep].find((step) => step?.messageId != null)?.input
+  const query = chordQueryIn(message)
+  return query && { key: query.key, isKey: query.do !== 'finger' && query.do !== 'join' }
 }
 
 /** Lays out the keys on the ring. If a canvas draws the ring, returns only the lookup target. */
@@ -90,19 +85,21 @@ export function layOutRingKeys(
   // Listing the stored keys is slow on a large ring, which is drawn on a canvas. There, the list is needed only for the
   // target of a join or finger lookup, to check whether a key has that identifier.
   const stored = usesCanvas && target?.isKey !== false ? [] : listStoredRingKeys(snapshot)
-  const keys = new Set<DhtId>(target === undefined ? [] : [target.key])
-  if (!usesCanvas) for (const key of stored) keys.add(key)
-  return [...keys].map((key) => {
-    const isTarget = key === target?.key
-    const bare = isTarget && !target.isKey && !stored.includes(key)
+  const keys = new Set([...(target ? [target.key] : []), ...(usesCanvas ? [] : stored)])
+  return Array.from(keys, (key) => {
+    const isLookupTarget = key === target?.key
+    const isIdentifierOnly = isLookupTarget && !target.isKey && !stored.includes(key)
     const at = ringPointOf(layout, key)
-    const covered = !usesCanvas && isCovered(snapshot, layout, at)
-    return { key, at, covered, isLookupTarget: isTarget, isIdentifierOnly: bare }
+    return { key, at, covered: !usesCanvas && isCovered(snapshot, layout, at), isLookupTarget, isIdentifierOnly }
   })
 }
 
 /** Half the width of a key's diamond, in pixels before zoom. */
 const HALF_DIAMOND = 6.4
+
+/** Returns half the width of a key's diamond in pixels. The diamonds are smaller on a ring with many keys. */
+export const keyDiamondRadius = (keyCount: number, { zoom }: RingLayout): number =>
+  (keyCount > 80 ? 3 : HALF_DIAMOND) * zoom
 
 /**
  * Returns whether a node's circle covers all or part of a key's diamond. Nodes drawn as dots are too small to cover it.

@@ -6,11 +6,15 @@ import type { ChordRingShapes } from './ringShapes.ts'
 
 /** The font size of the label, in pixels before zoom. */
 export const LOOKUP_KEY_FONT_SIZE = 13
-/** The candidate gaps between the key and its label inside the ring, best first, in pixels before zoom. */
+/**
+ * The distances from the key toward the ring's center at which its label may be placed, best first, in pixels before
+ * zoom.
+ */
 const LABEL_GAPS = [13, 20, 27] as const
 
 /**
- * Places the number of the key that the current lookup searches for. Returns undefined if there is no such key or no
+ * Places the label that gives the identifier of the key that the current lookup searches for. Returns undefined if
+ * there is no such key or no
  * free position. A key under a node needs no label here, because it is drawn with its number beside that node.
  */
 export function layOutLookupKeyLabel(

@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -33,7 +34,7 @@ function layOutHopArcOutsideRing(layout: RingLayout, from: number, to: number, r
     const foot = 0.7 * (rFrom * (1 - t) + rTo * t)
     return ringPointOf(layout, (from + steps * (first + (last - first) * t)) % size, foot + (height - foot) * lift)
   }
-  const points = Array.from({ length: SAMPLES + 1 }, (_, i) => at(i / SAMPLES))
+  const points = range(SAMPLES + 1).map((i) => at(i / SAMPLES))
   return { path: smoothPathThrough(points), crest: at(0.5) }
 }
 
@@ -48,11 +49,13 @@ export interface LookupHopShape {
   readonly routing: ChordRoutingMethod
 }
 
-/** Further hops are not drawn, because their numbers would cover the ring. */
+/** Only this many hops of a lookup are drawn, because more hop numbers would cover the ring. */
 const MAX_DRAWN_HOPS = 24
 /** The position of the hop number on a long curve. It avoids the middle, where the finger's label is. */
 const NUMBER_POSITION = 0.34
-/** How deep into the ring the requests of a second iterative lookup curve. */
+/**
+ * When two iterative lookups are compared, the arrows of the second bend this far toward the ring's center (0 to 1).
+ */
 const SECOND_LOOKUP_DEPTH = 0.62
 
 /** Lays out the paths of the compared lookups: the first inside the ring and the second outside. */
@@ -65,22 +68,20 @@ export function layOutLookupPaths(
 ): LookupHopShape[] {
   return lookups.flatMap(({ path, operation, routing }, index) => {
     if (lookups.length === 2 && shown !== 'both' && shown !== (['first', 'second'] as const)[index]) return []
-    const isFirst = index === 0 && lookups.length === 2
-    const side = isFirst || (index === 0 && routing === 'finger') ? 'inside' : 'outside'
+    const isFingerStyle = index === 0 && (lookups.length === 2 || routing === 'finger')
     return path.slice(1, MAX_DRAWN_HOPS + 1).map((to, i): LookupHopShape => {
       // In an iterative lookup, the starting node contacts each node itself.
       const start = mode === 'iterative' ? from : (path[i] as DhtId)
-      const isInside = side === 'inside' || mode === 'iterative'
+
       const common = { name: `${operation} ${i + 1}`, number: i + 1, routing }
       const [rFrom, rTo] = [radiusOf(start), radiusOf(to)]
-      if (!isInside) {
+      if (!isFingerStyle && mode !== 'iterative') {
         const { path: arc, crest } = layOutHopArcOutsideRing(layout, start, to, rFrom, rTo)
         return { ...common, side: 'outside', path: arc, numberAt: crest }
       }
-      const curve =
-        side === 'inside'
-          ? fingerCurve(layout, start, to, rFrom, rTo)
-          : ringMessageCurve(layout, start, to, rFrom, rTo, SECOND_LOOKUP_DEPTH)
+      const curve = isFingerStyle
+        ? fingerCurve(layout, start, to, rFrom, rTo)
+        : ringMessageCurve(layout, start, to, rFrom, rTo, SECOND_LOOKUP_DEPTH)
       const span = clockwiseAngle(layout, start, to)
       const isShort = Math.min(span, 2 * Math.PI - span) < Math.PI / 3
       const numberAt = pointOnCurve(curve, isShort ? 0.5 : NUMBER_POSITION)

@@ -1,6 +1,4 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type ChordMessage, chordMessageLabel, shortChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
@@ -22,11 +20,11 @@ import {
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { RouteHop } from '../../dht/ring/requestRoute.ts'
-import { clockwiseAngle, KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { clockwiseAngle, KEY_RANGE_BAND_WIDTH } from '../../dht/ring/ringGeometry.ts'
 import { RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelRects } from './fingerArrows.ts'
-import { createRingNodeRadiusLookup, type RingNodeShape } from './nodeShapes.ts'
-import type { CurveClipper, RingViewport } from './ringViewport.ts'
+import type { RingWithNodes } from './nodeShapes.ts'
+import { squareAroundRingNode } from './nodeShapes.ts'
 
 /** A message that is in flight or was just lost. */
 export interface ChordMessageShape extends DrawnMessage {
@@ -47,25 +45,19 @@ export interface RouteHopShape {
 const ROUTE_DEPTH = 0.4
 
 /** Lays out the hops of a route. A longer hop curves deeper into the ring. */
-export function layOutRouteHops(
-  hops: readonly RouteHop[],
-  layout: RingLayout,
-  nodes: readonly RingNodeShape[],
-  clip: CurveClipper,
-): RouteHopShape[] {
-  const radius = createRingNodeRadiusLookup(nodes)
+export function layOutRouteHops({ layout, radiusOf, clip }: RingWithNodes, hops: readonly RouteHop[]): RouteHopShape[] {
   const fullDepthLength = (layout.unzoomedRadius ?? layout.radius) * (Math.PI / 8)
   return hops.flatMap((hop, i) => {
     const [from, to] = [hop.from as DhtId, hop.to as DhtId]
     // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
     const depth = ROUTE_DEPTH * Math.min(1, (clockwiseAngle(layout, from, to) * layout.radius) / fullDepthLength)
-    const curve = clip(ringMessageCurve(layout, from, to, radius(from), radius(to), depth))
+    const curve = clip(ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to), depth))
     return curve === undefined ? [] : [{ name: `${i} ${from} ${to}`, curve }]
   })
 }
 
 /**
- * The maximum width of a message's label (its capsule), as a multiple of the ring's radius. A wider label would cover
+ * The maximum width of a message's label, as a multiple of the ring's radius. A wider label would cover
  * the nodes on both sides.
  */
 const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
@@ -91,15 +83,11 @@ function withVisibleArrowhead(
   return visible.length > 0 ? visible : positions
 }
 
-/** Lays out the messages in flight, and places their capsules where they cover nothing. */
+/** Lays out the messages in flight, and places their labels where they cover nothing. */
 export function layOutChordMessages(
-  frame: Frame<ChordState>,
-  { layout, area }: RingViewport,
-  nodes: readonly RingNodeShape[],
+  { frame, layout, area, nodes, radiusOf, clip }: RingWithNodes,
   fingers: readonly FingerArrow[],
-  clip: CurveClipper,
 ): ChordMessageShape[] {
-  const radiusOf = createRingNodeRadiusLookup(nodes)
   const { zoom, centre } = layout
   const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
   const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_LABEL_DIMENSIONS.padding
@@ -121,13 +109,13 @@ export function layOutChordMessages(
         const positions = [
           ...candidatePositionsAlongPaths(RING_MESSAGE_CURVATURES.slice(0, isDot ? 1 : undefined).map(curveAt)),
         ]
-        // A label of the maximum width has so few free positions that it would cover a node instead of its arrowhead.
+        // A very wide label may hide its arrowhead. It has so few free positions that it would otherwise cover a node.
         return isDot || label.length > maxLabelLength ? positions : withVisibleArrowhead(positions, label, zoom)
       },
     }
   })
-  // A message label's bounding box includes an empty margin. That margin may overlap the ring, so add it to the allowed
-  // radius.
+  // Labels should stay inside the ring. A label's box includes an empty margin that may overlap the ring, so the
+  // allowed radius is larger by that margin.
   const innerRadius = layout.radius - (KEY_RANGE_BAND_WIDTH / 2 - MESSAGE_LABEL_DIMENSIONS.margin) * zoom
   const isInsideRing = ({ x, y, width, height }: PixelRect) =>
     Math.hypot(Math.max(centre.x - x, x + width - centre.x), Math.max(centre.y - y, y + height - centre.y)) <
@@ -135,14 +123,14 @@ export function layOutChordMessages(
   return placeMessages(routes, {
     zoom,
     obstacles: [
-      ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
+      ...nodes.map(squareAroundRingNode),
       ...fingers.map(({ labelAt }) => rectAround(labelAt, FINGER_LABEL_SIZE.height * zoom)),
       // Finger labels have a high weight because they are unreadable when covered. If a message has no free position,
       // it covers the edge of a node instead.
       ...fingerLabelRects(fingers, zoom).map((rect) => ({ ...rect, weight: 5 })),
     ],
     area,
-    // A zoomed ring is only partly visible, so capsules need not stay inside it.
+    // A zoomed ring is only partly visible, so labels need not stay inside it.
     isPreferred: (box) => area !== undefined || isInsideRing(box),
     maxLabelLength,
   }).map((message) => {

@@ -1,9 +1,15 @@
+import { sort } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
+import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
 import { idFitsInsideNode, isRingDense, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
 import { findRingNodeIndex, type RingNodeStatus } from '../model/ringSnapshot.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import type { RingViewport } from './ringViewport.ts'
 
 /** A node that is drawn as its own SVG element. */
@@ -24,11 +30,19 @@ export interface RingNodeShape {
   readonly selected: boolean
 }
 
-/** The label of a node that is not in the current event. */
-export interface RingNodeLabel {
-  readonly id: DhtId
-  readonly at: Point
+/**
+ * The visible ring at one frame, after its nodes are laid out. Arrows and messages are laid out between these nodes.
+ */
+export interface RingWithNodes extends RingViewport {
+  readonly frame: ChordFrame
+  readonly focus: DisplayedStepDetails
+  readonly nodes: readonly RingNodeShape[]
+  radiusOf(id: DhtId): number
+  /** Returns the visible part of a curve, or undefined if none of it is visible. */
+  clip(curve: BezierCurve): BezierCurve | undefined
 }
+
+export const squareAroundRingNode = ({ at, radius }: RingNodeShape): PixelRect => rectAround(at, 2 * radius)
 
 /**
  * Lays out all visible nodes. If a canvas draws the ring, only a few nodes need their own shape: the nodes of the
@@ -45,42 +59,37 @@ export function layOutRingNodes(
   const count = snapshot.ids.length
   const dense = isRingDense(count)
   const rank = (id: DhtId) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
-  const special = [...new Set([selected, hovered, ...inFocus, ...onRoute, ...fingers])].filter(
-    (id): id is DhtId => id !== undefined,
-  )
+  const special = [selected, hovered, ...inFocus, ...onRoute, ...fingers].filter((id) => id !== undefined)
   const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as DhtId), ...special])
   const labels: RingNodeLabel[] = []
-  const shapes = [...drawn]
-    .sort((a, b) => rank(a) - rank(b))
-    .flatMap((id): RingNodeShape[] => {
-      const index = findRingNodeIndex(snapshot, id)
-      if (index === undefined) return []
-      const isEnlarged = inFocus.has(id) || id === selected
-      const plain = ringNodeRadius(layout, snapshot.ids, index)
-      const enlarged = enlargedRadius(plain, dense, layout.zoom)
-      const radius = isEnlarged ? enlarged : plain
-      // Labels grow with a zoom above 1. They do not shrink with a zoom below 1, because they would become unreadable.
-      const zoom = Math.max(1, layout.zoom)
-      const fitsInside = idFitsInsideNode({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
-      const needsLabel = isEnlarged || id === hovered || (usesCanvas && onRoute.has(id))
-      const labelAt = !fitsInside && needsLabel ? placeLabel(layout, id, enlarged, labels) : undefined
-      const at = ringPointOf(layout, id)
-      const status = snapshot.statuses[index] as RingNodeStatus
-      const active = inFocus.has(id)
-      return [{ id, at, radius, status, labelAt, hasLabelInside: fitsInside, active, selected: id === selected }]
-    })
+  const shapes = sort(drawn, rank).flatMap((id): RingNodeShape[] => {
+    const index = findRingNodeIndex(snapshot, id)
+    if (index === undefined) return []
+    const active = inFocus.has(id)
+    const isEnlarged = active || id === selected
+    const plain = ringNodeRadius(layout, snapshot.ids, index)
+    const enlarged = enlargedRadius(plain, dense, layout.zoom)
+    const radius = isEnlarged ? enlarged : plain
+    // Labels grow with a zoom above 1. They do not shrink with a zoom below 1, because they would become unreadable.
+    const zoom = Math.max(1, layout.zoom)
+    const hasLabelInside = idFitsInsideNode({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
+    const needsLabel = isEnlarged || id === hovered || (usesCanvas && onRoute.has(id))
+    const labelAt = !hasLabelInside && needsLabel ? placeLabel(layout, id, enlarged, labels) : undefined
+    const at = ringPointOf(layout, id)
+    const status = snapshot.statuses[index] as RingNodeStatus
+    return [{ id, at, radius, status, labelAt, hasLabelInside, active, selected: id === selected }]
+  })
   // Dots may overlap, so draw the active and selected nodes on top.
-  const above = ({ active, selected }: RingNodeShape) => (dense && (active || selected) ? 1 : 0)
+  const above = ({ active, selected }: RingNodeShape) => Number(dense && (active || selected))
   return shapes.sort((a, b) => above(a) - above(b) || a.id - b.id)
 }
 
 /**
- * Returns the radius of a node in the current event. A circle grows slightly. A dot grows by half and has a minimum
- * size, so that it is easy to find.
+ * Returns the enlarged radius of a node that is selected or takes part in the current step. A normal node grows
+ * slightly. A node that is drawn as a small dot grows by half and has a minimum size, so that it is easy to find.
  */
 function enlargedRadius(radius: number, dense: boolean, zoom: number): number {
-  if (!dense) return radius * (21 / 18)
-  return radius > 9 * zoom ? radius * (21 / 18) : clamp(radius * 1.5, 6 * zoom, 9 * zoom)
+  return !dense || radius > 9 * zoom ? radius * (21 / 18) : clamp(radius * 1.5, 6 * zoom, 9 * zoom)
 }
 
 /**
@@ -99,7 +108,7 @@ export type JoiningNodeShape = Pick<RingNodeShape, 'id' | 'at' | 'radius'> & { r
 
 /** Lays out a node that is about to join. It gets the size that it will have after joining. */
 export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId): JoiningNodeShape {
-  const ids = [...snapshot.ids, id].sort((a, b) => a - b)
+  const ids = sortIdsAscending([...snapshot.ids, id])
   const radius = ringNodeRadius(layout, ids, ids.indexOf(id))
   const at = ringPointOf(layout, id)
   const fitsInside = idFitsInsideNode(layout, radius, ids.length)
@@ -124,7 +133,10 @@ export function layOutRingNodeLabels(
   })
 }
 
-/** Returns the radius of a node by its identifier. A node that is not drawn has the default radius times `zoom`. */
+/**
+ * Returns a function from a node's identifier to its radius. A node that is not drawn has the default radius times
+ * `zoom`.
+ */
 export function createRingNodeRadiusLookup(nodes: readonly RingNodeShape[], zoom = 1): (id: DhtId) => number {
   const radii = new Map(nodes.map(({ id, radius }) => [id, radius]))
   return (id) => radii.get(id) ?? 18 * zoom

@@ -1,23 +1,23 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import { type BezierCurve, curveToSvgPath, distance } from '../../../scene/graphics/geometry.ts'
 import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { predecessorCurve, successorPointerPath } from '../../dht/ring/ringPointers.ts'
+import type { ChordPointerName } from '../model/pointerChanges.ts'
+import { CHORD_POINTER_NAMES } from '../model/pointerChanges.ts'
 import type { ChordToggleVisibility } from '../model/ringToggles.ts'
 import { interpolatePointerTarget } from './changeAnimation.ts'
-import { createRingNodeRadiusLookup, type RingNodeShape } from './nodeShapes.ts'
-import type { CurveClipper, RingViewport } from './ringViewport.ts'
+import type { RingWithNodes } from './nodeShapes.ts'
 
 /** An arrow from a node to its successor or predecessor. */
 export interface RingPointerArrow {
   readonly name: string
-  readonly kind: 'successor' | 'predecessor'
+  readonly kind: ChordPointerName
   /**
-   * `old` and `new` are the pointer before and after a change. `wrong` is an incorrect pointer caused by a code
-   * mutation.
+   * `old` and `new` are the pointer before and after a change. `wrong` is an incorrect pointer that results from the
+   * user's change to the pseudocode.
    */
   readonly tone: 'plain' | 'new' | 'old' | 'background' | 'wrong'
   readonly from: DhtId
@@ -35,53 +35,42 @@ export interface RingPointerArrow {
 const MIN_POINTER_LENGTH = 12
 
 /**
- * Lays out the pointers of the active and selected nodes. If the "All successors" layer is on, adds the successor
+ * Lays out the pointers of the active and selected nodes. If the "All successors" toggle is on, adds the successor
  * pointers of the other nodes.
  *
- * A node that is its own successor always shows its loop. Otherwise it would seem to belong to the same ring as the
- * other nodes.
+ * A node that is its own successor always shows its loop. Without the loop, the node would seem to belong to the same
+ * ring as the other nodes.
  */
 export function layOutPointerArrows(
-  world: World<ChordState>,
-  focus: DisplayedStepDetails,
-  { layout, usesCanvas, snapshot }: RingViewport,
-  nodes: readonly RingNodeShape[],
+  { frame, focus, layout, usesCanvas, snapshot, nodes, radiusOf, clip }: RingWithNodes,
   toggles: ChordToggleVisibility,
-  clip: CurveClipper,
 ): RingPointerArrow[] {
   const pointers: RingPointerArrow[] = []
   const dense = isRingDense(snapshot.ids.length)
-  const radius = createRingNodeRadiusLookup(nodes)
-  const add = (kind: RingPointerArrow['kind'], tone: RingPointerArrow['tone'], from: DhtId, to: unknown) => {
-    if (typeof to !== 'number' || (to === from && kind === 'predecessor')) return
+  const add = (kind: ChordPointerName, tone: RingPointerArrow['tone'], from: DhtId, to: unknown) => {
+    const isSuccessor = kind === 'successor'
+    if (typeof to !== 'number' || (to === from && !isSuccessor)) return
     const length = distance(ringPointOf(layout, from), ringPointOf(layout, to))
     if (dense && tone === 'plain' && to !== from && length < MIN_POINTER_LENGTH * layout.zoom) return
-    const curve =
-      kind === 'predecessor' ? clip(predecessorCurve(layout, from, to, radius(from), radius(to))) : undefined
-    if (kind === 'predecessor' && curve === undefined) return
+    const pathTo = (end: number) => successorPointerPath(layout, from, end, radiusOf(from), radiusOf(to))
+    const curveTo = (end: number) => predecessorCurve(layout, from, end, radiusOf(from), radiusOf(to))
+    const curve = isSuccessor ? undefined : clip(curveTo(to))
+    if (!isSuccessor && curve === undefined) return
     const swing = (t: number) => {
       const old = findFieldChangeInDisplayedStep(focus, from, kind)?.before as DhtId | null
-      const at = interpolatePointerTarget(layout, from, old ?? undefined, to, kind === 'successor', t)
-      const ends = [layout, from, at, radius(from), radius(to)] as const
-      return kind === 'successor' ? successorPointerPath(...ends) : curveToSvgPath(predecessorCurve(...ends))
+      const end = interpolatePointerTarget(layout, from, old ?? undefined, to, isSuccessor, t)
+      return isSuccessor ? pathTo(end) : curveToSvgPath(curveTo(end))
     }
-    pointers.push({
-      name: `${kind} ${from} ${tone === 'old' ? 'old' : ''}`,
-      kind,
-      tone,
-      from,
-      to,
-      path: kind === 'successor' ? successorPointerPath(layout, from, to, radius(from), radius(to)) : undefined,
-      curve,
-      ...(tone === 'new' && { swing }),
-    })
+    const name = `${kind} ${from} ${tone === 'old' ? 'old' : ''}`
+    const path = isSuccessor ? pathTo(to) : undefined
+    pointers.push({ name, kind, tone, from, to, path, curve, ...(tone === 'new' && { swing }) })
   }
   for (const { id, active, selected, status } of nodes) {
     const shown = active || selected
     if (status === 'down' || status === 'left') continue
-    const state = world.state(id) as ChordState
+    const state = frame.state(id) as ChordState
     if (!(shown || (!usesCanvas && (toggles.pointers || state.successor === id)))) continue
-    for (const kind of ['successor', 'predecessor'] as const) {
+    for (const kind of CHORD_POINTER_NAMES) {
       const change = findFieldChangeInDisplayedStep(focus, id, kind)
       if (change !== undefined) {
         add(kind, 'old', id, change.before)

@@ -4,6 +4,7 @@ import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifie
 import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { getStoredKeyChange } from '../../dht/storedKeyChange.ts'
 
 /** A stored key, drawn beside the node that stores it. */
 export interface KeyBesideNodeShape {
@@ -23,8 +24,8 @@ export interface KeyBesideNodeShape {
  * adds or removes are drawn.
  */
 const MAX_SHAPES = 48
-/** The maximum number of keys beside one node. The next two constants are in pixels before zoom. */
 const MAX_PER_NODE = 4
+/** The distance between two keys of a node, and from the ring to the first key, in pixels before zoom. */
 const SPACING = 17
 const RING_OFFSET = 37
 /**
@@ -45,37 +46,27 @@ export function layOutKeysBesideNodes(
   replicas: number,
   covered: ReadonlySet<DhtId> = new Set(),
 ): KeyBesideNodeShape[] {
-  const isShown = (key: DhtId) => replicas > 1 || covered.has(key)
-  const shapes = ids.flatMap((id) => layOutNodeKeys(world, focus, layout, id, isShown))
+  const shapes = ids.flatMap(layOutKeysOfNode)
   return shapes.length > MAX_SHAPES ? shapes.filter(({ tone }) => tone !== 'plain').slice(0, MAX_SHAPES) : shapes
-}
 
-function layOutNodeKeys(
-  world: World<ChordState>,
-  focus: DisplayedStepDetails,
-  layout: RingLayout,
-  id: DhtId,
-  isShown: (key: DhtId) => boolean,
-): KeyBesideNodeShape[] {
-  const state = world.state(id)
-  if (state === undefined || world.status(id) !== 'up') return []
-  const change = findFieldChangeInDisplayedStep(focus, id, 'keys')
-  const before = (change?.before ?? state.keys) as ChordState['keys']
-  const after = (change?.after ?? state.keys) as ChordState['keys']
-  const moved = findFieldChangeInDisplayedStep(focus, id, 'predecessor')
-  const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
-  const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])]
-  const shapes = keys.flatMap((text): Omit<KeyBesideNodeShape, 'at' | 'side'>[] => {
-    const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
-    const key = Number(text)
-    if (tone === 'plain' && !isShown(key)) return []
-    const predecessor = tone === 'gone' ? oldPredecessor : state.predecessor
-    const owns = predecessor === null || inHalfOpenInterval(key, predecessor, id)
-    return [{ node: id, key, kind: owns ? 'own' : 'copy', tone }]
-  })
-  const side = ringPointOf(layout, id).x < layout.centre.x ? 'left' : 'right'
-  const shown = shapes.slice(0, MAX_PER_NODE)
-  return shown.map((shape, i) => ({ ...shape, side, at: keyPosition(layout, id, i, shown.length) }))
+  function layOutKeysOfNode(id: DhtId): KeyBesideNodeShape[] {
+    const state = world.state(id)
+    if (state === undefined || world.status(id) !== 'up') return []
+    const { before, after, all } = getStoredKeyChange(focus, id, state.keys)
+    const moved = findFieldChangeInDisplayedStep(focus, id, 'predecessor')
+    const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
+    const shapes = all.flatMap((text): Omit<KeyBesideNodeShape, 'at' | 'side'>[] => {
+      const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
+      const key = Number(text)
+      if (tone === 'plain' && replicas <= 1 && !covered.has(key)) return []
+      const predecessor = tone === 'gone' ? oldPredecessor : state.predecessor
+      const owns = predecessor === null || inHalfOpenInterval(key, predecessor, id)
+      return [{ node: id, key, kind: owns ? 'own' : 'copy', tone }]
+    })
+    const side = ringPointOf(layout, id).x < layout.centre.x ? 'left' : 'right'
+    const shown = shapes.slice(0, MAX_PER_NODE)
+    return shown.map((shape, i) => ({ ...shape, side, at: keyPosition(layout, id, i, shown.length) }))
+  }
 }
 
 /**

@@ -1,19 +1,19 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import { type ChordMessage, type ChordState, chordMessageLabel } from '../../../protocols/chord/messages.ts'
+import { type ChordMessage, chordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { clipCurve, isPointInBounds } from '../../../scene/graphics/camera.ts'
 import { type BezierCurve, distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
-import { findRequestRoute } from '../../dht/ring/requestRoute.ts'
+import { findRequestRoute, listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import type { RingNodeLabel } from '../../dht/ring/ringLabels.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
-import { firstFingerNumberOf } from '../model/fingerRows.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
 import type { ChordToggleVisibility } from '../model/ringToggles.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { moveFingerLabelsOffMessages } from './avoidMessages.ts'
 import { findKeyTransfer, type RingKeyTransfer } from './changeAnimation.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth, layOutFingerArrows } from './fingerArrows.ts'
@@ -26,27 +26,23 @@ import {
 } from './keyShapes.ts'
 import { type LookupHopShape, layOutLookupPaths } from './lookupPathShapes.ts'
 import { type ChordMessageShape, layOutChordMessages, layOutRouteHops, type RouteHopShape } from './messageShapes.ts'
+import type { RingWithNodes } from './nodeShapes.ts'
 import {
   createRingNodeRadiusLookup,
   type JoiningNodeShape,
   layOutJoiningNode,
   layOutRingNodeLabels,
   layOutRingNodes,
-  type RingNodeLabel,
   type RingNodeShape,
 } from './nodeShapes.ts'
 import { layOutPointerArrows, type RingPointerArrow } from './pointerArrows.ts'
-import { type CurveClipper, computeRingViewport, type RingViewport } from './ringViewport.ts'
+import { computeRingViewport, type RingViewport } from './ringViewport.ts'
 
-/** On a dense ring, shorter fingers are not drawn. In pixels before zoom. */
+/** On a ring with many nodes, a finger arrow shorter than this is not drawn. In pixels before zoom. */
 const MIN_FINGER_LENGTH = 26
 
-/** On a dense ring, clips the finger arrows to the viewport and keeps only the labels that fit. */
-function clipFingerArrows(
-  arrows: readonly FingerArrow[],
-  { layout, snapshot, area }: RingViewport,
-  clip: CurveClipper,
-): readonly FingerArrow[] {
+/** On a ring with many nodes, clips the finger arrows to the viewport and keeps only the labels that fit. */
+function clipFingerArrows({ layout, snapshot, area, clip }: RingWithNodes, arrows: FingerArrow[]): FingerArrow[] {
   if (!isRingDense(snapshot.ids.length)) return arrows
   const { zoom } = layout
   const taken: { at: Point; width: number }[] = []
@@ -73,7 +69,9 @@ function clipFingerArrows(
 
 /** All shapes of the ring figure at one frame. */
 export interface ChordRingShapes {
-  /** The visible part of the ring. If a canvas draws it, the shapes cover only the current event. */
+  /**
+   * The visible part of the ring. If a canvas draws the ring, the lists below hold only the shapes of the current step.
+   */
   readonly scene: RingViewport
   readonly route: readonly RouteHopShape[]
   readonly nodes: readonly RingNodeShape[]
@@ -84,7 +82,7 @@ export interface ChordRingShapes {
   readonly keys: readonly RingKeyShape[]
   readonly keyTransfer?: RingKeyTransfer | undefined
   readonly pointers: readonly RingPointerArrow[]
-  /** An arrow has no label if there is no space for one. */
+
   readonly fingers: readonly FingerArrow[]
   readonly messages: readonly ChordMessageShape[]
   /** The paths of the compared lookups. */
@@ -97,7 +95,7 @@ export interface ChordRingShapes {
  * @param hovered the node under the pointer.
  */
 export function layOutChordRing(
-  frame: Frame<ChordState>,
+  frame: ChordFrame,
   focus: DisplayedStepDetails,
   baseLayout: RingLayout,
   selected: DhtId | undefined,
@@ -105,24 +103,19 @@ export function layOutChordRing(
   scene: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
   hovered?: DhtId,
 ): ChordRingShapes {
-  const { layout } = scene
+  const fingerOwner = toggles.fingers ? selected : undefined
   const route = toggles.route
     ? findRequestRoute(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
     : []
-  const inFocus = new Set<DhtId>(focus.nodes as readonly DhtId[])
-  const table = toggles.fingers && selected !== undefined ? (frame.state(selected)?.fingers ?? []) : []
-  const onRoute = new Set(
-    [...route, ...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from, to] as DhtId[]),
-  )
+  const inFocus = new Set(focus.nodes as readonly DhtId[])
+  const table = fingerOwner === undefined ? [] : (frame.state(fingerOwner)?.fingers ?? [])
+  const onRoute = new Set(listMessageEndpoints([...route, ...frame.inFlight, ...frame.lostNow]))
   const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
   const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
-  const fingers =
-    toggles.fingers && selected !== undefined
-      ? layOutFingerArrows(frame, focus, layout, selected, nodes, firstFingerNumberOf(frame))
-      : []
-  const shown = clipFingerArrows(fingers, scene, clip)
+  const ring = { ...scene, frame, focus, nodes, radiusOf: createRingNodeRadiusLookup(nodes), clip }
+  const fingers = fingerOwner === undefined ? [] : layOutFingerArrows(ring, fingerOwner)
   const newcomer = findNextJoiningNode(frame)
-  const messages = layOutChordMessages(frame, scene, nodes, fingers, clip)
+  const messages = layOutChordMessages(ring, fingers)
   return {
     scene,
     nodes,
@@ -131,9 +124,9 @@ export function layOutChordRing(
     arcs: toggles.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
     keys: toggles.keys ? layOutRingKeys(scene, findChordLookupTarget(focus)) : [],
     keyTransfer: toggles.keys ? findKeyTransfer(frame) : undefined,
-    route: layOutRouteHops(route, layout, nodes, clip),
-    pointers: layOutPointerArrows(frame, focus, scene, nodes, toggles, clip),
-    fingers: moveFingerLabelsOffMessages(shown, messages, nodes, layout.zoom),
+    route: layOutRouteHops(ring, route),
+    pointers: layOutPointerArrows(ring, toggles),
+    fingers: moveFingerLabelsOffMessages(clipFingerArrows(ring, fingers), messages, nodes, scene.layout.zoom),
     messages,
   }
 }
@@ -153,7 +146,7 @@ export function withLookupPaths(
   return { ...shapes, pointers: [], paths: layOutLookupPaths(comparison, layout, radiusOf, mode, shown) }
 }
 
-/** The maximum distance of a click from a node's center, in pixels. */
+/** A click selects a node if it is at most this many pixels from the node's center. */
 const HIT_RADIUS = 14
 
 /**

@@ -1,5 +1,4 @@
 import { type Camera, DEFAULT_CAMERA, type PixelBounds, viewportBounds } from '../../../scene/graphics/camera.ts'
-import type { BezierCurve } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { selectNodesToLabelOnRing } from '../../dht/ring/ringLabels.ts'
@@ -28,10 +27,10 @@ export const MAX_SVG_RING_ITEMS = 500
  */
 const MARGIN = 40
 
-/** The ring as seen through the camera. It does not depend on the current event. */
+/** The part of the ring that is visible after zooming and panning. It does not depend on the current step. */
 export interface RingViewport {
   readonly snapshot: RingSnapshot
-  /** The ring's layout after the camera's zoom and pan. */
+  /** The ring's layout after the user's zoom and pan. */
   readonly layout: RingLayout
   /**
    * The area in which message labels can be placed without covering other parts of the stage. Undefined means anywhere.
@@ -39,6 +38,7 @@ export interface RingViewport {
   readonly area: PixelBounds | undefined
   /** The visible area, or undefined if the whole ring is visible. */
   readonly box: PixelBounds | undefined
+  /** The visible arcs of the ring. */
   readonly pieces: readonly RingArc[]
   /** The indexes of the visible nodes. */
   readonly visible: readonly number[]
@@ -47,9 +47,6 @@ export interface RingViewport {
   /** Whether the static parts of the ring are drawn on a canvas. */
   readonly usesCanvas: boolean
 }
-
-/** Returns the visible part of a curve, or undefined if none of it is visible. */
-export type CurveClipper = (curve: BezierCurve) => BezierCurve | undefined
 
 /** Computes the visible part of the ring on a stage of this `size`. Without a size, the whole ring is visible. */
 export function computeRingViewport(
@@ -76,7 +73,9 @@ function findLabeledNodes(layout: RingLayout, ids: readonly number[], visible: r
   return visible.filter((i) => hasLabelSpace(i) && !fitsInside(i))
 }
 
-/** The width of the empty margin around the unzoomed ring, in pixels before zoom. */
+/**
+ * Message labels may extend this far beyond the unzoomed ring, because the stage is empty there. In pixels before zoom.
+ */
 const FREE_MARGIN = 40
 
 function capsuleArea({ centre, radius, zoom }: RingLayout): PixelBounds {

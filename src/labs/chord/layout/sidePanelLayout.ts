@@ -1,10 +1,12 @@
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { spaceNeededForTickLabels } from '../../dht/ring/ringTicks.ts'
-import { RING_ACTION_BAR_HEIGHT, RING_STAGE_MEDIUM_BREAKPOINT_px } from './stageLayout.ts'
+import { RING_ACTION_BAR_HEIGHT } from './stageLayout.ts'
 
-/** The space for the finger table or for compared lookups, in pixels. */
+/** The size and position of the panel that shows the finger table or the compared lookups, in pixels. */
 export interface RingSidePanelLayout extends ElementSize {
   /** The distance from the right edge of the stage. */
   readonly right: number
@@ -15,7 +17,7 @@ export interface RingSidePanelLayout extends ElementSize {
 
 /** The width of the panel, in pixels before scaling. */
 const PANEL_WIDTH = { min: 280, max: 432 } as const
-/** The fraction of the stage's width that the panel takes, within those limits. */
+/** The fraction of the stage's width that the panel takes, within the limits of `PANEL_WIDTH`. */
 const PANEL_SHARE = 0.49
 /** The minimum scale of the panel. It shrinks the panel's 15 px text to 13 px, the smallest readable size. */
 const MIN_SCALE = 13 / 15
@@ -29,7 +31,7 @@ const NORMAL_STAGE = { width: 1000, height: 480 } as const
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140 } as const
 const MAX_RING_SIZE_FOR_ONE_LINE = 1024
 /** The space around the ring for finger intervals and their labels, in pixels before zoom. */
-const AROUND_RING = { x: 56, y: 56 } as const
+const AROUND_RING = 56
 
 /**
  * Lays out the ring with a panel on its right, or below it on a phone in portrait. `bounds` is the ring's part of the
@@ -46,8 +48,8 @@ export function layOutRingWithSidePanel(
     ? { left: 0, top: 0, right: stage.width, bottom: stage.height - panel.height }
     : { left: 8, top: 0, right: stage.width - panel.right - panel.width - 8, bottom: panel.height }
   const halfWidth = (bounds.right - bounds.left) / 2
-  const beside = Math.max(AROUND_RING.x, spaceNeededForTickLabels(size)) * zoom
-  const radius = Math.max(44, Math.min(halfWidth - beside, bounds.bottom / 2 - AROUND_RING.y * zoom))
+  const beside = Math.max(AROUND_RING, spaceNeededForTickLabels(size)) * zoom
+  const radius = clamp(halfWidth - beside, 44, bounds.bottom / 2 - AROUND_RING * zoom)
   const centre = { x: bounds.left + halfWidth, y: bounds.bottom / 2 }
   return { ring: { centre, radius, size, zoom, height: bounds.bottom }, panel, bounds }
 }
@@ -58,7 +60,7 @@ function layOutPanel(
   zoom: number,
   presenting: boolean,
 ): RingSidePanelLayout {
-  const isPhone = width < RING_STAGE_MEDIUM_BREAKPOINT_px
+  const isPhone = width < STAGE_PHONE_BREAKPOINT_px
   if (isPhone && width < 1.7 * height)
     return {
       width: width - 24,
@@ -68,10 +70,10 @@ function layOutPanel(
       isBelowRing: true,
     }
   const spare = Math.min(width / NORMAL_STAGE.width, height / NORMAL_STAGE.height)
-  const wanted = presenting ? zoom : Math.min(MAX_ENLARGEMENT, Math.max(1, spare))
-  const scale = Math.max(MIN_SCALE, Math.min(wanted, (PANEL_SHARE * width) / PANEL_WIDTH.min))
+  const wanted = presenting ? zoom : clamp(spare, 1, MAX_ENLARGEMENT)
+  const scale = clamp(wanted, MIN_SCALE, (PANEL_SHARE * width) / PANEL_WIDTH.min)
   return {
-    width: Math.min(PANEL_WIDTH.max * scale, Math.max(PANEL_WIDTH.min * scale, PANEL_SHARE * width)),
+    width: clamp(PANEL_SHARE * width, PANEL_WIDTH.min * scale, PANEL_WIDTH.max * scale),
     height: height - (presenting || isPhone ? 0 : RING_ACTION_BAR_HEIGHT),
     right: isPhone ? 8 : presenting && width > NORMAL_STAGE.width ? 64 : 28,
     scale,

@@ -1,25 +1,19 @@
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { STAGE_PHONE_BREAKPOINT_px, STAGE_WIDE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { spaceNeededForTickLabels } from '../../dht/ring/ringTicks.ts'
 
-/**
- * Stage widths at which the layout changes. On a stage at least as wide as the first value, the node cards have their
- * full size. On a stage narrower than the second value, the cards appear under the ring.
- */
-export const RING_STAGE_WIDE_BREAKPOINT_px = 860
-export const RING_STAGE_MEDIUM_BREAKPOINT_px = 560
 const FULL_CARDS_PRESENTER_px = 780
 /**
  * Returns whether the cards beside the ring get their full width. Presenter mode needs less width, because it has no
  * action bar.
  */
 export const hasFullWidthNodeCards = (width: number, presenting: boolean) =>
-  width >= (presenting ? FULL_CARDS_PRESENTER_px : RING_STAGE_WIDE_BREAKPOINT_px)
-/**
- * The width of a card column including its gap to the ring, in pixels before zoom. `MARGIN` is the page's margin around
- * a wide stage.
- */
+  width >= (presenting ? FULL_CARDS_PRESENTER_px : STAGE_WIDE_BREAKPOINT_px)
+/** The width of a card column including its gap to the ring, in pixels before zoom. */
 const CARD_COLUMN_WIDTH = 212
+/** The page's margins around a wide stage, in pixels. */
 const MARGIN = { left: 32, right: 64 } as const
 /** The height of two stacked cards and the text above them, in pixels before zoom. */
 const TWO_CARDS_HEIGHT = 300
@@ -32,10 +26,11 @@ export function hasTwoCardColumns({ width, height }: ElementSize, zoom: number, 
 }
 /** The height of the action bar with its margins, in pixels. */
 export const RING_ACTION_BAR_HEIGHT = 62
-/** The right edge of the cards, and the space for pointers on either side of the ring, in pixels before zoom. */
+/** The x coordinate of the right edge of the node cards, for each card size, in pixels before zoom. */
 const CARDS_RIGHT = { full: 236, long: 256, small: 180 } as const
+/** The space for pointer arrows on either side of the ring, in pixels before zoom. */
 const BESIDE_RING = { left: 72, right: 54 } as const
-/** A larger ring has longer identifiers, which need wider cards. */
+/** A ring with more identifiers than this needs wider node cards, because its identifiers have more digits. */
 export const MAX_RING_SIZE_FOR_NARROW_CARDS = 10_000
 const SUMMARY = { minWidth: 264, maxWidth: 340, share: 0.3, margin: 24, minHeight: 410, minRadius: 130 } as const
 
@@ -43,8 +38,8 @@ const cardsRight = (size: number) => (size > MAX_RING_SIZE_FOR_NARROW_CARDS ? CA
 
 /** Returns the width of the summary card on the right of the ring, or undefined if the ring would become too small. */
 export function summaryCardWidthBesideRing(stage: ElementSize, size: number): number | undefined {
-  if (stage.width < RING_STAGE_WIDE_BREAKPOINT_px || stage.height < SUMMARY.minHeight) return undefined
-  const width = Math.min(SUMMARY.maxWidth, Math.max(SUMMARY.minWidth, Math.round(SUMMARY.share * stage.width)))
+  if (stage.width < STAGE_WIDE_BREAKPOINT_px || stage.height < SUMMARY.minHeight) return undefined
+  const width = clamp(Math.round(SUMMARY.share * stage.width), SUMMARY.minWidth, SUMMARY.maxWidth)
   return layOutRingWithCards(stage, size, 1, false, width).radius >= SUMMARY.minRadius ? width : undefined
 }
 
@@ -52,7 +47,8 @@ export function summaryCardWidthBesideRing(stage: ElementSize, size: number): nu
  * Returns the largest ring that fits on the stage with the node cards. The cards are on both sides of the ring, on its
  * left, or below it on a narrow stage.
  *
- * @param summary the width of the summary card. It is kept free during the whole run, so that the ring does not move
+ * @param summary the width of the summary card. This space is kept free during the whole run, so that the ring does not
+ * move
  * when the card appears.
  */
 export function layOutRingWithCards(
@@ -67,12 +63,11 @@ export function layOutRingWithCards(
     const x = (MARGIN.left + width - MARGIN.right) / 2
     return { centre: { x, y: height / 2 }, radius: height / 2 - RING_MARGIN * zoom, size, zoom, height }
   }
-  const narrow = width < RING_STAGE_MEDIUM_BREAKPOINT_px
+  const narrow = width < STAGE_PHONE_BREAKPOINT_px
   const ticks = spaceNeededForTickLabels(size) * zoom
   const cards = narrow ? 0 : (hasFullWidthNodeCards(width, presenting) ? cardsRight(size) : CARDS_RIGHT.small) * zoom
   const margin = narrow ? 0 : summary === undefined ? 24 : summary + SUMMARY.margin
-  const left =
-    cards + Math.max(ticks, narrow ? 56 : (width >= RING_STAGE_WIDE_BREAKPOINT_px ? BESIDE_RING.left : 60) * zoom)
+  const left = cards + Math.max(ticks, narrow ? 56 : (width >= STAGE_WIDE_BREAKPOINT_px ? BESIDE_RING.left : 60) * zoom)
   const right = width - margin - Math.max(ticks, narrow ? 56 : BESIDE_RING.right * zoom)
   // Space for the pointers outside the ring, and for the labels of a large ring's nodes.
   const above = narrow ? 44 : (presenting ? 58 : 44) * zoom

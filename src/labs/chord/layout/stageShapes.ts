@@ -1,13 +1,11 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
 import type { ChordToggleVisibility } from '../model/ringToggles.ts'
-import type { ChordScenario } from '../typedRun.ts'
+import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import { createSuccessorArrowBuilder, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import { type ChordRingShapes, layOutChordRing, withLookupPaths } from './ringShapes.ts'
@@ -15,7 +13,7 @@ import type { RingViewport } from './ringViewport.ts'
 
 /** The inputs that determine which shapes the Chord stage draws. */
 export interface ChordStageInputs {
-  readonly frame: Frame<ChordState>
+  readonly frame: ChordFrame
   readonly scenario: ChordScenario
   readonly focus: DisplayedStepDetails
   readonly toggles: ChordToggleVisibility
@@ -31,25 +29,26 @@ export interface ChordStageInputs {
 }
 
 export function buildChordStageShapes(scene: RingViewport, content: ChordStageInputs): ChordRingShapes {
-  const { frame, scenario, focus, toggles, selected, hovered, comparison, broken } = content
+  const { frame, scenario, focus, toggles, selected, hovered, comparison, broken, showsWholeRun, hasFingerTable } =
+    content
   const shown = {
     ...toggles,
-    // Compared lookups have their own numbered paths, so hide the route.
+    // Compared lookups have their own numbered paths, so hide the plain arrows of the "Lookup path" toggle.
     route: toggles.route && comparison === undefined,
     pointers: toggles.pointers || broken,
-    fingers: content.hasFingerTable,
+    fingers: hasFingerTable,
   }
   const all = layOutChordRing(frame, focus, scene.layout, selected, shown, scene, hovered)
   if (comparison) return withLookupPaths(all, comparison, scenario.config.mode, content.shownPaths)
   // While the finger table is shown, hide the pointers that this step does not change. They would cross the finger
   // arrows and intervals.
-  const hidesUnchanged = content.hasFingerTable && !shown.pointers && isSpaceAroundRingEmpty(all)
+  const hidesUnchanged = hasFingerTable && !shown.pointers && isSpaceAroundRingEmpty(all)
   const pointers = all.pointers.filter(
-    ({ tone }) => !(tone === 'old' && content.showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
+    ({ tone }) => !(tone === 'old' && showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
   )
   // A hatched key range means that its keys are moving in this step. That would be misleading when the figure shows the
   // changes of the whole run, so hide the hatching then.
-  const arcs = all.arcs.filter(({ tone }) => !(tone === 'moving' && content.showsWholeRun))
+  const arcs = all.arcs.filter(({ tone }) => !(tone === 'moving' && showsWholeRun))
   const filtered = { ...all, pointers, arcs }
   const shapes = broken ? withFirstLiveSuccessorArrows(filtered, frame) : filtered
   const isMutated = scenario.without !== undefined || scenario.instead !== undefined
@@ -65,7 +64,7 @@ export function isSpaceAroundRingEmpty({ scene: { snapshot, layout }, paths = []
  * Highlights the successor pointers that are wrong at the end of a run because the user has changed or disabled a line
  * of the pseudocode. Beside each wrong pointer, a dotted arrow shows the correct successor.
  */
-function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: Frame<ChordState>): ChordRingShapes {
+function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: ChordFrame): ChordRingShapes {
   const { live, states } = analyzeChordRing(frame)
   const arrow = createSuccessorArrowBuilder(shapes)
   const wrong = live.flatMap((id, i) => {

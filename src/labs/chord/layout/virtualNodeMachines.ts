@@ -2,7 +2,10 @@ import { groups, rollup, sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
+import type { CategoryStyle } from '../../../scene/graphics/categoryStyle.ts'
+import { categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
 import {
   RING_MACHINE_LABEL_SPACING,
   type RingLayout,
@@ -14,10 +17,9 @@ import {
 /** A physical machine in a ring with virtual nodes. */
 export interface PhysicalMachineOnRing {
   readonly number: number
-  /** A, B, … Z, then AA, AB, … */
+  /** The machine's label in the figure: A, B, … Z, then AA, AB, … */
   readonly letter: string
-  /** Selects one of five colors, each with its own pattern. */
-  readonly colorIndex: 1 | 2 | 3 | 4 | 5
+  readonly colorIndex: CategoryStyle
   readonly ids: readonly DhtId[]
   /** The number of keys that the machine's live nodes own. */
   readonly keys: number
@@ -31,7 +33,7 @@ export function listPhysicalMachinesOnRing(
   machineByNode: ReadonlyMap<DhtId, number>,
 ): PhysicalMachineOnRing[] {
   const owned = countOwnedKeys(world)
-  const all = sum([...owned.values()])
+  const all = sum(owned.values())
   return groups(machineByNode.keys(), (id) => machineByNode.get(id) as number)
     .sort(([a], [b]) => a - b)
     .map(([number, nodeIds]) => {
@@ -39,8 +41,8 @@ export function listPhysicalMachinesOnRing(
       return {
         number,
         letter: formatMachineLabel(number),
-        colorIndex: machineColorIndex(number),
-        ids: nodeIds.toSorted((a, b) => a - b),
+        colorIndex: categoryStyleOf(number),
+        ids: sortIdsAscending(nodeIds),
         keys,
         share: all === 0 ? 0 : keys / all,
       }
@@ -49,7 +51,7 @@ export function listPhysicalMachinesOnRing(
 
 /** Returns the number of stored keys that each live node owns. */
 function countOwnedKeys(world: World<ChordState>): Map<DhtId, number> {
-  const live = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'up').toSorted((a, b) => a - b)
+  const live = liveDhtNodes(world)
   const keys = new Set(live.flatMap((id) => Object.keys(world.state(id)?.keys ?? {})))
   return rollup(
     keys,
@@ -58,13 +60,19 @@ function countOwnedKeys(world: World<ChordState>): Map<DhtId, number> {
   )
 }
 
-/** The minimum distance between letters, and the offsets of the leader line's ends, in pixels before zoom. */
+/** The minimum distance between two machine letters, in pixels before zoom. */
 const LETTER_SPACING = 16
+/**
+ * A short line connects each node to its letter. It starts and ends this far outside the ring, in pixels before zoom.
+ */
 const LEADER_LINE = { from: 6, to: 18 } as const
 /** The number of passes in which overlapping letters push each other apart. */
 const SPREAD_ITERATIONS = 60
 
-/** Pushes ascending angles apart until neighbors are about `spacing` radians apart, or as far as the circle allows. */
+/**
+ * Takes angles in ascending order, and pushes them apart until neighbors are about `spacing` radians apart, or as far
+ * as the circle allows.
+ */
 export function spreadAnglesApart(wanted: readonly number[], spacing: number, rounds = SPREAD_ITERATIONS): number[] {
   const angles = [...wanted]
   const minAngle = Math.min(spacing, (2 * Math.PI) / angles.length)
@@ -104,10 +112,6 @@ export function layOutMachineLabels(ids: readonly DhtId[], machines: ReadonlyMap
 export function formatMachineLabel(machine: number): string {
   const rest = Math.floor(machine / 26)
   return (rest === 0 ? '' : formatMachineLabel(rest - 1)) + String.fromCharCode(65 + (machine % 26))
-}
-
-export function machineColorIndex(machine: number): PhysicalMachineOnRing['colorIndex'] {
-  return ((machine % 5) + 1) as PhysicalMachineOnRing['colorIndex']
 }
 
 /** Formats a machine's load, such as "60 keys, 30%". */

@@ -1,15 +1,16 @@
-import type { Frame } from '../../../engine/record/frame.ts'
+import { sort } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
 const MAX_CARDS = 3
 
 /** Returns the slots that a node's card may use, best first. */
 export type CardSlotPreference = (id: DhtId) => readonly number[]
 
-/** One column, filled from the top. */
+/** Places the cards in one column, which is filled from the top. */
 export const CARD_SLOTS_IN_COLUMN: CardSlotPreference = () => [0, 1, 2]
 
 /**
@@ -18,20 +19,23 @@ export const CARD_SLOTS_IN_COLUMN: CardSlotPreference = () => [0, 1, 2]
  */
 const SLOT_TURNS = [0.875, 0.625, 0.125, 0.375] as const
 
-/** Four slots around a ring of `size` identifiers. A node prefers the nearest slot. */
+/**
+ * Places the cards in four slots around a ring of `size` identifiers. Each card prefers the slot nearest to its node.
+ */
 export function cardSlotsAroundRing(size: number): CardSlotPreference {
   return (id) => {
-    const distances = SLOT_TURNS.map((turn) => {
-      const gap = Math.abs(id / size - turn)
+    const distanceTo = (slot: number) => {
+      const gap = Math.abs(id / size - (SLOT_TURNS[slot] as number))
       return Math.min(gap, 1 - gap)
-    })
-    return [0, 1, 2, 3].sort((a, b) => (distances[a] as number) - (distances[b] as number))
+    }
+    return sort([0, 1, 2, 3], distanceTo)
   }
 }
 
 /**
  * A card's slot depends on the earlier steps, so those steps are replayed. The replay starts at the latest multiple of
- * this number, such as step 512 for step 600. A step therefore always gets the same slots, however the user reached it.
+ * this number, such as step 512 for step 600. This keeps the replay short, and a step always gets the same slots, no
+ * matter how the user reached it.
  */
 export const MAX_STEPS_REPLAYED_FOR_CARDS = 256
 
@@ -43,10 +47,10 @@ export type NodeCardSlots = readonly (DhtId | undefined)[]
  * steps. If its card disappears and later returns, it gets the same slot again if that slot is free.
  */
 export function assignNodeCardSlots(
-  frame: Frame<ChordState>,
+  frame: ChordFrame,
   chosen: DhtId | undefined,
-  preferredSlots: CardSlotPreference = CARD_SLOTS_IN_COLUMN,
-  focus: DisplayedStepDetails = getDisplayedStepDetails(frame),
+  preferredSlots: CardSlotPreference,
+  focus = getDisplayedStepDetails(frame),
 ): NodeCardSlots {
   const recording = frame.recording as Recording<ChordState>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
@@ -64,7 +68,7 @@ export function assignNodeCardSlots(
   )
 }
 
-function nodesOf(frame: Frame<ChordState>, chosen: DhtId | undefined, focus = getDisplayedStepDetails(frame)): DhtId[] {
+function nodesOf(frame: ChordFrame, chosen: DhtId | undefined, focus = getDisplayedStepDetails(frame)): DhtId[] {
   const inEvent = focus.nodes as readonly DhtId[]
   const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
   return [...new Set(hasChosen ? [chosen, ...inEvent] : inEvent)].slice(0, MAX_CARDS)

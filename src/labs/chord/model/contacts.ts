@@ -1,13 +1,11 @@
-import type { Frame } from '../../../engine/record/frame.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { isRingMember } from './membership.ts'
-import { sortRingIds } from './ringSnapshot.ts'
 
 /** Returns the live nodes that have a successor, in ascending order. Only these nodes can answer a join or a lookup. */
-export function listJoinedChordNodes(frame: Frame<ChordState>): readonly DhtId[] {
-  const hasJoined = (id: DhtId) => frame.status(id) === 'up' && (frame.state(id) as ChordState).successor !== null
-  return sortRingIds((frame.addresses as readonly DhtId[]).filter(hasJoined))
+export function listJoinedChordNodes(frame: ChordFrame): readonly DhtId[] {
+  return liveDhtNodes(frame).filter((id) => frame.state(id)?.successor !== null)
 }
 
 /**
@@ -15,7 +13,7 @@ export function listJoinedChordNodes(frame: Frame<ChordState>): readonly DhtId[]
  * member of the ring, or else the first member.
  */
 export function defaultContactNode(
-  frame: Frame<ChordState>,
+  frame: ChordFrame,
   joined: readonly DhtId[],
   selected: DhtId | undefined,
 ): DhtId | undefined {

@@ -1,9 +1,10 @@
-import type { Frame } from '../../../engine/record/frame.ts'
+import { range } from 'd3-array'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
 /** One entry of a node's finger table. */
 export interface FingerRow {
@@ -14,12 +15,12 @@ export interface FingerRow {
    * The exclusive end of the finger's interval: the start of the next finger, or the node itself for the last finger.
    */
   readonly end: DhtId
-  /** The finger's target before and after the event. Undefined if the finger is not set yet. */
+  /** The node that the finger points to, before and after the step. Undefined if the finger is not set yet. */
   readonly before: DhtId | undefined
   readonly after: DhtId | undefined
 }
 
-/** Returns a node's finger table at a frame, finger 0 first (slide 29; Stoica et al. 2003, table I). */
+/** Returns a node's finger table at a frame, finger 0 first (CS162 slide 29; Stoica et al. 2003, table I). */
 export function buildFingerRows(
   id: DhtId,
   state: Pick<ChordState, 'fingers'>,
@@ -30,7 +31,7 @@ export function buildFingerRows(
   const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly DhtId[]
   const after = (change === undefined ? state.fingers : (change.after ?? [])) as readonly DhtId[]
   const size = 2 ** bits
-  return Array.from({ length: bits }, (_, i) => ({
+  return range(bits).map((i) => ({
     i,
     start: fingerStart(id, i, size),
     end: i + 1 < bits ? fingerStart(id, i + 1, size) : id,
@@ -39,12 +40,16 @@ export function buildFingerRows(
   }))
 }
 
-/** Consecutive fingers that point to the same node. */
-export interface FingerGroup {
+/** Consecutive fingers, by index. Both ends are included. */
+export interface FingerRange {
   readonly first: number
   readonly last: number
+}
+
+/** Consecutive fingers that point to the same node. */
+export interface FingerGroup extends FingerRange {
   readonly to: DhtId
-  /** Whether the current event set any of these fingers. */
+  /** Whether the current step changed any of these fingers. */
   readonly changed: boolean
 }
 
@@ -68,16 +73,16 @@ export function findReplacedFingerTargets(rows: readonly FingerRow[]): DhtId[] {
   return [...new Set(old)].filter((id) => !still.has(id))
 }
 
-/** Formats a group's indexes, such as "i = 5" or "i = 0 to 4". */
-export function formatFingerIndexRange(
-  { first, last }: Pick<FingerGroup, 'first' | 'last'>,
-  firstFinger: number,
-): string {
-  return first === last ? `i = ${first + firstFinger}` : `i = ${first + firstFinger} to ${last + firstFinger}`
-}
+/** Formats the numbers of consecutive fingers, such as "5" or "0 to 4". */
+export const formatFingerNumberRange = ({ first, last }: FingerRange, firstFinger: number): string =>
+  first === last ? `${first + firstFinger}` : `${first + firstFinger} to ${last + firstFinger}`
+
+/** Formats the label of a finger arrow, such as "i = 5" or "i = 0 to 4". */
+export const formatFingerIndexRange = (fingers: FingerRange, firstFinger: number): string =>
+  `i = ${formatFingerNumberRange(fingers, firstFinger)}`
 
 /** Returns the number that the run's scenario gives to the first finger: 0 or 1. */
-export function firstFingerNumberOf(frame: Frame<ChordState>): number {
+export function firstFingerNumberOf(frame: ChordFrame): number {
   return (frame.recording as { readonly config?: ChordConfig }).config?.firstFinger ?? 0
 }
 

@@ -1,10 +1,9 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { formatFingerHopInterval } from '../../../protocols/chord/node/routing.ts'
 import type { TestedFinger, TracedChordHop } from '../../../protocols/chord/node/traceHop.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import type { FingerRow } from './fingerRows.ts'
 
 /** The result of checking one finger in `closest_preceding_node`. */
@@ -22,7 +21,7 @@ export interface FingersTriedForNextHop {
  * Returns the fingers that the node checked in the frame's last step to choose the next hop, or undefined if it checked
  * none.
  */
-export function getFingersTriedForNextHop(frame: Frame<ChordState>, id: DhtId): FingersTriedForNextHop | undefined {
+export function getFingersTriedForNextHop(frame: ChordFrame, id: DhtId): FingersTriedForNextHop | undefined {
   const { last } = frame
   if (last?.node !== id) return undefined
   const hops = listChosenHops(last)
@@ -32,13 +31,17 @@ export function getFingersTriedForNextHop(frame: Frame<ChordState>, id: DhtId): 
   return { interval: formatFingerHopInterval(id, hop.key, hop.fingerRule), tries }
 }
 
-/** Returns the hops that a step chose for a query of its own node, or suggested to another node. */
+/**
+ * Returns the next hops that a node chose in a step, either to forward a query itself or to suggest to another node.
+ */
 const listChosenHops = ({ facts }: Step<unknown>): TracedChordHop[] =>
   (facts as readonly ChordFact[]).flatMap((fact) =>
     fact.kind === 'hopChosen' || fact.kind === 'hopSuggested' ? [fact.hop] : [],
   )
 
-/** Returns the index of the last finger that fix_fingers starts to look up in a step. */
+/**
+ * Returns the index of the finger whose lookup fix_fingers() starts in a step. If it starts several, returns the last.
+ */
 export const findLookedUpFingerIndex = ({ facts }: Step<unknown>): number | undefined =>
   (facts as readonly ChordFact[]).findLast((fact) => fact.kind === 'fingerLookupStarted')?.index
 
@@ -53,8 +56,8 @@ export function getFingerCheckResults(
 ): Map<number, FingerCheckResult> {
   const found = new Map<number, FingerCheckResult>()
   let stopped = false
-  for (const { i, after: finger } of rows.toSorted((a, b) => b.i - a.i)) {
-    // Use the finger's new value, because the step changed the table before searching it.
+  for (const { i, after: finger } of rows.toReversed()) {
+    // Use the finger's value after the step. If a step changes the table, it does so before it searches the table.
     const tried: FingerCheckResult | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
     found.set(i, tried ?? 'untried')
     stopped ||= tried === 'yes'

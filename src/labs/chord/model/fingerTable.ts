@@ -1,8 +1,9 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { listJoinedChordNodes } from './contacts.ts'
+import type { FingerRange } from './fingerRows.ts'
 import { buildFingerRows, type FingerRow, isFingerChanged } from './fingerRows.ts'
 import {
   type FingerCheckResult,
@@ -11,17 +12,11 @@ import {
   getFingersTriedForNextHop,
 } from './fingerSearch.ts'
 
-/** Consecutive fingers, by index. Both ends are included. */
-export interface FingerRange {
-  readonly first: number
-  readonly last: number
-}
-
 /** The fingers whose rows, intervals and arrows are highlighted together. */
 export interface FingerHighlight extends FingerRange {
   /**
-   * `changed`: this step sets the fingers. `used`: this step follows or looks up the finger. `selected`: the user
-   * points at them.
+   * `changed`: this step sets the fingers. `used`: this step follows or looks up the finger. `selected`: the user has
+   * chosen the fingers with the mouse or keyboard.
    */
   readonly tone: 'changed' | 'used' | 'selected'
 }
@@ -34,17 +29,17 @@ export interface FingerTableModel {
   readonly stale: ReadonlySet<number>
   /** Present if the node searches the table at this step: the interval, and the result for each finger. */
   readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, FingerCheckResult> } | undefined
-  /** The fingers that this step is about. */
+  /** The fingers that this step changes or uses. */
   readonly highlight: FingerHighlight | undefined
 }
 
 export function buildFingerTableModel(
-  frame: Frame<ChordState>,
+  frame: ChordFrame,
   focus: DisplayedStepDetails,
   owner: DhtId,
   bits: number,
 ): FingerTableModel {
-  const fingers = (frame.state(owner) as ChordState | undefined)?.fingers ?? []
+  const fingers = frame.state(owner)?.fingers ?? []
   const rows = buildFingerRows(owner, { fingers }, focus, bits)
   // A step can both set a finger and search the table for the next finger's lookup. In such a step, show only the
   // changed fingers and not the search.
@@ -58,9 +53,9 @@ export function buildFingerTableModel(
     (frame.last?.node === owner ? findLookedUpFingerIndex(frame.last) : undefined) ??
     rows.find(({ i }) => search?.results.get(i) === 'yes')?.i
   const [first, last] = [rows.findIndex(isFingerChanged), rows.findLastIndex(isFingerChanged)]
-  if (first >= 0) return { owner, rows, stale, search, highlight: { first, last, tone: 'changed' } }
-  const highlight = used === undefined ? undefined : ({ first: used, last: used, tone: 'used' } as const)
-  return { owner, rows, stale, search, highlight }
+  const table = { owner, rows, stale, search }
+  if (first >= 0) return { ...table, highlight: { first, last, tone: 'changed' } }
+  return { ...table, highlight: used === undefined ? undefined : { first: used, last: used, tone: 'used' } }
 }
 
 export const fingerRangesOverlap = (a: FingerRange, b: FingerRange): boolean => a.first <= b.last && b.first <= a.last
@@ -69,7 +64,7 @@ const MAX_STEPS_AHEAD = 5000
 
 /** Returns the later step at which a node's incomplete finger table becomes complete, if there is one. */
 export function findStepWhenFingerTableIsFull(
-  { recording, cursor }: Frame<ChordState>,
+  { recording, cursor }: ChordFrame,
   { owner, rows }: FingerTableModel,
 ): number | undefined {
   if (rows.every(({ after }) => after !== undefined)) return undefined

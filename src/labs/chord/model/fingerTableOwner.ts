@@ -1,8 +1,9 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import type { ChordCommand, ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
+import type { ChordCommand } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { ChordFrame } from '../typedRun.ts'
+import { chordQueryIn } from './chordQueryIn.ts'
 
 /** The pseudocode lines in which a node chooses a next hop or sets a finger. */
 const FINGER_LINES = /^(closest\.|fix\.|find\.forward$|lookup\.last$|timeout\.retry$)/
@@ -14,7 +15,7 @@ const MAX_STEPS_BACK = 256
  * no node uses its table, returns the node that started the latest join or lookup.
  */
 export function findNodeOfShownFingerTable(
-  frame: Frame<ChordState>,
+  frame: ChordFrame,
   focus: DisplayedStepDetails,
   clicked: DhtId | undefined,
 ): DhtId | undefined {
@@ -25,7 +26,8 @@ export function findNodeOfShownFingerTable(
   const changed = focus.changes.find(({ field }) => field === 'fingers')
   if (changed !== undefined) return changed.node as DhtId
   const candidates = [latestInitiator(frame), ...focus.nodes, ...frame.addresses] as (DhtId | undefined)[]
-  // At the start of a run, the node may be about to join. Its table is shown empty.
+  // Before the first step, show the table of the node that acts first. If that node has yet to join, its table is
+  // empty.
   const firstActor = last === undefined && frame.next?.kind === 'command' ? (frame.next.node as DhtId) : undefined
   return firstActor ?? candidates.find((id) => id !== undefined && frame.status(id) === 'up')
 }
@@ -35,13 +37,12 @@ export function findNodeOfShownFingerTable(
  * keeps showing the table that is being filled.
  */
 function isFingerQuery({ kind, input }: Step<unknown>): boolean {
-  const message = input as ChordMessage
-  return kind === 'message' && 'query' in message && message.query.do === 'finger'
+  return kind === 'message' && chordQueryIn(input)?.do === 'finger'
 }
 
-const isPresent = (frame: Frame<ChordState>, id: DhtId) => (frame.status(id) ?? 'stopped') !== 'stopped'
+const isPresent = (frame: ChordFrame, id: DhtId) => (frame.status(id) ?? 'stopped') !== 'stopped'
 
-function latestInitiator({ recording, cursor }: Frame<ChordState>): DhtId | undefined {
+function latestInitiator({ recording, cursor }: ChordFrame): DhtId | undefined {
   for (let index = cursor; index > Math.max(0, cursor - MAX_STEPS_BACK); index--) {
     const step = recording.step(index)
     if (step?.kind === 'command' && COMMANDS_WITH_LOOKUPS.includes((step.input as ChordCommand).do))

@@ -1,16 +1,9 @@
+import { greatest } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type {
-  ChordCommand,
-  ChordMessage,
-  ChordOperation,
-  ChordQuery,
-  ChordRoutingMethod,
-  ChordState,
-} from '../../../protocols/chord/messages.ts'
+import type { ChordCommand, ChordOperation, ChordQuery, ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import {
   countLookupHops,
@@ -19,6 +12,8 @@ import {
   pathIncludingOwner,
 } from '../../../protocols/dht/lookupResults.ts'
 import { MAX_SVG_RING_ITEMS } from '../layout/ringViewport.ts'
+import type { ChordFrame } from '../typedRun.ts'
+import { chordQueryIn } from './chordQueryIn.ts'
 import { findWrongLookupResult, type WrongLookupResult } from './wrongLookupResult.ts'
 
 /** The progress of a lookup at a frame. */
@@ -30,7 +25,7 @@ export interface ChordLookupProgress {
   readonly hops: number
   /** `failed` means that no node was left to try. */
   readonly state: 'pending' | 'found' | 'failed'
-  /** Set if the lookup ended at a node that does not own the key. */
+  /** Present if the lookup ended at a node that does not own the key. */
   readonly wrong?: WrongLookupResult | undefined
   /** Distinguishes this lookup from an earlier one with the same routing, such as "again, after node 20 crashed". */
   readonly repeatNote?: string
@@ -48,37 +43,36 @@ export interface LookupComparison {
  * Pairs the current lookup with another lookup of the same key from the same node. Prefers the latest one that uses the
  * other routing method.
  *
- * If there is no other lookup, the current lookup is returned alone, but only if its action names a routing method.
- * Otherwise returns undefined.
+ * If there is no other lookup, returns undefined. The exception is a lookup whose action names a routing method: it is
+ * returned alone, because a second lookup with the other method usually follows.
  */
-export function findLookupComparison(frame: Frame<ChordState>, config: ChordConfig): LookupComparison | undefined {
+export function findLookupComparison(frame: ChordFrame, config: ChordConfig): LookupComparison | undefined {
   // Use the operation that the last step belongs to, or else the operation of the next step.
   const current = findCausingOperation(frame) ?? queryOf(frame.next)?.operation
-  const operations = frame.operations.filter(({ description }) => (description as ChordOperation).do === 'lookup')
-  const event = operations.find(({ id }) => id === current)
-  if (event === undefined) return undefined
-  const { key, from } = event.description as ChordOperation
-  const same = operations.filter(({ description }) => {
-    const request = description as ChordOperation
-    return request.key === key && request.from === from
-  })
-  const routingOf = ({ description }: UserOperation) => (description as ChordOperation).routing ?? config.routing
-  const others = same.filter((item) => item !== event)
-  const other = others.findLast((other) => routingOf(other) !== routingOf(event)) ?? others.at(-1)
-  if (other === undefined && (event.description as ChordOperation).routing === undefined) return undefined
-  const both = [...(other === undefined ? [] : [other]), event]
-  const lookups = both
+  const operations = frame.operations.filter((operation) => requestOf(operation).do === 'lookup')
+  const lookup = operations.find(({ id }) => id === current)
+  if (lookup === undefined) return undefined
+  const { key, from, routing } = requestOf(lookup)
+  const routingOf = (operation: UserOperation) => requestOf(operation).routing ?? config.routing
+  const others = operations.filter(
+    (other) => other !== lookup && requestOf(other).key === key && requestOf(other).from === from,
+  )
+  const other = others.findLast((other) => routingOf(other) !== routingOf(lookup)) ?? others.at(-1)
+  if (other === undefined && routing === undefined) return undefined
+  const lookups = (other ? [other, lookup] : [lookup])
     .sort((a, b) => Number(routingOf(a) !== 'finger') - Number(routingOf(b) !== 'finger') || a.id - b.id)
-    .map((one, i, [first]) => {
-      const shown = getLookupProgress(frame, one, routingOf(one))
+    .map((operation, i, [first]) => {
+      const shown = getLookupProgress(frame, operation, routingOf(operation))
       const isAgain = i === 1 && first !== undefined && routingOf(first) === shown.routing
-      return isAgain ? { ...shown, repeatNote: describeRepeat(frame, first, one) } : shown
+      return isAgain ? { ...shown, repeatNote: describeRepeat(frame, first, operation) } : shown
     })
   return { key, from, lookups }
 }
 
-/** Describes a repeated lookup by the nodes that crashed since the first lookup. */
-function describeRepeat(frame: Frame<ChordState>, first: UserOperation, second: UserOperation): string {
+const requestOf = ({ description }: UserOperation) => description as ChordOperation
+
+/** Returns the note for a repeated lookup, which names the nodes that crashed between the two lookups. */
+function describeRepeat(frame: ChordFrame, first: UserOperation, second: UserOperation): string {
   const crashed = new Set<DhtId>()
   for (let at = frame.cursor; at > 0; at--) {
     const step = frame.recording.step(at)
@@ -92,13 +86,10 @@ function describeRepeat(frame: Frame<ChordState>, first: UserOperation, second: 
 }
 
 /**
- * Returns the comparison to show. Rings that are large enough for a canvas get none, because the numbered paths would
+ * Returns the comparison to show. Returns undefined for a very large ring, because the numbered paths would
  * overlap.
  */
-export function findVisibleLookupComparison(
-  frame: Frame<ChordState>,
-  config: ChordConfig,
-): LookupComparison | undefined {
+export function findVisibleLookupComparison(frame: ChordFrame, config: ChordConfig): LookupComparison | undefined {
   return frame.addresses.length > MAX_SVG_RING_ITEMS ? undefined : findLookupComparison(frame, config)
 }
 
@@ -106,17 +97,17 @@ export function findVisibleLookupComparison(
 const MAX_CAUSE_DEPTH = 64
 
 /**
- * Returns the wrong result of a lookup, if the last step is part of that lookup. The warning therefore disappears at
- * the next unrelated step.
+ * If the last step belongs to a lookup that ended at the wrong node, returns that wrong result. The stage shows it as a
+ * warning, which disappears at the next step that is not part of the lookup.
  */
-export function findCurrentWrongLookupResult(frame: Frame<ChordState>): WrongLookupResult | undefined {
+export function findCurrentWrongLookupResult(frame: ChordFrame): WrongLookupResult | undefined {
   const id = findCausingOperation(frame)
   const operation = frame.operations.find((operation) => operation.id === id)
   return operation && findWrongLookupResult(frame, operation)
 }
 
 /** Returns the operation that the last step belongs to, following the chain of causes if necessary. */
-function findCausingOperation(frame: Frame<ChordState>): OperationId | undefined {
+function findCausingOperation(frame: ChordFrame): OperationId | undefined {
   let step = frame.last
   for (let i = 0; step !== undefined && i < MAX_CAUSE_DEPTH; i++) {
     const { kind, node, time_us, input, causedBy } = step
@@ -132,16 +123,11 @@ function findCausingOperation(frame: Frame<ChordState>): OperationId | undefined
 
 /** Returns the query in a message that this step delivers or loses. */
 function queryOf(step: Step<unknown> | undefined): ChordQuery | undefined {
-  if (step?.kind !== 'message' && step?.kind !== 'lost') return undefined
-  return queryIn(step.input as ChordMessage)
-}
-
-function queryIn(message: ChordMessage): ChordQuery | undefined {
-  return 'query' in message ? message.query : undefined
+  return step?.kind === 'message' || step?.kind === 'lost' ? chordQueryIn(step.input) : undefined
 }
 
 function getLookupProgress(
-  frame: Frame<ChordState>,
+  frame: ChordFrame,
   operation: UserOperation,
   routing: ChordRoutingMethod,
 ): ChordLookupProgress {
@@ -160,21 +146,20 @@ function getLookupProgress(
  * Returns the nodes that an unfinished lookup has visited. Each copy of its query carries a path, so this function
  * takes the longest one. It searches the messages in flight, the last step, and the nodes that are waiting for a reply.
  */
-function pathSoFar(frame: Frame<ChordState>, { id, node }: UserOperation): readonly DhtId[] {
-  let longest: readonly DhtId[] = [node as DhtId]
-  const consider = (query: ChordQuery | undefined) => {
-    if (query?.operation === id && query.path.length > longest.length) longest = query.path
-  }
-  for (const { message } of frame.inFlight) consider(queryIn(message as ChordMessage))
-  consider(queryOf(frame.last))
-  if (longest.length > 1) return longest
-  for (const address of frame.addresses) waitingAt(frame, address as DhtId).forEach(consider)
-  return longest
+function pathSoFar(frame: ChordFrame, { id, node }: UserOperation): readonly DhtId[] {
+  const longestPath = (queries: readonly (ChordQuery | undefined)[]) =>
+    greatest(
+      queries.flatMap((query) => (query?.operation === id && query.path.length > 1 ? [query.path] : [])),
+      (path) => path.length,
+    )
+  const inMessages = [...frame.inFlight.map(({ message }) => chordQueryIn(message)), queryOf(frame.last)]
+  return longestPath(inMessages) ?? longestPath(listWaitingQueries(frame)) ?? [node as DhtId]
 }
 
-function waitingAt(frame: Frame<ChordState>, address: DhtId): readonly ChordQuery[] {
-  const { waiting } = frame.state(address) as ChordState
-  return waiting === undefined ? [] : Object.values(waiting).flatMap((item) => (item.for === 'hop' ? [item.query] : []))
+function listWaitingQueries(frame: ChordFrame): ChordQuery[] {
+  return frame.addresses
+    .flatMap((address) => Object.values(frame.state(address)?.waiting ?? {}))
+    .flatMap((request) => (request.for === 'hop' ? [request.query] : []))
 }
 
 /**

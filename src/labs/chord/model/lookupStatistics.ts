@@ -1,24 +1,23 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import { type ChordLookupStatistics, measureChordLookups } from '../../../protocols/chord/checks/lookupStatistics.ts'
-import type { ChordRoutingMethod, ChordState } from '../../../protocols/chord/messages.ts'
+import type { ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
-import type { ChordScenario } from '../typedRun.ts'
+import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 
 /** Cached per frame, because several components show the same statistics. */
-const cache = new WeakMap<Frame<ChordState>, Map<ChordRoutingMethod, ChordLookupStatistics | undefined>>()
+const cache = new WeakMap<ChordFrame, Map<ChordRoutingMethod, ChordLookupStatistics | undefined>>()
 
 /**
  * Returns the success rate and hop counts of lookups in a frame's ring, using the given routing method or else the
  * scenario's.
  */
 export function getLookupStatistics(
-  frame: Frame<ChordState>,
+  frame: ChordFrame,
   scenario: ChordScenario,
   routing?: ChordRoutingMethod,
 ): ChordLookupStatistics | undefined {
   const settings = chordSettingsOf(scenario)
   const method = routing ?? settings.routing
-  const byRouting = cache.get(frame) ?? new Map<ChordRoutingMethod, ChordLookupStatistics | undefined>()
+  const byRouting = cache.get(frame) ?? new Map()
   cache.set(frame, byRouting)
   if (!byRouting.has(method)) byRouting.set(method, measureChordLookups(frame, { ...settings, routing: method }))
   return byRouting.get(method)

@@ -1,6 +1,7 @@
-import type { Frame, FrameDataSource } from '../../../engine/record/frame.ts'
+import type { FrameDataSource } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
 /** A step at which a node becomes a member or stops being one. */
 interface MembershipChange {
@@ -23,7 +24,7 @@ const cache = new WeakMap<FrameDataSource<unknown>, Memberships>()
  * A member without a predecessor has the same state as a joining node. To tell them apart, this function scans the
  * earlier steps.
  */
-export function isRingMember({ recording, cursor }: Frame<ChordState>, id: DhtId): boolean {
+export function isRingMember({ recording, cursor }: ChordFrame, id: DhtId): boolean {
   const changes = membershipsOf(recording, cursor).changes.get(id)
   return changes?.findLast(({ step }) => step <= cursor)?.member ?? wasInitialMember(recording, id)
 }
@@ -40,10 +41,7 @@ function membershipsOf(recording: FrameDataSource<unknown>, cursor: number): Mem
     const { successor, predecessor } = step.after as ChordState
     const hasBothNeighbors = successor === id || (successor !== null && predecessor !== null)
     const member = hasBothNeighbors || (before && successor !== null)
-    if (member === before) continue
-    const nodeChanges = changes.get(id) ?? []
-    nodeChanges.push({ step: step.index, member })
-    changes.set(id, nodeChanges)
+    if (member !== before) changes.set(id, [...(changes.get(id) ?? []), { step: step.index, member }])
   }
   return memberships
 }

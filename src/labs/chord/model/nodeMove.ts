@@ -2,7 +2,8 @@ import { groups } from 'd3-array'
 import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
-import { listStoredRingKeys, type RingSnapshot } from './ringSnapshot.ts'
+import { formatKeysOrCount } from './nodeText.ts'
+import { isLiveRingStatus, listStoredRingKeys, type RingSnapshot } from './ringSnapshot.ts'
 
 /** A key that would get a new owner. */
 interface KeyMove {
@@ -11,9 +12,8 @@ interface KeyMove {
   readonly to: DhtId
 }
 
-/** With more keys, the narration gives their number instead of listing them. */
+/** If more keys than this move, the narration gives their number instead of listing them. */
 const MAX_NAMED_KEYS = 3
-const LIST = new Intl.ListFormat('en-GB')
 
 /**
  * Returns the actions that move a node to a new identifier. Chord cannot change an identifier, so a new node joins at
@@ -38,7 +38,7 @@ export function createNodeMoveActions({ ids, statuses }: RingSnapshot, id: DhtId
  */
 export function findKeyOwnerChanges(snapshot: RingSnapshot, id: DhtId, newId: DhtId): KeyMove[] {
   const { ids, statuses } = snapshot
-  const before = ids.filter((_, i) => statuses[i] === 'member' || statuses[i] === 'joining')
+  const before = ids.filter((_, i) => isLiveRingStatus(statuses[i]))
   const after = sortIdsAscending(before.map((item) => (item === id ? newId : item)))
   return sortIdsAscending(listStoredRingKeys(snapshot))
     .map((key) => ({ key, from: findKeyOwner(key, before) as DhtId, to: findKeyOwner(key, after) as DhtId }))
@@ -47,13 +47,8 @@ export function findKeyOwnerChanges(snapshot: RingSnapshot, id: DhtId, newId: Dh
 
 export function narrateNodeMove(id: DhtId, newId: DhtId, moves: readonly KeyMove[]): Sentence {
   const [first, second] = groups(moves, ({ to }) => to).map(([to, group]) => {
-    const keys = LIST.format(group.slice(0, MAX_NAMED_KEYS).map(({ key }) => String(key)))
-    const clause =
-      group.length === 1
-        ? `key ${keys} moves`
-        : group.length > MAX_NAMED_KEYS
-          ? `${group.length} keys move`
-          : `keys ${keys} move`
+    const keys = group.map(({ key }) => key)
+    const clause = `${formatKeysOrCount(keys, MAX_NAMED_KEYS)} ${keys.length === 1 ? 'moves' : 'move'}`
     return say`${changedValueInSentence(clause)} from node ${group[0]?.from ?? id} to node ${to}`
   })
   return say`Release to move node ${nodeInSentence(id)} to identifier ${newId}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`

@@ -1,3 +1,4 @@
+import { formatIdsWithNoun } from '../../../problems/chord/ringText.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { NodeChipStyle } from '../../../ui/narration/NodeChip.tsx'
@@ -16,7 +17,11 @@ export function chipStyleForRingNodeStatus(status: RingNodeStatus): NodeChipStyl
   return status === 'member' ? 'plain' : status
 }
 
-/** Formats the old or new value of a pointer, which is an identifier or null. */
+/** Returns "key 5" or "keys 5 and 18". If there are more than `maxListed` keys, returns their count: "9 keys". */
+export const formatKeysOrCount = (keys: readonly DhtId[], maxListed: number): string =>
+  keys.length > maxListed ? `${keys.length} keys` : formatIdsWithNoun('key', keys)
+
+/** Formats the value of a pointer, which is an identifier or null. */
 export function formatPointer(pointer: unknown): string {
   return typeof pointer === 'number' ? String(pointer) : 'nil'
 }

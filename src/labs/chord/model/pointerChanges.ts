@@ -1,23 +1,27 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { StateFieldChange } from '../../../engine/record/step.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
-const POINTERS = ['successor', 'predecessor'] as const
+export const CHORD_POINTER_NAMES = ['successor', 'predecessor'] as const
+export type ChordPointerName = (typeof CHORD_POINTER_NAMES)[number]
 
 /** The pointers that are highlighted at the end of a run. */
 export interface PointerChangesDuringRun {
   /**
-   * The point from which changes are counted: the latest crash, or the start if no node crashed. A repair may restore
-   * the initial pointers, so counting from the start could miss it.
+   * The point from which changes are counted: the latest crash, or the start if no node crashed. After a crash, the
+   * repair may restore the initial pointers, so a comparison with the start would show no change.
    */
   readonly since: 'start' | 'crash'
   readonly changes: readonly StateFieldChange[]
 }
 
-/** Returns undefined if no pointer of a live node has changed, or if the ring is too dense to draw all changes. */
-export function findPointerChangesDuringRun(frame: Frame<ChordState>): PointerChangesDuringRun | undefined {
+/**
+ * Finds the pointers of live nodes that have changed. Returns undefined if there are none, or if the ring has too many
+ * nodes to draw them.
+ */
+export function findPointerChangesDuringRun(frame: ChordFrame): PointerChangesDuringRun | undefined {
   if (isRingDense(frame.addresses.length)) return undefined
   const { recording } = frame
   let baseline = frame.cursor
@@ -27,7 +31,7 @@ export function findPointerChangesDuringRun(frame: Frame<ChordState>): PointerCh
     .flatMap((node) => {
       const old = recording.stateAt(node, baseline) as ChordState | undefined
       const current = frame.state(node) as ChordState
-      return POINTERS.map((field) => ({ node, field, before: old?.[field] ?? null, after: current[field] }))
+      return CHORD_POINTER_NAMES.map((field) => ({ node, field, before: old?.[field] ?? null, after: current[field] }))
     })
     .filter(({ before, after }) => before !== after)
   return changes.length === 0 ? undefined : { since: baseline === 0 ? 'start' : 'crash', changes }

@@ -1,6 +1,5 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
 const COUNTS = ['no ring', 'one ring', 'two rings', 'three rings'] as const
 
@@ -8,7 +7,7 @@ const COUNTS = ['no ring', 'one ring', 'two rings', 'three rings'] as const
  * Formats the number of rings, such as "two rings". A ring is a cycle found by following each node's first live
  * successor.
  */
-export function formatRingCount(frame: Frame<ChordState>): string {
+export function formatRingCount(frame: ChordFrame): string {
   const { live, cycles } = analyzeChordRing(frame)
   if (live.length === 0) return 'no live nodes'
   return COUNTS[cycles.length] ?? `${cycles.length} rings`
@@ -18,10 +17,9 @@ export function formatRingCount(frame: Frame<ChordState>): string {
 const MAX_LISTED_MEMBERS = 12
 
 /** Lists the members of each ring, such as "25 → 60 → 25". */
-export function formatRingMembers(frame: Frame<ChordState>): string {
-  const { cycles } = analyzeChordRing(frame)
-  return cycles
-    .map((cycle) => {
+export function formatRingMembers(frame: ChordFrame): string {
+  return analyzeChordRing(frame)
+    .cycles.map((cycle) => {
       const more = cycle.length > MAX_LISTED_MEMBERS ? ['…'] : []
       return [...cycle.slice(0, MAX_LISTED_MEMBERS), ...more, cycle[0]].join(' → ')
     })
@@ -29,7 +27,7 @@ export function formatRingMembers(frame: Frame<ChordState>): string {
 }
 
 /** Returns whether the nodes that have joined form no ring, or more than one. */
-export function isRingBroken(frame: Frame<ChordState>): boolean {
+export function isRingBroken(frame: ChordFrame): boolean {
   const { members, cycles } = analyzeChordRing(frame)
   return members.length > 0 && cycles.length !== 1
 }

@@ -1,12 +1,18 @@
 import { bisectLeft } from 'd3-array'
-import type { Address } from '../../../engine/kernel/role.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
+import type { NodeStatus } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import { isRingMember } from './membership.ts'
 
 export type RingNodeStatus = 'member' | 'joining' | 'down' | 'left'
+
+export const isLiveRingStatus = (status?: RingNodeStatus): boolean => status === 'member' || status === 'joining'
+
+export const countNodesWithStatus = (frame: ChordFrame, status: NodeStatus): number =>
+  frame.addresses.filter((id) => frame.status(id) === status).length
 
 /**
  * The structure of a ring: its nodes in ascending order, with their statuses, pointers and keys. Most steps do not
@@ -22,12 +28,12 @@ export interface RingSnapshot {
 }
 
 /**
- * Builds the snapshot of a frame. A node that has left is included while it is in the current event or has a message in
- * flight.
+ * Builds the snapshot of a frame. A node that has left the ring is included only while it takes part in the current
+ * step or has a message in flight.
  */
-export function buildRingSnapshot(frame: Frame<ChordState>, focus: DisplayedStepDetails): RingSnapshot {
-  const kept = new Set<Address>([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
-  const ids = sortRingIds(
+export function buildRingSnapshot(frame: ChordFrame, focus: DisplayedStepDetails): RingSnapshot {
+  const kept = new Set([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
+  const ids = sortIdsAscending(
     (frame.addresses as readonly DhtId[]).filter((id) => frame.status(id) !== 'stopped' || kept.has(id)),
   )
   const states = ids.map((id) => frame.state(id) as ChordState)
@@ -40,16 +46,10 @@ export function buildRingSnapshot(frame: Frame<ChordState>, focus: DisplayedStep
   }
 }
 
-/** Returns the node that joins in the next step. It is drawn on the ring although it does not exist yet. */
-export function findNextJoiningNode(frame: Frame<ChordState>): DhtId | undefined {
+/** Returns the node that joins in the next step. The figure already shows this node, although it does not exist yet. */
+export function findNextJoiningNode(frame: ChordFrame): DhtId | undefined {
   const id = frame.revealsFuture ? frame.next?.node : undefined
   return id != null && frame.status(id) === undefined ? (id as DhtId) : undefined
-}
-
-/** Sorts identifiers in ascending order. Joining nodes are appended, so the list is almost always sorted already. */
-export function sortRingIds(ids: readonly DhtId[]): readonly DhtId[] {
-  const isSorted = ids.every((id, i) => i === 0 || id > (ids[i - 1] as DhtId))
-  return isSorted ? ids : [...ids].sort((a, b) => a - b)
 }
 
 export function isSameRingSnapshot(a: RingSnapshot, b: RingSnapshot): boolean {
@@ -63,7 +63,7 @@ export function isShallowEqualList(a: readonly unknown[], b: readonly unknown[])
 }
 
 /** A live node is joining until it first has both a successor and a predecessor. After that, it is a member. */
-export function getRingNodeStatus(frame: Frame<ChordState>, id: DhtId): RingNodeStatus {
+export function getRingNodeStatus(frame: ChordFrame, id: DhtId): RingNodeStatus {
   const status = frame.status(id)
   if (status !== 'up') return status === 'stopped' ? 'left' : 'down'
   return isRingMember(frame, id) ? 'member' : 'joining'
@@ -80,16 +80,14 @@ export function findRingNodeIndex({ ids }: RingSnapshot, id: DhtId): number | un
  * no predecessor.
  */
 export function getKeyRangeStart({ predecessors, statuses }: RingSnapshot, index: number): DhtId | undefined {
-  const isUp = statuses[index] === 'member' || statuses[index] === 'joining'
-  return isUp ? (predecessors[index] ?? undefined) : undefined
+  return isLiveRingStatus(statuses[index]) ? (predecessors[index] ?? undefined) : undefined
 }
 
 /** Returns the distinct keys that live nodes store. */
 export function listStoredRingKeys({ statuses, stores }: RingSnapshot): DhtId[] {
   const keys = new Set<DhtId>()
   stores.forEach((store, i) => {
-    if (statuses[i] !== 'member' && statuses[i] !== 'joining') return
-    for (const key in store) keys.add(Number(key))
+    if (isLiveRingStatus(statuses[i])) for (const key in store) keys.add(Number(key))
   })
   return [...keys]
 }

@@ -1,6 +1,7 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 
-/** The optional parts of the ring figure that are switched on. */
+/** Says which toggles of the View menu are on. Each toggle shows an optional part of the ring figure. */
 export interface ChordToggleVisibility {
   readonly keys: boolean
   readonly ownership: boolean
@@ -12,25 +13,24 @@ export interface ChordToggleVisibility {
   readonly fingers?: boolean
 }
 
-const KEYS_TOGGLE = { name: 'keys', label: 'Keys', on: true } as const
-const COMMON_TOGGLES = [
-  { name: 'ownership', label: 'Key ranges', on: true },
-  { name: 'route', label: 'Lookup path', on: true },
-  { name: 'pointers', label: 'All successors', on: false },
-] as const
-
-const FINGERS_TOGGLE = { name: 'fingers', label: 'Finger table', on: true } as const
-const LISTS_TOGGLE = { name: 'lists', label: 'Successor lists', on: false } as const
+const toggle = <Name extends string>(name: Name, label: string, on: boolean): FigureToggle<Name> => ({
+  name,
+  label,
+  on,
+})
 
 /**
- * Returns the layer switches in menu order. The finger table is offered only if lookups use fingers, and the successor
+ * Returns the toggles of the View menu in their order. The finger table is offered only if lookups use fingers, and the
+ * successor
  * lists only if a node keeps several successors.
  */
 export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'routing' | 'successors'>) {
   return [
-    KEYS_TOGGLE,
-    ...(routing === 'finger' ? [FINGERS_TOGGLE] : []),
-    ...COMMON_TOGGLES,
-    ...(successors > 1 ? [LISTS_TOGGLE] : []),
+    toggle('keys', 'Keys', true),
+    ...(routing === 'finger' ? [toggle('fingers', 'Finger table', true)] : []),
+    toggle('ownership', 'Key ranges', true),
+    toggle('route', 'Lookup path', true),
+    toggle('pointers', 'All successors', false),
+    ...(successors > 1 ? [toggle('lists', 'Successor lists', false)] : []),
   ]
 }

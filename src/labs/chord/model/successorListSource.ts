@@ -3,8 +3,8 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
 /**
- * Returns the parts that a node combines when the reply to stabilize() arrives (CS162 slide 30): its new successor, the
- * replying node, and that node's list.
+ * Returns the parts from which a node builds its new successor list when the reply to stabilize() arrives (CS162 slide
+ * 30). `own` holds the new successor and the replying node `from`. `list` is the successor list in the reply.
  *
  * @param after the node's successor list after the step.
  */

@@ -12,17 +12,17 @@ export interface ChordNodeInStep {
 }
 
 /**
- * Returns a node's successor list before and after the event, nearest first. The two lists are equal if the event does
- * not change it.
+ * Returns a node's successor list before and after the step, nearest first. The two lists are equal if the step does
+ * not change the list.
  */
-export function getSuccessorListChange(id: DhtId, state: ChordState, focus: DisplayedStepDetails) {
+export function getSuccessorListChange({ id, state, focus }: ChordNodeInStep) {
   const head = findFieldChangeInDisplayedStep(focus, id, 'successor')
   const rest = findFieldChangeInDisplayedStep(focus, id, 'backups')
   const at = (end: 'before' | 'after') =>
     successorListOf({
       ...state,
-      ...(head === undefined ? {} : { successor: head[end] as DhtId | null }),
-      ...(rest === undefined ? {} : { backups: (rest[end] ?? []) as readonly DhtId[] }),
+      ...(head && { successor: head[end] as DhtId | null }),
+      ...(rest && { backups: (rest[end] ?? []) as readonly DhtId[] }),
     })
   const [before, after] = [at('before'), at('after')]
   return { before, after, changed: !isShallowEqualList(before, after) }

@@ -4,6 +4,7 @@ import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordOperation, ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DhtLookupResult } from '../../../protocols/dht/lookupResults.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
 /** A lookup that ended at a node that did not own the key. */
 export interface WrongLookupResult {
@@ -14,10 +15,7 @@ export interface WrongLookupResult {
 }
 
 /** Returns the details of an operation's wrong result, or undefined if the result is correct or has not arrived. */
-export function findWrongLookupResult(
-  frame: Frame<ChordState>,
-  operation: UserOperation,
-): WrongLookupResult | undefined {
+export function findWrongLookupResult(frame: ChordFrame, operation: UserOperation): WrongLookupResult | undefined {
   const { id, description, result, judgement } = operation
   const answered = (result as DhtLookupResult | undefined)?.owner ?? null
   if (answered === null || (judgement as { ok: boolean }).ok) return undefined

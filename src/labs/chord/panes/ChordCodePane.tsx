@@ -5,7 +5,7 @@ import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
 
-/** Presenter mode has space to show these procedures together, as CS162 slide 14 does. */
+/** In presenter mode, the code pane shows these three procedures together, as CS162 slide 14 does. */
 const STABILIZATION_PROCEDURES = ['stabilize', 'pred', 'notify']
 
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */

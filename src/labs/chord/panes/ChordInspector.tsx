@@ -1,19 +1,21 @@
+import { sum } from 'd3-array'
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/messages.ts'
 import { machinesOfVirtualNodes } from '../../../protocols/chord/virtualNodes.ts'
-import { findFieldChangeInDisplayedStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { categoryFill } from '../../../scene/graphics/categoryStyle.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
-import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
 import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { ChordActionBar } from '../components/ChordActionBar.tsx'
 import { LookupSuccessRateNotice } from '../components/LookupSuccessRateNotice.tsx'
 import { MeanHopsPlot } from '../components/MeanHopsPlot.tsx'
 import { getChordNodeButtons } from '../components/nodeMenuItems.ts'
+import { renderChordPointer } from '../components/renderPointer.tsx'
 import { useInspectedChordNode } from '../components/useInspectedNode.ts'
 import {
   formatMachineKeyCount,
@@ -23,13 +25,12 @@ import {
 import { findVisibleLookupComparison } from '../model/lookupComparison.ts'
 import { chipStyleForRingNodeStatus, formatOwnedKeyRange } from '../model/nodeText.ts'
 import { getRingNodeStatus } from '../model/ringSnapshot.ts'
-import type { ChordNodeInStep } from '../model/successorLists.ts'
 import type { ChordRun, ChordScenario } from '../typedRun.ts'
 import { useChordRun } from '../typedRun.ts'
 import styles from './KeysPerMachineChart.module.css'
 import { SuccessorListFields } from './SuccessorListFields.tsx'
 
-/** With more machines, only the most and the least loaded machines get a bar. */
+/** With more machines than this, only the most and the least loaded machines get a bar. */
 const MAX_BARS = 8
 
 /**
@@ -40,7 +41,7 @@ function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; sc
   const machineByNode = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
   const all = useMemo(() => listPhysicalMachinesOnRing(world, machineByNode), [world, machineByNode])
   if (all.length === 0) return null
-  const keys = all.reduce((sum, machine) => sum + machine.keys, 0)
+  const keys = sum(all, (machine) => machine.keys)
   const maxKeys = Math.max(...all.map((machine) => machine.keys), 1)
   const mean = keys / all.length
   return (
@@ -56,11 +57,7 @@ function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; sc
           <li key={machine.number} data-machine={machine.letter}>
             <b>{machine.letter}</b>
             <svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true">
-              <rect
-                width={(100 * machine.keys) / maxKeys}
-                height="12"
-                fill={machine.colorIndex === 1 ? 'var(--cat-1)' : `url(#pattern-cat-${machine.colorIndex})`}
-              />
+              <rect width={(100 * machine.keys) / maxKeys} height="12" fill={categoryFill(machine.colorIndex)} />
               <path className={styles.mean} d={`M${(100 * mean) / maxKeys} 0V12`} vectorEffect="non-scaling-stroke" />
             </svg>
             <span>{formatMachineKeyCount(machine)}</span>
@@ -89,7 +86,7 @@ export function ChordInspector() {
   )
 }
 
-/** At this width, the stage has no space for statistics of the whole ring. */
+/** On a screen this narrow, the stage has no space for the lookup statistics, so the inspector shows them. */
 const PHONE_MEDIA_QUERY = '(max-width: 559px)'
 
 /** The state of one node, before and after the event. */
@@ -112,11 +109,11 @@ function NodePane({ frame, scenario }: ChordRun) {
     )
   }
   const focus = getDisplayedStepDetails(frame)
-  const status = getRingNodeStatus(frame, id)
+  const node = { id, state, focus }
   return (
     <NodeInspector
       address={id}
-      tone={chipStyleForRingNodeStatus(status)}
+      tone={chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))}
       title={`Node ${id}`}
       actions={getChordNodeButtons(id, frame)}
       smallScreenActions={actionBar}
@@ -130,9 +127,13 @@ function NodePane({ frame, scenario }: ChordRun) {
       }
     >
       <HashedNameList />
-      <PointerField name="predecessor" id={id} state={state} focus={focus} />
-      <PointerField name="successor" id={id} state={state} focus={focus} />
-      {config.successors > 1 && <SuccessorListFields id={id} state={state} focus={focus} />}
+      <InspectorField title="Predecessor" name="predecessor">
+        {renderChordPointer(node, 'predecessor', renderPointerAsChip)}
+      </InspectorField>
+      <InspectorField title="Successor" name="successor">
+        {renderChordPointer(node, 'successor', renderPointerAsChip)}
+      </InspectorField>
+      {config.successors > 1 && <SuccessorListFields {...node} />}
       {hasKeyRange && (
         <InspectorField title="Key range" name="owns">
           {formatOwnedKeyRange(id, state, 2 ** config.bits)}
@@ -145,16 +146,4 @@ function NodePane({ frame, scenario }: ChordRun) {
   )
 }
 
-function PointerField({ name, id, state, focus }: ChordNodeInStep & { name: 'successor' | 'predecessor' }) {
-  const change = findFieldChangeInDisplayedStep(focus, id, name)
-  const shown = (value: unknown) => (typeof value === 'number' ? <NodeChip address={value} /> : 'nil')
-  return (
-    <InspectorField title={name === 'successor' ? 'Successor' : 'Predecessor'} name={name}>
-      {change === undefined ? (
-        shown(state[name])
-      ) : (
-        <ValueDiff before={shown(change.before)} after={shown(change.after)} />
-      )}
-    </InspectorField>
-  )
-}
+const renderPointerAsChip = (pointer: unknown) => (typeof pointer === 'number' ? <NodeChip address={pointer} /> : 'nil')

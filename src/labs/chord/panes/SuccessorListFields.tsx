@@ -3,23 +3,23 @@ import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { OmittedItemCount } from '../../dht/StoredKeyList.tsx'
 import { countFittingEntries, formatIdList } from '../layout/formatIdList.ts'
 import { findSuccessorListInputs } from '../model/successorListSource.ts'
 import { type ChordNodeInStep, getSuccessorListChange } from '../model/successorLists.ts'
 
-/**
- * The width available for the successor list, in pixels. A changed list is shown as "old → new", and each side gets
- * `MAX_DIFF_LENGTH` characters.
+/** The width available for the successor list.
  */
 const LIST_WIDTH_px = 272
+/** A changed list is shown as "old → new", and each side gets this many characters. */
 const MAX_DIFF_LENGTH = 12
-/** The width of "and 3 more". */
+/** The width of the text that follows a shortened list, such as "and 3 more". */
 const OVERFLOW_WIDTH_px = 80
 
 /** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
-export function SuccessorListFields({ id, state, focus }: ChordNodeInStep) {
-  const { before, after, changed } = getSuccessorListChange(id, state, focus)
-  const pieces = findSuccessorListInputs(focus, id, after)
+export function SuccessorListFields(node: ChordNodeInStep) {
+  const { before, after, changed } = getSuccessorListChange(node)
+  const pieces = findSuccessorListInputs(node.focus, node.id, after)
   const shown = countFittingEntries(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)
   return (
     <>
@@ -38,7 +38,7 @@ export function SuccessorListFields({ id, state, focus }: ChordNodeInStep) {
               <NodeChip key={i} address={one} />
             ))}
             {after.length === 0 && <span className={pane.none}>empty</span>}
-            {after.length > shown && <span className={pane.none}>and {after.length - shown} more</span>}
+            <OmittedItemCount count={after.length - shown} />
           </>
         )}
       </InspectorField>

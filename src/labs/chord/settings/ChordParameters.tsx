@@ -8,8 +8,8 @@ import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
 /** The settings of a Chord scenario. Each change runs the scenario again. */
 export function ChordParameters() {
   const scenario = useChordScenario()
-  // The number of identifier bits, m, is normally set in the quick settings. The comparison page has no quick settings,
-  // so show the control here.
+  // The number of identifier bits, m, is normally set at the top of the sidebar. The page that compares two runs lacks
+  // that control, so show the control here.
   const isCompared = use(ComparedRunNameContext) !== undefined
   if (scenario === undefined) return null
   return (

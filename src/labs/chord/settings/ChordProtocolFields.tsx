@@ -1,4 +1,5 @@
 import { type ChordConfig, MAX_SUCCESSOR_LIST_LENGTH } from '../../../protocols/chord/config.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
@@ -9,8 +10,6 @@ const ROUTINGS = { successor: 'Successors only', finger: 'Finger tables' } as co
 const FINGER_RULES = { beforeKey: 'Before the key', atMostKey: 'At or before the key' } as const
 const FIRST_FINGERS = { '0': 'From 0', '1': 'From 1' } as const
 const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
-
-const editConfig = editChordConfig
 
 /** Controls for the protocol variant, routing and replication. Each change immediately runs the scenario again. */
 export function ChordProtocolFields({ config }: { config: ChordConfig }) {
@@ -25,7 +24,7 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
         value={variant}
         // The corrected protocol requires a successor list of at least two nodes.
         onChange={(chosen) =>
-          editConfig('the protocol', (old) => ({
+          editChordConfig('the protocol', (old) => ({
             variant: chosen,
             successors: chosen === 'corrected' ? Math.max(2, old.successors) : old.successors,
           }))
@@ -38,13 +37,13 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
             label="Finger to follow"
             options={FINGER_RULES}
             value={config.fingerRule ?? 'beforeKey'}
-            onChange={(fingerRule) => editConfig('the finger rule', () => ({ fingerRule }))}
+            onChange={(fingerRule) => editChordConfig('the finger rule', () => ({ fingerRule }))}
           />
           <LabeledSelect
             label="Finger numbers"
             options={FIRST_FINGERS}
             value={config.firstFinger === 1 ? '1' : '0'}
-            onChange={(first) => editConfig('the finger numbers', () => ({ firstFinger: Number(first) }))}
+            onChange={(first) => editChordConfig('the finger numbers', () => ({ firstFinger: Number(first) }))}
           />
         </>
       )}
@@ -57,7 +56,7 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
         max={MAX_SUCCESSOR_LIST_LENGTH}
         // Replicas are stored on the nodes in the owner's successor list, so the list length limits their number.
         onChange={(length) =>
-          editConfig('the successor list', (old) => ({
+          editChordConfig('the successor list', (old) => ({
             successors: length,
             replicas: Math.min(old.replicas, length + 1),
           }))
@@ -85,8 +84,8 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
 
 /**
  * Returns the maximum number of virtual nodes per machine. Together, the nodes may use at most a quarter of the
- * identifiers, because the figure cannot show more clearly.
+ * identifiers, because more nodes would make the figure unreadable.
  */
 function maxVirtualNodes(machines: number, size: number): number {
-  return Math.max(1, Math.min(100, Math.floor(size / (4 * Math.max(1, machines)))))
+  return clamp(Math.floor(size / (4 * Math.max(1, machines))), 1, 100)
 }

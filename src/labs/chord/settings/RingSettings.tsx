@@ -1,9 +1,8 @@
 import { useId, useState } from 'react'
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { pasteLinesAsList } from '../../../ui/controls/pasteHandlers.ts'
 import { refuseTextLongerThan } from '../../../ui/controls/TooLongNote.tsx'
-import { sortRingIds } from '../model/ringSnapshot.ts'
 import type { ChordRun } from '../typedRun.ts'
 import { editChordScenario, useChordRun } from '../typedRun.ts'
 import { createStableRingScenario, parseNodeList } from './customRing.ts'
@@ -18,7 +17,7 @@ interface Draft {
   readonly text: string
   readonly error?: string
   /**
-   * Set if the user submitted this text and it was rejected. The text is submitted again when the number of bits, m,
+   * True if the user submitted this text and it was rejected. The text is submitted again when the number of bits, m,
    * changes, because a larger m may make it valid.
    */
   readonly isSubmitted?: true
@@ -37,9 +36,9 @@ export function RingSettings() {
 function Fields({ opened: { scenario, frame } }: { opened: ChordRun }) {
   const id = useId()
   const [draft, setDraft] = useState<Draft>()
-  const live = (frame.addresses as readonly DhtId[]).filter((node) => frame.status(node) === 'up')
+  const live = liveDhtNodes(frame)
   const isListed = live.length <= MAX_LISTED_NODES
-  const current = isListed ? sortRingIds(live).join(', ') : ''
+  const current = isListed ? live.join(', ') : ''
   const apply = (bits = scenario.config.bits) => {
     if (draft === undefined) return
     if (draft.text === current) return setDraft(undefined)

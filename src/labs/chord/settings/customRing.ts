@@ -1,7 +1,9 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { parsePastedIntegers } from '../../../engine/text/pastedList.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { listNamedIdentifiers, withIdentifierBits } from '../../../protocols/dht/hashedNames.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
 import type { ChordScenario } from '../typedRun.ts'
 
@@ -18,7 +20,7 @@ export function parseNodeList(text: string, bits: number): { readonly nodes: Dht
   const parseBelow = (size: number) => parsePastedIntegers(text, { min: 0, max: size - 1, isDistinct: true })
   const parsed = parseBelow(2 ** bits)
   if (parsed.ok) {
-    const nodes = parsed.value.sort((a, b) => a - b)
+    const nodes = sortIdsAscending(parsed.value)
     return nodes.length > 0 ? { nodes } : { error: 'Enter at least one node, for example 1, 4, 7.' }
   }
   const withMoreBits = parseBelow(2 ** MAX_CUSTOM_RING_BITS)
@@ -38,7 +40,7 @@ export function createStableRingScenario(scenario: ChordScenario, nodes: readonl
     .filter(({ kind, identifier }) => kind === 'node' && nodes.includes(identifier))
     .map(({ name }) => name)
   const list = nodes.join(', ')
-  const count = nodes.length === 1 ? '1 node' : `${nodes.length} nodes`
+  const count = formatCount(nodes.length, 'node')
   const hint = config.routing === 'finger' ? 'its finger table' : 'its pointers'
   return {
     schema,

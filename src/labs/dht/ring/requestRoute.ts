@@ -2,6 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { NarrationLabels } from '../../../engine/record/narrate.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 
 /** One delivered message on the route of a request. */
@@ -9,6 +10,10 @@ export interface RouteHop {
   readonly from: Address
   readonly to: Address
 }
+
+/** Returns the sender and the receiver of each message. */
+export const listMessageEndpoints = (messages: readonly RouteHop[]): DhtId[] =>
+  messages.flatMap(({ from, to }) => [from, to] as DhtId[])
 
 /** The maximum number of hops drawn. The oldest hops are omitted. */
 const MAX_HOPS = 64
@@ -20,19 +25,18 @@ const MAX_HOPS = 64
  * The route is still returned while the reply is in flight and in the step where it arrives. The result is empty if the
  * request was never forwarded.
  */
-export function findRequestRoute(frame: Frame<unknown>, names: NarrationLabels): RouteHop[] {
-  const { last } = frame
+export function findRequestRoute(frame: Frame<unknown>, { label: labelOf }: NarrationLabels): RouteHop[] {
   const inFlight = messagesMentionedInNarration(frame)[0]
-  const arrived = last !== undefined && isMessage(last) ? last : undefined
+  const arrived = frame.last && isMessage(frame.last) ? frame.last : undefined
   const head = inFlight?.message ?? arrived?.input
   if (head === undefined) return []
   const before = sendingStep(frame, inFlight === undefined ? arrived?.causedBy : inFlight.sentStep)
-  const labelOf = (message: unknown) => names.label(message)
-  const isAnswer = before !== undefined && isMessage(before) && labelOf(before.input) !== labelOf(head)
+
+  const isAnswer = before && isMessage(before) && labelOf(before.input) !== labelOf(head)
   const route: RouteHop[] = []
   let step = inFlight !== undefined || isAnswer ? before : arrived
   const label = step && labelOf(step.input)
-  while (step !== undefined && isMessage(step) && labelOf(step.input) === label && route.length < MAX_HOPS) {
+  while (step && isMessage(step) && labelOf(step.input) === label && route.length < MAX_HOPS) {
     route.unshift({ from: step.from as Address, to: step.node as Address })
     step = sendingStep(frame, step.causedBy)
   }

@@ -1,5 +1,7 @@
 import { arc } from 'd3-shape'
 import type { Point } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** The geometry of an identifier ring. Identifier 0 is at the top, and identifiers increase clockwise. */
 export interface RingLayout {
@@ -39,9 +41,27 @@ export function ringPointAtAngle({ centre, radius }: RingLayout, angle: number, 
 
 /** Returns the unit vector from the center of the ring toward an identifier. */
 export function ringDirectionOf(layout: RingLayout, id: number): Point {
-  const angle = ringAngleOf(layout, id)
-  return { x: Math.sin(angle), y: -Math.cos(angle) }
+  return pointAroundOrigin(ringAngleOf(layout, id), 1)
 }
+
+/** Returns the point that is `radius` away from (0, 0), at `angle` clockwise from the top. */
+export function pointAroundOrigin(angle: number, radius: number): Point {
+  return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) }
+}
+
+/**
+ * Returns the SVG path of a clockwise arc around (0, 0). The path has two halves, because one SVG arc cannot be a full
+ * circle.
+ */
+export function arcPathAroundOrigin(fromAngle: number, toAngle: number, radius: number): string {
+  const end = toAngle > fromAngle ? toAngle : toAngle + 2 * Math.PI
+  const points = [fromAngle, (fromAngle + end) / 2, end].map((angle) =>
+    formatSvgPoint(pointAroundOrigin(angle, radius)),
+  )
+  return `M${points.join(`A${radius} ${radius} 0 0 1 `)}`
+}
+
+export const centerOfFigure = ({ width, height }: ElementSize): Point => ({ x: width / 2, y: height / 2 })
 
 /** Returns the fractional identifier, in [0, size), that lies in the direction of a point. */
 export function ringIdAtPoint({ centre, size }: RingLayout, { x, y }: Point): number {
@@ -55,9 +75,8 @@ export function ringPointOf(layout: RingLayout, id: number, offset = 0): Point {
 }
 
 /** Returns the clockwise angle from one identifier to another, in (0, 2π]. Equal identifiers give a full turn. */
-export function clockwiseAngle(layout: RingLayout, from: number, to: number): number {
-  const steps = (to - from + layout.size) % layout.size
-  return (steps === 0 ? layout.size : steps) * ((2 * Math.PI) / layout.size)
+export function clockwiseAngle({ size }: RingLayout, from: number, to: number): number {
+  return ((to - from + size) % size || size) * ((2 * Math.PI) / size)
 }
 
 const band = arc()

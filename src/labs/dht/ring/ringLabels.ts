@@ -28,10 +28,14 @@ export function ringLabelPosition(layout: RingLayout, id: number, r: number): Po
   return ringPointOf(layout, id, Math.max(30 * zoom, r + LABEL.gap * zoom + reach))
 }
 
-type RingLabel = { readonly id: number; readonly at: Point }
+/** A node's identifier, written beside the node and centered on `at`. */
+export interface RingNodeLabel {
+  readonly id: number
+  readonly at: Point
+}
 
 /** Whether two identifier labels would overlap. */
-export function ringLabelsOverlap(a: RingLabel, b: RingLabel, zoom: number): boolean {
+export function ringLabelsOverlap(a: RingNodeLabel, b: RingNodeLabel, zoom: number): boolean {
   return (
     Math.abs(a.at.x - b.at.x) < (ringLabelWidth(a.id, zoom) + ringLabelWidth(b.id, zoom)) / 2 + LABEL.gap * zoom &&
     Math.abs(a.at.y - b.at.y) < LABEL.height * zoom
@@ -50,18 +54,17 @@ export function selectNodesToLabelOnRing(layout: RingLayout, sorted: readonly nu
   const { radius, zoom } = layout
   const kept = new Uint8Array(sorted.length)
   let last: number | undefined
-  for (let i = 0; i < sorted.length; i++) {
-    const id = sorted[i] as number
+  for (const [i, id] of sorted.entries()) {
     if (last === undefined || clockwiseAngle(layout, last, id) * radius >= labelArcLength(layout, id)) {
       kept[i] = 1
       last = id
     }
   }
-  // The last label may overlap the first label at the top of the ring.
-  const [first, end] = [sorted[0], last]
-  if (first !== undefined && end !== undefined && end !== first) {
-    if (clockwiseAngle(layout, end, first) * radius < ringLabelWidth(end, zoom) + LABEL.gap * zoom)
-      kept[sorted.lastIndexOf(end)] = 0
+  // Drop the last label if it overlaps the first label at the top of the ring.
+  const [first] = sorted
+  if (first !== undefined && last !== undefined && last !== first) {
+    if (clockwiseAngle(layout, last, first) * radius < ringLabelWidth(last, zoom) + LABEL.gap * zoom)
+      kept[sorted.lastIndexOf(last)] = 0
   }
   return (index) => kept[index] === 1
 }

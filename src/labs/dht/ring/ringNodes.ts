@@ -14,7 +14,10 @@ export function meanNodeSpacing({ radius }: RingLayout, nodes: number): number {
   return (2 * Math.PI * radius) / Math.max(1, nodes)
 }
 
-/** The average spacing at which dots can have identifier labels next to them, in pixels before zoom. */
+/**
+ * Nodes that are drawn as dots get identifier labels only if their average spacing is at least this large, in pixels
+ * before zoom.
+ */
 export const MIN_LABELED_NODE_SPACING = 32
 
 /** The maximum radius of a node that is too small to contain its identifier, in pixels before zoom. */
@@ -23,7 +26,7 @@ const MAX_DOT_RADIUS = 8
 /**
  * The minimum and maximum radius of a virtual node that is labeled with its machine's letter, in pixels before zoom.
  */
-const LETTERED_RADIUS_RANGE = [4, 6] as const
+const LETTERED_RADIUS = { min: 4, max: 6 }
 
 /** Returns the minimum radius of a circle that can contain an identifier of this ring, in pixels before zoom. */
 function minRadiusForId({ size }: RingLayout): number {
@@ -35,12 +38,12 @@ export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i:
   const { zoom, radius } = layout
   const count = sorted.length
   const id = sorted[i] as number
-  const before = sorted[(i - 1 + count) % count] as number
+  const before = sorted.at(i - 1) as number
   const after = sorted[(i + 1) % count] as number
   const gap = Math.min(clockwiseAngle(layout, before, id), clockwiseAngle(layout, id, after)) * radius
   const maxRadius = 18 * zoom
   const fits = Math.min(maxRadius, gap / 2 - 2)
-  if (layout.lettered) return clamp(fits, LETTERED_RADIUS_RANGE[0] * zoom, LETTERED_RADIUS_RANGE[1] * zoom)
+  if (layout.lettered) return clamp(fits, LETTERED_RADIUS.min * zoom, LETTERED_RADIUS.max * zoom)
   if (!isRingDense(count)) return Math.max(9, fits)
   const minRadius = minRadiusForId(layout) * zoom
   const spacing = meanNodeSpacing(layout, count)

@@ -1,6 +1,8 @@
+import { range } from 'd3-array'
 import { curveBasis, line } from 'd3-shape'
 import {
   type BezierCurve,
+  clamp,
   curveToSvgPath,
   distance,
   interpolatePoints,
@@ -13,10 +15,10 @@ import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle, ringPoi
 /** The space that a pointer's stroke needs on each side of its center line, in pixels. */
 const LINE_MARGIN = 3
 
-const smoothLine = line<Point>()
-  .x((p) => roundToTenth(p.x))
-  .y((p) => roundToTenth(p.y))
-  .curve(curveBasis)
+const smoothLine = line<Point>(
+  (p) => roundToTenth(p.x),
+  (p) => roundToTenth(p.y),
+).curve(curveBasis)
 
 /** Returns the SVG path of a smooth line along the points. */
 export const smoothPathThrough = (points: readonly Point[]): string => smoothLine(points) ?? ''
@@ -32,8 +34,8 @@ export function successorPointerPath(layout: RingLayout, from: number, to: numbe
   return smoothPathThrough(points)
 }
 
-/** The positions (0..1) at which a pointer's arc is sampled. */
-const SAMPLE_POSITIONS = Array.from({ length: 25 }, (_, i) => i / 24)
+/** A successor arrow is drawn as a smooth line through these positions along its arc, from 0 (start) to 1 (end). */
+const SAMPLE_POSITIONS = range(25).map((i) => i / 24)
 
 /**
  * Returns the arc of a successor pointer to another node: its start angle, its clockwise sweep, and its distance from
@@ -41,13 +43,15 @@ const SAMPLE_POSITIONS = Array.from({ length: 25 }, (_, i) => i / 24)
  */
 export function successorArc(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
   const span = clockwiseAngle(layout, from, to)
-  const reach = reachOf(span)
+  // The pointer's length in eighths of the ring, up to 2.
+  const reach = Math.min(span / (Math.PI / 4), 2)
   // A long pointer arrives at a steeper angle than a short pointer, so that their ends do not coincide.
   const slant = Math.PI * (0.46 - 0.18 * reach)
   const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2)
   const meet = onCircle(layout, rTo + 3 * layout.zoom, slant)
-  const start = ringAngleOf(layout, from) + Math.min(leave.angle, span / 3)
-  const sweep = span - Math.min(leave.angle, span / 3) - Math.min(meet.angle, span / 3)
+  const leaveAngle = Math.min(leave.angle, span / 3)
+  const start = ringAngleOf(layout, from) + leaveAngle
+  const sweep = span - leaveAngle - Math.min(meet.angle, span / 3)
   const endsAt = (t: number) => (1 - t) * leave.offset + t * meet.offset
   // If part of the arc would leave the figure, lower the whole arc. Lowering only that part would make the arc
   // lopsided.
@@ -75,7 +79,7 @@ function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
   // Limit the height of the control points so that the loop stays inside the figure. A cubic Bézier curve rises only
   // 3/4 of the way to its control points, so they may be 4/3 as high as the free space.
   const max = (4 * spaceOutsideRing(layout, angle) - leave.offset) / 3
-  const control = Math.max(r, Math.min(height, max))
+  const control = clamp(height, r, max)
   const beside = (LOOP.beside * zoom) / layout.radius
   return {
     from: ringPointAtAngle(layout, angle - leave.angle, leave.offset),
@@ -83,11 +87,6 @@ function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
     control2: ringPointAtAngle(layout, angle + beside, control),
     to: ringPointAtAngle(layout, angle + meet.angle, meet.offset),
   }
-}
-
-/** Returns the length of a pointer that spans the angle `span`, in eighths of the ring. The result is capped at 2. */
-function reachOf(span: number): number {
-  return Math.min(span / (Math.PI / 4), 2)
 }
 
 /** Returns the distance from the ring to the top or bottom edge of the figure at `angle` (clockwise from the top). */

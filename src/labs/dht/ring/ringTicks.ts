@@ -1,6 +1,6 @@
 import { range } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import {
   clockwiseAngle,
   KEY_RANGE_BAND_WIDTH,
@@ -9,7 +9,9 @@ import {
   ringDirectionOf,
   ringPointOf,
 } from './ringGeometry.ts'
+import type { RingNodeLabel } from './ringLabels.ts'
 import { successorArc } from './ringPointers.ts'
+import type { RingArc } from './ringViewport.ts'
 
 const MAX_TICKS = 64
 
@@ -18,12 +20,13 @@ const TICK_FONT_SIZE = 13
 
 const TICK_GAP = 12
 
-/** The radius of a node on a sparse ring, in pixels before zoom. */
+/** The radius of a node on a ring with few nodes, in pixels before zoom. */
 const NODE_RADIUS = 18
 
 /**
- * Chooses one tick per identifier, up to 64 ticks, with a label every eighth of the ring. The number of ticks doubles
- * each time the zoom doubles. Every `step`-th identifier has a tick, and every `labelled`-th tick is long and labeled.
+ * Chooses one tick per identifier, up to 64 ticks, with a label every eighth of the ring. When the user zooms in, the
+ * number of ticks doubles each time the zoom doubles. Every `step`-th identifier has a tick, and every `labelled`-th
+ * tick is long and labeled.
  */
 function ticksOf({ size, radius, unzoomedRadius = radius }: RingLayout) {
   const fewest = Math.min(size, MAX_TICKS)
@@ -45,12 +48,12 @@ export function layOutRingTicks(
   layout: RingLayout,
   taken: readonly number[],
   crossed: readonly (readonly [number, number])[] = [],
-  pieces: readonly { readonly from: number; readonly to: number }[] = [{ from: 0, to: layout.size }],
-): { path: string; labels: { id: number; at: Point }[] } {
+  pieces: readonly RingArc[] = [{ from: 0, to: layout.size }],
+): { path: string; labels: RingNodeLabel[] } {
   const { count, step, labelled } = ticksOf(layout)
   const inner = (KEY_RANGE_BAND_WIDTH / 2 + 4) * layout.zoom
   let path = ''
-  const labels: { id: number; at: Point }[] = []
+  const labels: RingNodeLabel[] = []
   // A label needs about 52 pixels of the circumference, or more for long identifiers.
   const digits = String(layout.size - 1).length
   const clearance = (Math.max(52, 9 * digits) * layout.zoom) / layout.radius

@@ -1,9 +1,13 @@
-import { bisectLeft, bisector } from 'd3-array'
+import { bisectLeft, bisector, least } from 'd3-array'
+import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { type Camera, isPointInBounds, type PixelBounds } from '../../../scene/graphics/camera.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from './ringGeometry.ts'
 
-/** Applies a camera to a ring layout. The circle grows, but nodes and labels keep their size. */
+/**
+ * Applies the user's zoom and pan (the camera) to a ring layout. The circle grows, but nodes and labels keep their
+ * size.
+ */
 export function zoomRingLayout(layout: RingLayout, { k, x, y }: Camera): RingLayout {
   if (k === 1 && x === 0 && y === 0) return layout
   const { centre, radius } = layout
@@ -11,12 +15,16 @@ export function zoomRingLayout(layout: RingLayout, { k, x, y }: Camera): RingLay
   return { ...layout, centre: moved, radius: radius * k, unzoomedRadius: radius, height: undefined }
 }
 
-/** Converts a camera from one layout to another so that the same point stays in the middle of the viewport. */
-export function adjustCameraToResizedRing(
-  { k, x, y }: Camera,
-  before: { readonly layout: RingLayout; readonly middle: Point },
-  after: { readonly layout: RingLayout; readonly middle: Point },
-): Camera {
+interface RingInViewport {
+  readonly layout: RingLayout
+  readonly middle: Point
+}
+
+/**
+ * After the ring is resized, adjusts the user's zoom and pan (the camera) so that the same point stays in the middle of
+ * the viewport.
+ */
+export function adjustCameraToResizedRing({ k, x, y }: Camera, before: RingInViewport, after: RingInViewport): Camera {
   const scale = after.layout.radius / before.layout.radius
   const carried = (axis: 'x' | 'y', offset: number) =>
     after.middle[axis] -
@@ -34,9 +42,9 @@ const MAX_RING_DISTANCE = 1.1
 
 /**
  * Shifts the camera so that part of the ring is visible. Otherwise, zooming into the center would show an empty screen.
- * `layout` is the unzoomed layout.
+ * The second argument is the layout before zooming.
  */
-export function keepRingVisible({ centre, radius }: RingLayout, camera: Camera): Camera {
+export function keepRingVisible(camera: Camera, { centre, radius }: RingLayout): Camera {
   const { k, x, y } = camera
   const from = { x: centre.x * k + x, y: centre.y * k + y }
   const away = distance(from, centre)
@@ -73,18 +81,11 @@ export function visibleRingArcs(layout: RingLayout, box: PixelBounds): RingArc[]
   const { centre, radius, size } = layout
   const cuts: number[] = []
   const cut = (x: number, y: number) => cuts.push(ringIdAtPoint(layout, { x: centre.x + x, y: centre.y + y }))
-  for (const x of [box.left - centre.x, box.right - centre.x]) {
-    if (Math.abs(x) > radius) continue
-    const y = Math.sqrt(radius * radius - x * x)
-    cut(x, y)
-    cut(x, -y)
-  }
-  for (const y of [box.top - centre.y, box.bottom - centre.y]) {
-    if (Math.abs(y) > radius) continue
-    const x = Math.sqrt(radius * radius - y * y)
-    cut(x, y)
-    cut(-x, y)
-  }
+  // A line at this distance from the ring's center crosses the ring at these offsets along the line.
+  const crossings = (away: number) =>
+    Math.abs(away) > radius ? [] : [1, -1].map((sign) => sign * Math.sqrt(radius * radius - away * away))
+  for (const x of [box.left - centre.x, box.right - centre.x]) for (const y of crossings(x)) cut(x, y)
+  for (const y of [box.top - centre.y, box.bottom - centre.y]) for (const x of crossings(y)) cut(x, y)
   cuts.sort((a, b) => a - b)
   if (cuts.length === 0) return isPointInBounds(box, ringPointOf(layout, 0)) ? [{ from: 0, to: size }] : []
   const arcs: RingArc[] = []
@@ -111,7 +112,7 @@ export function nodeIndicesOnArcs(arcs: readonly RingArc[], sorted: readonly num
     const last = to < size ? bisectLeft(sorted, to) : count + bisectLeft(sorted, to - size)
     for (let i = first; i <= last && found.size < count; i++) found.add((i + count) % count)
   }
-  return [...found].sort((a, b) => a - b)
+  return sortIdsAscending(found)
 }
 
 const { center: nearestIndex } = bisector((id: number) => id)
@@ -126,11 +127,11 @@ export function findNearestRingNode(
   const away = Math.abs(distance(at, layout.centre) - layout.radius)
   if (sorted.length === 0 || away > Math.max(reach, (KEY_RANGE_BAND_WIDTH / 2) * layout.zoom)) return undefined
   const id = ringIdAtPoint(layout, at)
-  const near = [sorted[nearestIndex(sorted, id)], sorted[0], sorted[sorted.length - 1]] as number[]
+  const near = [sorted[nearestIndex(sorted, id)], sorted[0], sorted.at(-1)] as number[]
   const gap = (other: number) => {
     const steps = Math.abs(other - id)
     return Math.min(steps, layout.size - steps)
   }
-  const nearest = near.reduce((best, other) => (gap(other) < gap(best) ? other : best))
+  const nearest = least(near, gap) as number
   return distance(at, ringPointOf(layout, nearest)) <= reach ? nearest : undefined
 }

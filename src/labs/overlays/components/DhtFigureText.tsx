@@ -1,6 +1,7 @@
-import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { DHT_FIGURE_FONT_SIZE } from '../layout/overlayLayout.ts'
+import { DHT_FIGURE_FONT_SIZE, estimateDhtTextWidth } from '../layout/overlayLayout.ts'
 import styles from './figure.module.css'
 
 interface OverlayLabelProps extends Point {
@@ -20,7 +21,16 @@ export function DhtFigureText({ x, y, tone = 'plain', anchor = 'start', maxWidth
   )
 }
 
+/** Says how many nodes at the start of a path are left out of a list. Draws nothing if the list is complete. */
+export function EarlierNodeCount({ count, ...at }: Point & { count: number }) {
+  if (count === 0) return null
+  return (
+    <DhtFigureText {...at} tone="faint">
+      {formatCount(count, 'earlier node')}
+    </DhtFigureText>
+  )
+}
+
 /** Returns the first alternative that fits in `maxWidth`, or the last alternative if none fits. */
 export const pickFirstLabelThatFits = (maxWidth: number, ...alternatives: string[]): string =>
-  alternatives.find((alternative) => estimateTextWidth(alternative, DHT_FIGURE_FONT_SIZE) <= maxWidth) ??
-  (alternatives.at(-1) as string)
+  alternatives.find((alternative) => estimateDhtTextWidth(alternative) <= maxWidth) ?? (alternatives.at(-1) as string)

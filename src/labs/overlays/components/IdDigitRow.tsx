@@ -4,6 +4,7 @@ import styles from './figure.module.css'
 
 interface IdDigitRowProps extends Point {
   boxes: readonly IdDigitBox[]
+  /** The distance between the left edges of two adjacent digits. */
   pitch: number
   height: number
   marks: 'prefix' | 'difference'

@@ -1,10 +1,10 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { compareIdDigits } from '../layout/digitBoxes.ts'
 import type { IdTreeLayout } from '../layout/idTree.ts'
-import { DHT_FIGURE_FONT_SIZE, type OverlayRequestPanelProps } from '../layout/overlayLayout.ts'
+import type { OverlayRequestPanelProps } from '../layout/overlayLayout.ts'
+import { estimateDhtTextWidth } from '../layout/overlayLayout.ts'
 import { CANDIDATE_STATUS_LABELS } from '../model/progressTable.ts'
 import { formatRequestTarget } from '../model/requestProgress.ts'
 import { DhtFigureText } from './DhtFigureText.tsx'
@@ -20,9 +20,9 @@ export function KademliaDistances({ request, rules, tree, box }: OverlayRequestP
   const { task, candidates, origin } = request
   const { key } = task
 
-  // The width of the column with the XOR distance. Above 16 bits the column is omitted, because the leading bits are
-  // easier to compare than a long decimal number.
-  const distanceWidth = bits <= 16 ? Math.max(32, estimateTextWidth(String(2 ** bits), DHT_FIGURE_FONT_SIZE) + 8) : 0
+  // The width of the column with the XOR distance. The column is omitted if IDs have more than 16 bits, because the
+  // highlighted bits are then easier to compare than a long decimal number.
+  const distanceWidth = bits <= 16 ? Math.max(32, estimateDhtTextWidth(2 ** bits) + 8) : 0
   const statusWidth = box.width > 204 ? 84 : 0
   const distanceX = box.x + box.width - 6 - statusWidth
   const bitsWidth = box.width - 6 - distanceWidth - statusWidth

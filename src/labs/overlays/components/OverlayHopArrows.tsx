@@ -1,3 +1,4 @@
+import { CircleAtPoint } from '../../dht/svgAtPoint.tsx'
 import type { OverlayHopArrowShape } from '../layout/messageLayout.ts'
 import { HOP_BADGE_RADIUS } from '../layout/messageLayout.ts'
 import { DhtFigureText } from './DhtFigureText.tsx'
@@ -14,7 +15,7 @@ export function OverlayHopArrows({ hops }: { hops: readonly OverlayHopArrowShape
         ({ number, at }) =>
           at && (
             <g key={number}>
-              <circle cx={at.x} cy={at.y} r={HOP_BADGE_RADIUS} />
+              <CircleAtPoint at={at} r={HOP_BADGE_RADIUS} />
               <DhtFigureText {...at} anchor="middle">
                 {number}
               </DhtFigureText>

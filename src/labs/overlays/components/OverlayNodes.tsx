@@ -1,6 +1,6 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
-import { crossPath, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { crossPath, formatSvgPoint, ORIGIN_POINT, padRect, rectAround } from '../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../layout/curves.ts'
 import { getOverlayNodeFontSize, type OverlayNodeShape, type OverlayShapesProps } from '../layout/overlayLayout.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
@@ -28,10 +28,7 @@ function PeerShape({ mark, picture, badges }: { mark: OverlayNodeShape; picture:
   const isActive = id === picture.focusedNode || picture.focus.nodes.includes(id)
   const badge = badges ? badgeOf(picture, id) : undefined
   const pill = (more: number) => ({
-    x: -width / 2 - more,
-    y: -height / 2 - more,
-    width: width + 2 * more,
-    height: height + 2 * more,
+    ...padRect(rectAround(ORIGIN_POINT, width, height), more),
     rx: height / 2 + more,
   })
   return (
@@ -43,7 +40,7 @@ function PeerShape({ mark, picture, badges }: { mark: OverlayNodeShape; picture:
     >
       {id === picture.chosen && <rect className={styles.halo} {...pill(4)} />}
       <rect className={styles.disc} {...pill(0)} />
-      {status === 'down' && <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, height / 2)} />}
+      {status === 'down' && <path className={styles.cross} d={crossPath(ORIGIN_POINT, height / 2)} />}
       {isNamed && (
         <text dy="0.35em" fontSize={getOverlayNodeFontSize(height)}>
           {id}

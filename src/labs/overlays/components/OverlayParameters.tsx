@@ -6,12 +6,7 @@ import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
 import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
-import {
-  countOverlayNodes,
-  usesPrefixRouting,
-  withOverlayConfig,
-  withOverlayNodeCount,
-} from '../model/scenarioEdits.ts'
+import { bitsPerIdDigit, countOverlayNodes, withOverlayConfig, withOverlayNodeCount } from '../model/scenarioEdits.ts'
 import { editOverlayScenario, useOverlayScenario } from '../typedRun.ts'
 
 const NUMERIC_PARAMETERS = {
@@ -67,7 +62,7 @@ export function OverlayParameters() {
         {...bind('bits', 'bits')}
         min={minIdentifierBits(scenario)}
         max={32}
-        step={usesPrefixRouting(config.overlay) ? config.digitBits : 1}
+        step={bitsPerIdDigit(config)}
       />
       <DelayAndSeedFields latency={scenario.network.latency_ms} />
     </>

@@ -17,15 +17,13 @@ import { OverlayHopArrows } from './OverlayHopArrows.tsx'
 import { OverlayNodes } from './OverlayNodes.tsx'
 import { OverlayTables } from './OverlayTables.tsx'
 
-/** The figure of the current overlay, with its action bar and layer switches. */
+/** The figure of the current overlay, with its action bar and View menu. */
 export function OverlayStage() {
   const picture = useOverlayViewModel()
   return picture && <Stage picture={picture} />
 }
 
-/**
- * The rules for zooming the figure. In a small window, showing the whole figure matters more than large text. A large
- * window has space for both.
+/** The rules for scaling the figure to the stage. The figure is enlarged only if the whole figure still fits.
  */
 const SIZING: FigureSizingRule = ({ width, presenting, pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.3, width: 930, height: 520 },

@@ -10,7 +10,8 @@ import { buildOverlayProgressTable } from '../model/progressTable.ts'
 import { describePositionInOverlay, listOverlayRoutingEntries } from '../model/routingEntries.ts'
 
 /**
- * A row with more contacts than this shows only their count. The selected node's contacts are always listed in full.
+ * If a node knows more nodes than this, its row shows only their count. The selected node's contacts are always listed
+ * in full.
  */
 const MAX_LISTED_CONTACTS = 16
 

@@ -1,4 +1,5 @@
 import type { Point } from '../../../scene/graphics/geometry.ts'
+import { CircleAtPoint } from '../../dht/svgAtPoint.tsx'
 import { svgDiamondPath } from '../layout/curves.ts'
 import type { OverlayRequestProgress } from '../model/requestProgress.ts'
 import { requestTargetsKey } from '../model/requestProgress.ts'
@@ -9,6 +10,6 @@ export function OverlayTargetMarker({ request, at }: { request: OverlayRequestPr
   return requestTargetsKey(request) ? (
     <path className={styles.sought} d={svgDiamondPath(at, 7.5)} />
   ) : (
-    <circle className={styles.pointer} cx={at.x} cy={at.y} r={4} />
+    <CircleAtPoint className={styles.pointer} at={at} r={4} />
   )
 }

@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react'
 import type { OverlayName } from '../../../protocols/overlays/config.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { getCanFigureAreas, layOutCanFigure } from '../layout/canLayout.ts'
 import { getKademliaColumns, layOutKademlia } from '../layout/kademliaLayout.ts'
 import type { CenterAndSize, DhtFigureLayout } from '../layout/overlayLayout.ts'
-import { DHT_FIGURE_FONT_SIZE } from '../layout/overlayLayout.ts'
+import { estimateDhtTextWidth } from '../layout/overlayLayout.ts'
 import { getPrefixRoutingFigureAreas, layOutPrefixRoutingRing } from '../layout/prefixLayout.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { DhtToggleVisibility } from '../model/toggles.ts'
@@ -20,7 +19,7 @@ import { PrefixRoutingPath } from './prefix/PrefixRoutingPath.tsx'
 import { PrefixRoutingRing } from './prefix/PrefixRoutingRing.tsx'
 import { PrefixRoutingTableGrid } from './prefix/PrefixRoutingTableGrid.tsx'
 
-/** The parts of an overlay's figure: the node layout, and the layers below and above the nodes. */
+/** The parts of an overlay's figure: the node layout, and the shapes that are drawn below and above the nodes. */
 export interface OverlayFigureParts {
   readonly plan: DhtFigureLayout
   readonly background: ReactNode
@@ -74,7 +73,7 @@ const composeKademliaFigure: FigureComposer = (picture, bounds, toggles) => {
       <>
         <DhtFigureText x={bounds.x} y={y}>
           {pickFirstLabelThatFits(
-            end - bounds.x - estimateTextWidth(`key ${2 ** rules.bits}`, DHT_FIGURE_FONT_SIZE) - 16,
+            end - bounds.x - estimateDhtTextWidth(`key ${2 ** rules.bits}`) - 16,
             ...alternatives,
           )}
         </DhtFigureText>

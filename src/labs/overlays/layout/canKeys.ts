@@ -3,11 +3,10 @@ import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { COORDINATE_SPACE_WIDTH, idToCanPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import { getKeysStoredOnPeer } from '../../../protocols/overlays/peer.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, type Point, rectContains } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { CenterAndSize } from './overlayLayout.ts'
-import { DHT_FIGURE_FONT_SIZE, DHT_FIGURE_LINE_HEIGHT } from './overlayLayout.ts'
+import { DHT_FIGURE_LINE_HEIGHT, estimateDhtTextWidth } from './overlayLayout.ts'
 import { canPointToPixels } from './torus.ts'
 
 export interface CanKeyPosition {
@@ -17,7 +16,10 @@ export interface CanKeyPosition {
 
 const MAX_LABELED_KEYS = 12
 
-/** Returns the positions of the request's target and then of the stored keys. Omits keys outside the drawn slice. */
+/**
+ * Returns the positions of the request's target and then of the stored keys. With more than two dimensions, omits the
+ * keys that are not in the drawn 2-D slice.
+ */
 export function layOutCanKeys(
   { frame, rules, request }: OverlayViewModel,
   square: PixelRect,
@@ -42,7 +44,7 @@ export function layOutCanKeyLabels(
 ): CanKeyPosition[] {
   const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
   return (spots.length > MAX_LABELED_KEYS ? [] : spots).flatMap(({ key, at: { x, y } }) => {
-    const width = estimateTextWidth(String(key), DHT_FIGURE_FONT_SIZE)
+    const width = estimateDhtTextWidth(key)
     const zone = zones.findLast((box) => rectContains(box, { x, y }))
     if (zone === undefined) return []
     const isFree = (one: Point) =>

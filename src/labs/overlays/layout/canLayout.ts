@@ -1,4 +1,4 @@
-import type { Frame } from '../../../engine/record/frame.ts'
+import { range, sort } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
@@ -14,7 +14,9 @@ import {
   rectContains,
 } from '../../../scene/graphics/geometry.ts'
 import { pointOnTravelPath, type TravelPath, type WraparoundCurve } from '../../../scene/graphics/travelPath.ts'
+import { listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import type { OverlayFrame } from '../typedRun.ts'
 import type { CanKeyPosition } from './canKeys.ts'
 import { layOutCanKeys } from './canKeys.ts'
 import { createArcBetween, trimCurveAtNodeEdges } from './curves.ts'
@@ -43,11 +45,8 @@ export interface CanLayout extends DhtFigureLayout {
    * The zones in the slice. Zones of crashed nodes come first, so that the zones of their new owners are drawn on top.
    */
   readonly tiles: readonly CanZoneTile[]
-  /**
-   * The position of the nodes that are drawn beside the square because they have no zone in it. Undefined if there are
-   * none.
-   */
-  readonly aside: Point | undefined
+  /** Whether some nodes are drawn beside the square, because they have no zone in it. */
+  readonly hasNodesAside: boolean
 }
 
 const CURVE_OFFSETS = [0, 36, -36, 50, -50] as const
@@ -68,16 +67,17 @@ export const isZoneInDrawnPlane = ({ low, high }: CanZone, slice: readonly numbe
 export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, margin: PixelRect): CanLayout {
   const { frame, ids, allIds, featured, request, rules } = picture
   const slice = chooseSlice(picture)
-  const tiles = ids
-    .flatMap((id) =>
+  const tiles = sort(
+    ids.flatMap((id) =>
       getCanZones(frame.state(id))
         .filter((zone) => isZoneInDrawnPlane(zone, slice))
         .map((zone) => ({ id, zone, box: canZoneToPixelRect(square, zone), isDead: frame.status(id) !== 'up' })),
-    )
-    .sort((a, b) => Number(b.isDead) - Number(a.isDead))
+    ),
+    ({ isDead }) => !isDead,
+  )
   const height = allIds.length > 40 || square.width < 300 ? 22 : square.width < 400 ? 28 : 32
   const important = new Set(request ? [...featured, request.origin] : featured)
-  const messageEndpoints = new Set(frame.inFlight.flatMap(({ from, to }) => [from, to] as DhtId[]))
+  const messageEndpoints = new Set(listMessageEndpoints(frame.inFlight))
   const usedZones = new Set<string>()
   const outside: DhtId[] = []
   const marks = [...new Set([...important, ...ids])].flatMap((id) => {
@@ -88,7 +88,7 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
     }
     usedZones.add(anchorZone.code)
     const box = canZoneToPixelRect(square, anchorZone)
-    const mark = createOverlayNodeShape(id, rectCenter(box), Math.max(22, Math.min(height, box.width - 4)))
+    const mark = createOverlayNodeShape(id, rectCenter(box), clamp(box.width - 4, 22, height))
     // How many times larger than its zone a node's label may be. A much larger label would hide the lookup path.
     const slack = important.has(id) ? 2 : 1
     const isNamed = mark.width <= slack * box.width && mark.height <= slack * box.height
@@ -100,14 +100,14 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
     slice,
     tiles,
     spots: layOutCanKeys(picture, square, tiles),
-    aside: beside.length > 0 ? margin : undefined,
+    hasNodesAside: beside.length > 0,
     marks: shrinkOverlappingNodes([...beside, ...marks]),
     // The area in which messages may be drawn. If there is space to the right of the square, the area extends into it,
     // so that a message can be drawn on the right edge.
     area: { ...square, x: square.x - 4, width: square.width + (margin.x > square.x + square.width ? 48 : 8) },
     pathBetween(from, to, variant) {
       // Only a message between neighboring zones may wrap around the edges of the square. Any other message, such as a
-      // reply, goes directly to a network address.
+      // reply, is not routed through the zones, so its path stays inside the square.
       const abut =
         anyZonesTouch(getCanZones(frame.state(from.id)), getCanZones(frame.state(to.id))) ||
         request?.hops.some(({ id, forwarded }) => id === from.id && forwarded?.to === to.id)
@@ -125,9 +125,10 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
 }
 
 function crosses(path: TravelPath, marks: readonly OverlayNodeShape[]): boolean {
-  return Array.from({ length: SAMPLES }, (_, i) => pointOnTravelPath(path, i / SAMPLES)).some((point) =>
-    marks.some(({ at, height }) => distance(at, point) < height / 2 + 2),
-  )
+  return range(SAMPLES).some((i) => {
+    const point = pointOnTravelPath(path, i / SAMPLES)
+    return marks.some(({ at, height }) => distance(at, point) < height / 2 + 2)
+  })
 }
 
 /**
@@ -149,7 +150,7 @@ function chooseSlice({ after, focusedNode, request, rules }: OverlayViewModel): 
  * Returns the part of a node's zone that the node owns for the whole run. The node is drawn in this part, so that it
  * does not move when its zone shrinks or grows.
  */
-function findAnchorZone(frame: Frame<OverlayPeer>, id: DhtId, slice: readonly number[]): CanZone | undefined {
+function findAnchorZone(frame: OverlayFrame, id: DhtId, slice: readonly number[]): CanZone | undefined {
   const at = (cursor: number) => getCanZones(frame.recording.stateAt(id, cursor))
   const now = at(frame.cursor)
   const ever = [...at(0), ...(frame.revealsFuture ? at(Number.POSITIVE_INFINITY) : []), ...now].filter(
@@ -162,7 +163,9 @@ function findAnchorZone(frame: Frame<OverlayPeer>, id: DhtId, slice: readonly nu
   )
 }
 
-/** Lines up as many nodes as fit below the margin's heading, along the margin's longer side. */
+/**
+ * Places nodes in a row or column in the margin beside the square, below the note there. Omits nodes that do not fit.
+ */
 function layOutInMargin(ids: readonly DhtId[], margin: PixelRect): OverlayNodeShape[] {
   const { width } = createOverlayNodeShape(Math.max(0, ...ids), margin, 24)
   const step = margin.height < 80 ? { x: width + 16, y: 0 } : { x: 0, y: 52 }
@@ -193,7 +196,7 @@ export function getCanFigureAreas(
   const top = y + CAN_BORDER_WIDTH + (dimensions > 2 ? DHT_FIGURE_LINE_HEIGHT + 4 : 2)
   const bottom = y + height
   if (dimensions === 1 || (width < DHT_FIGURE_NARROW_WIDTH && height > width * 0.7)) {
-    const side = Math.max(60, Math.min(width - around - CAN_BORDER_WIDTH, bottom - top - around - 48))
+    const side = clamp(width - around - CAN_BORDER_WIDTH, 60, bottom - top - around - 48)
     const square =
       dimensions === 1
         ? { x: x + CAN_BORDER_WIDTH, y: top, width: width - 2 * CAN_BORDER_WIDTH, height: Math.min(130, side) }
@@ -205,7 +208,7 @@ export function getCanFigureAreas(
     return { square, panel, margin: { x: x + left, y: under, width: width - left, height: 48 } }
   }
   const left = width < DHT_FIGURE_NARROW_WIDTH ? 0 : clamp(width * 0.23, 150, 210)
-  const side = Math.max(60, Math.min(bottom - top - around, width - left - around - CAN_BORDER_WIDTH - 112))
+  const side = clamp(bottom - top - around, 60, width - left - around - CAN_BORDER_WIDTH - 112)
   const square = {
     x: Math.max(x + left + around, x + (width - side) / 2 - (left ? 0 : 40)),
     y: top,

@@ -9,6 +9,7 @@ import {
   pointOnCurve,
   roundToTenth,
 } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** Returns a curve whose midpoint is `bow` pixels to the left of the straight line. */
 export function createArcBetween(from: Point, to: Point, bow: number): BezierCurve {
@@ -24,11 +25,9 @@ export function bisectUnitInterval(predicate: (t: number) => boolean): number {
   return t
 }
 
-type Extent = Pick<PixelRect, 'width' | 'height'>
-
 /** Returns the curve without the parts that are covered by the round or pill-shaped nodes at its ends. */
-export function trimCurveAtNodeEdges(curve: BezierCurve, first: Extent, last: Extent): BezierCurve {
-  const isClear = (t: number, centre: Point, { width, height }: Extent) => {
+export function trimCurveAtNodeEdges(curve: BezierCurve, first: ElementSize, last: ElementSize): BezierCurve {
+  const isClear = (t: number, centre: Point, { width, height }: ElementSize) => {
     const { x, y } = pointOnCurve(curve, t)
     return Math.hypot(Math.max(0, Math.abs(x - centre.x) - (width - height) / 2), y - centre.y) > height / 2 + 3
   }

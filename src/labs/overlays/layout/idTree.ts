@@ -16,12 +16,13 @@ interface IdTreeEdge {
 export interface IdTreeLayout {
   readonly edges: readonly IdTreeEdge[]
   readonly leaves: ReadonlyMap<DhtId, Point>
-  /** The height of a row. `level` is the width of one tree level. */
+  /** The height of a row. */
   readonly pitch: number
+  /** The width of one level of the tree. */
   readonly level: number
   /**
-   * The path given by the key's bits. It ends at the node with that ID, or between two rows if no node shares the next
-   * bit.
+   * The path from the root that follows the key's bits. It ends at the node whose ID equals the key. If there is no
+   * such node, it ends between two rows, where the key would be.
    */
   readonly key: { readonly path: string; readonly at: Point } | undefined
 }

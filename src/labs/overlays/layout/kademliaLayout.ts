@@ -4,6 +4,7 @@ import { countIdsInRange, isInIdRange } from '../../../protocols/overlays/idRang
 import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { getBucketRange } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { IdTreeLayout } from './idTree.ts'
 import { layOutIdTree } from './idTree.ts'
@@ -14,11 +15,9 @@ import { createOverlayNodeShape, DHT_FIGURE_NARROW_WIDTH } from './overlayLayout
 export interface KademliaBucketArea {
   readonly bucket: number
   readonly box: PixelRect
-  /**
-   * `known` is the number of live contacts in the bucket. `live` is the number of all live nodes in the bucket's ID
-   * range.
-   */
+  /** The number of live contacts in the bucket. */
   readonly known: number
+  /** The number of all live nodes in the bucket's ID range. */
   readonly live: number
   readonly isChanged: boolean
 }
@@ -28,16 +27,18 @@ export interface KademliaLayout extends DhtFigureLayout {
   readonly bands: readonly KademliaBucketArea[]
 }
 
+/** The x coordinates of the tree's root, of its leaves, and of the right edge of the message area. */
+type KademliaColumns = readonly [root: number, leaf: number, end: number]
+
 /**
- * Lays out Kademlia's tree of IDs and the k-buckets. The third argument holds the x coordinates of the root, the
- * leaves, and the right edge of the message area.
+ * Lays out Kademlia's tree of IDs and the k-buckets.
  *
  * @param pitch The minimum height of a row.
  */
 export function layOutKademlia(
   picture: OverlayViewModel,
   bounds: PixelRect,
-  [root, leaf, end]: readonly [number, number, number],
+  [root, leaf, end]: KademliaColumns,
   pitch = 18,
 ): KademliaLayout {
   const { frame, rules, focusedNode, request, ids } = picture
@@ -98,7 +99,7 @@ function chooseRows({ allIds, featured, after, frame }: OverlayViewModel, maxRow
   const buckets = (after as KademliaNodeState).buckets.toReversed()
   const wanted = new Set([
     ...featured.slice(0, 3),
-    ...frame.inFlight.slice(0, maxRows >> 2).flatMap(({ from, to }) => [from, to] as DhtId[]),
+    ...listMessageEndpoints(frame.inFlight.slice(0, maxRows >> 2)),
     ...featured.slice(0, Math.ceil(maxRows * 0.6)),
     ...buckets.flatMap((bucket) => sortIdsAscending(bucket).slice(0, 1)),
     ...featured,
@@ -110,7 +111,7 @@ function chooseRows({ allIds, featured, after, frame }: OverlayViewModel, maxRow
 /**
  * Returns the boundaries between the columns. From left to right, these are bucket labels, tree, messages and ID bits.
  */
-export function getKademliaColumns({ x, width }: PixelRect): readonly [root: number, leaf: number, end: number] {
+export function getKademliaColumns({ x, width }: PixelRect): KademliaColumns {
   if (width < DHT_FIGURE_NARROW_WIDTH) return [x + 78, x + width * 0.46, x + width - 48]
   return width < 780 ? [x + 84, x + width * 0.39, x + width * 0.66] : [x + 170, x + width * 0.43, x + width * 0.665]
 }

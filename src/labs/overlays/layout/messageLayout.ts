@@ -30,9 +30,11 @@ export const HOP_BADGE_RADIUS = 9
  * The maximum number of hops, and of messages, to draw. The oldest hops and the least important messages are omitted.
  */
 const MAX_DRAWN_ITEMS = 64
-/** The most messages that are drawn with a label. Any further messages are drawn as dots. */
+/** At most this many messages are drawn with a label. Any further messages are drawn as dots. */
 const MAX_LABELED_MESSAGES = 3
-/** The most key markers that message labels must not cover. With more, there would be no space left for the labels. */
+/** Message labels avoid at most this many key markers. If labels had to avoid more markers, there would be no space
+ * left for the labels.
+ */
 const MAX_AVOIDED_POINTS = 6
 
 export function layOutOverlayHops({ request }: OverlayViewModel, layout: DhtFigureLayout): OverlayHopArrowShape[] {

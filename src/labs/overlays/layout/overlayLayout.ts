@@ -37,7 +37,7 @@ export interface DhtFigureLayout {
   nodeAt?(point: Point): DhtId | undefined
 }
 
-/** The props of a component that draws one layer of a figure. */
+/** The props of a component that draws one group of shapes in a figure. */
 export interface OverlayShapesProps<Layout = DhtFigureLayout> {
   picture: OverlayViewModel
   plan: Layout
@@ -50,7 +50,7 @@ export interface OverlayRequestPanelProps {
   box: PixelRect
 }
 
-/** The smallest font size in a figure, in pixels. `DHT_FIGURE_LINE_HEIGHT` is the line height for this size. */
+/** The smallest font size in a figure and its line height, in pixels. */
 export const DHT_FIGURE_FONT_SIZE = 13
 export const DHT_FIGURE_LINE_HEIGHT = 19
 
@@ -66,6 +66,10 @@ export function createOverlayNodeShape(id: DhtId, at: Point, height: number): Ov
     isNamed: true,
   }
 }
+
+/** Estimates the width of a text or an ID in the figure's font, in pixels. */
+export const estimateDhtTextWidth = (text: string | number): number =>
+  estimateTextWidth(String(text), DHT_FIGURE_FONT_SIZE)
 
 export const getOverlayNodeFontSize = (height: number): number => (height >= 28 ? 15 : DHT_FIGURE_FONT_SIZE)
 

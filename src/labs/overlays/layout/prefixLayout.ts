@@ -1,8 +1,15 @@
 import { least } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { distance, interpolatePoints, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import {
+  distance,
+  interpolatePoints,
+  type PixelRect,
+  rectAround,
+  rectCenter,
+} from '../../../scene/graphics/geometry.ts'
+import { listMessageEndpoints } from '../../dht/ring/requestRoute.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
+import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { trimCurveAtNodeEdges } from './curves.ts'
 import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
@@ -38,9 +45,10 @@ export function layOutPrefixRoutingRing(
     ((createOverlayNodeShape(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
   const allNodesFit = gap * allIds.length <= size
   const spread = allNodesFit ? createSpreadFunction(allIds, gap, size) : (id: number) => id
-  const spotOf = (id: DhtId) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)))
-  const messageEndpoints = frame.inFlight.flatMap(({ from, to }) => [from, to] as DhtId[])
-  // On a crowded ring, long labels would hide the short final hops. The table shows these IDs instead.
+  const spotOf = (id: DhtId) => ringPointOf(ring, spread(id))
+  const messageEndpoints = listMessageEndpoints(frame.inFlight)
+  // The nodes that show their ID. On a crowded ring with long IDs, only one node does, because more labels would hide
+  // the short last hops of a lookup.
   const named = new Set(allNodesFit ? allIds : isLong ? [request?.origin ?? focusedNode] : featured)
   const marks = shrinkOverlappingNodes(
     Array.from(new Set([...featured, ...(allNodesFit ? allIds : messageEndpoints)]), (id) => ({
@@ -53,7 +61,7 @@ export function layOutPrefixRoutingRing(
     spread,
     marks,
     crowd: ids.filter((id) => !marks.has(id)),
-    area: { x: ring.centre.x - radius, y: ring.centre.y - radius, width: 2 * radius, height: 2 * radius },
+    area: rectAround(ring.centre, 2 * radius),
     pathBetween(from, to, variant) {
       const inward = ({ at }: OverlayNodeShape) => interpolatePoints(at, ring.centre, 0.42 + 0.32 * variant)
       // Between adjacent nodes the curve would be a narrow spike, so widen it into a loop.

@@ -1,6 +1,4 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
-import type { Step } from '../../../engine/record/step.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
@@ -8,12 +6,13 @@ import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { OverlayFrame } from '../typedRun.ts'
 import type { OverlayRequestProgress } from './requestProgress.ts'
 import { findDisplayedOverlayRequest } from './requestProgress.ts'
 
 /** The data needed to draw one frame of any of the four overlays. */
 export interface OverlayViewModel {
-  readonly frame: Frame<OverlayPeer>
+  readonly frame: OverlayFrame
   readonly rules: OverlaySettings
   readonly focus: DisplayedStepDetails
   /** The nodes that exist in this frame, in ascending order. */
@@ -27,14 +26,14 @@ export interface OverlayViewModel {
   readonly chosen: DhtId | undefined
   /** The node whose routing tables are shown. */
   readonly focusedNode: DhtId
-  /** The focused node's state before and after the event. */
+  /** The focused node's state before and after the step. */
   readonly before: OverlayPeer
   readonly after: OverlayPeer
   /** The nodes that must be visible, the most important first. */
   readonly featured: readonly DhtId[]
 }
 
-export function buildOverlayViewModel(frame: Frame<OverlayPeer>, selected?: Address): OverlayViewModel {
+export function buildOverlayViewModel(frame: OverlayFrame, selected?: Address): OverlayViewModel {
   const ids = sortIdsAscending(frame.addresses as DhtId[])
   const { rules } = frame.state(ids[0] as DhtId) as OverlayPeer
   const focus = getDisplayedStepDetails(frame)
@@ -43,8 +42,7 @@ export function buildOverlayViewModel(frame: Frame<OverlayPeer>, selected?: Addr
   const chosen = exists(selected) ? selected : undefined
   const focusedNode = [chosen, findActingNode(focus, request, rules), ...focus.nodes, ids[0]].find(exists) as DhtId
   const state = frame.state(focusedNode) as OverlayPeer
-  const event = focus.lastStep
-  const own = event?.node === focusedNode ? (event as Step<OverlayPeer>) : undefined
+  const own = frame.last?.node === focusedNode ? frame.last : undefined
   const contacted = [...(request?.hops.toReversed() ?? []), ...(request?.candidates ?? [])].map(({ id }) => id)
   return {
     frame,
@@ -62,7 +60,8 @@ export function buildOverlayViewModel(frame: Frame<OverlayPeer>, selected?: Addr
 }
 
 /**
- * Returns the node that runs the Kademlia lookup, the node that just chose the next hop, or otherwise the node whose
+ * Returns the node whose routing tables matter in this step: the node that runs the Kademlia lookup, the node that just
+ * chose the next hop, or otherwise the node whose
  * state changed.
  */
 function findActingNode(

@@ -1,3 +1,4 @@
+import { range, sort } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { PastryNodeState } from '../../../protocols/overlays/pastry/routing.ts'
 import {
@@ -54,11 +55,11 @@ export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
     }
   }
   const { table } = after as PrefixRoutingPeer
-  const rows = Array.from({ length: clamp(getIdDigitCount(rules), table.length, 3) }, (_, row) => ({
+  const rows = range(clamp(getIdDigitCount(rules), table.length, 3)).map((row) => ({
     id: `${row}`,
     label: `row ${row}`,
     isUsed: row === source,
-    cells: Array.from({ length: getRadixOfIdDigits(rules) }, (_, digit): PrefixTableCell => {
+    cells: range(getRadixOfIdDigits(rules)).map((digit): PrefixTableCell => {
       if (digit === getIdDigit(focusedNode, row, rules))
         return { labels: ['itself', ''], look: 'itself', isDead: false }
       const entry = getRoutingTableEntry(table, row, digit)
@@ -85,17 +86,14 @@ export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
   }
   const { pointers } = after as TapestryNodeState
   const isSought = (key: DhtId) => key === request?.task.key
-  const cells = Object.keys(pointers)
-    .map(Number)
-    .sort((a, b) => Number(isSought(b)) - Number(isSought(a)))
-    .map((key) =>
-      cell(
-        isSought(key) ? 'pointers' : undefined,
-        pointers[key] ?? [],
-        (before as TapestryNodeState).pointers[key] ?? [],
-        (id) => [`key ${key} → ${id}`, `${key} → ${id}`, `→ ${id}`],
-      ),
-    )
+  const cells = sort(Object.keys(pointers).map(Number), (key) => !isSought(key)).map((key) =>
+    cell(
+      isSought(key) ? 'pointers' : undefined,
+      pointers[key] ?? [],
+      (before as TapestryNodeState).pointers[key] ?? [],
+      (id) => [`key ${key} → ${id}`, `${key} → ${id}`, `→ ${id}`],
+    ),
+  )
   const rest: PrefixTableCell = { labels: [`${cells.length - 2} more`], look: 'itself', isDead: false }
   return {
     rows,

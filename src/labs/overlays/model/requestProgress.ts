@@ -1,4 +1,3 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { hasReceivedSequenceNumber } from '../../../protocols/dht/duplicateSuppression.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -6,6 +5,7 @@ import type { KademliaCandidate, KademliaNodeState } from '../../../protocols/ov
 import type { OverlayCommand, OverlayMessage, OverlayMessageOf } from '../../../protocols/overlays/messages.ts'
 import type { OverlayKeyOperation, OverlayPeer, OverlayQuery } from '../../../protocols/overlays/peer.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
+import type { OverlayFrame } from '../typedRun.ts'
 
 /** A node that a query has visited. */
 export interface VisitedOverlayNode {
@@ -32,8 +32,10 @@ export interface OverlayRequestProgress {
  */
 const MAX_LOOK_BACK_STEPS = 64
 
+type OverlayStep = Step<OverlayPeer>
+
 export function findDisplayedOverlayRequest(
-  frame: Frame<OverlayPeer>,
+  frame: OverlayFrame,
   { overlay }: OverlaySettings,
 ): OverlayRequestProgress | undefined {
   if (frame.last === undefined) return frame.next && getRequestStartedIn(frame.next)
@@ -45,7 +47,7 @@ export function findDisplayedOverlayRequest(
   )
 }
 
-function getRequestStartedIn({ kind, input, node }: Step<OverlayPeer>): OverlayRequestProgress | undefined {
+function getRequestStartedIn({ kind, input, node }: OverlayStep): OverlayRequestProgress | undefined {
   const command = input as OverlayCommand
   if (kind !== 'command' || command.do === 'repair') return undefined
   const origin = node as DhtId
@@ -61,8 +63,8 @@ const queryIn = (message: unknown): OverlayQuery | undefined =>
   (message as Partial<OverlayMessageOf<'route'>> | null)?.query
 
 function findForwardedQuery(
-  { recording }: Frame<OverlayPeer>,
-  { sent }: Step<OverlayPeer>,
+  { recording }: OverlayFrame,
+  { sent }: OverlayStep,
   origin?: OverlayQuery,
 ): VisitedOverlayNode['forwarded'] {
   for (const id of sent) {
@@ -74,10 +76,7 @@ function findForwardedQuery(
 }
 
 /** Yields a step, then the step that caused it, and so on. */
-function* causalChain(
-  { recording }: Frame<OverlayPeer>,
-  first: Step<OverlayPeer> | undefined,
-): Generator<Step<OverlayPeer>> {
+function* causalChain({ recording }: OverlayFrame, first: OverlayStep | undefined): Generator<OverlayStep> {
   for (let step = first; step !== undefined; ) {
     yield step
     const cause = step.messageId === null ? step.causedBy : recording.message(step.messageId)?.sentStep
@@ -85,16 +84,13 @@ function* causalChain(
   }
 }
 
-function discardsDuplicate({ kind, before, input, from }: Step<OverlayPeer>): boolean {
+function discardsDuplicate({ kind, before, input, from }: OverlayStep): boolean {
   if (kind !== 'message' || before === undefined) return false
   const { sequence } = input as OverlayMessage
   return sequence !== undefined && hasReceivedSequenceNumber(before, from as DhtId, sequence)
 }
 
-function traceRoutedQuery(
-  frame: Frame<OverlayPeer>,
-  last: Step<OverlayPeer> | undefined,
-): OverlayRequestProgress | undefined {
+function traceRoutedQuery(frame: OverlayFrame, last: OverlayStep | undefined): OverlayRequestProgress | undefined {
   const hops: VisitedOverlayNode[] = []
   let query: OverlayQuery | undefined
   for (const step of causalChain(frame, last)) {
@@ -117,10 +113,10 @@ function traceRoutedQuery(
   return query && { task: query.errand, origin: query.origin, hops, candidates: [] }
 }
 
-function findKademliaLookup({ recording, cursor }: Frame<OverlayPeer>): OverlayRequestProgress | undefined {
+function findKademliaLookup({ recording, cursor }: OverlayFrame): OverlayRequestProgress | undefined {
   const latest = (state: OverlayPeer | undefined) => (state as KademliaNodeState | undefined)?.underWay?.at(-1)
   for (let index = cursor; index > Math.max(0, cursor - MAX_LOOK_BACK_STEPS); index--) {
-    const step = recording.step(index) as Step<OverlayPeer>
+    const step = recording.step(index) as OverlayStep
     const running = latest(step.after)
     const search = running ?? latest(step.before)
     if (search === undefined && step.kind === 'command') return getRequestStartedIn(step)

@@ -11,10 +11,7 @@ import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/rou
 export type OverlayRoutingEntry = ReturnType<typeof listOverlayRoutingEntries>[number]
 
 /** The fields of all four overlays. A node has only those of its own overlay. */
-type AnyRoutingState = Partial<CanNodeState> &
-  Partial<KademliaNodeState> &
-  Partial<PastryNodeState> &
-  Partial<TapestryNodeState>
+type AnyRoutingState = Partial<CanNodeState & KademliaNodeState & PastryNodeState & TapestryNodeState>
 
 /** Returns a node's routing state line by line, omitting empty lines. */
 export function listOverlayRoutingEntries(state: OverlayPeer) {

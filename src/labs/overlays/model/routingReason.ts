@@ -9,7 +9,7 @@ import type { VisitedOverlayNode } from './requestProgress.ts'
 /** The reason why a Pastry or Tapestry node chose its next hop. */
 export interface PrefixRoutingReason {
   readonly label: string
-  /** The origin of the next hop: a routing table row (by number), the leaf set, or the pointers. */
+  /** Where the node found the next hop: a routing table row (by number), the leaf set, or the pointers. */
   readonly source?: number | 'leaves' | 'pointers'
 }
 

@@ -6,11 +6,13 @@ import {
   withIdentifierBits,
 } from '../../../protocols/dht/hashedNames.ts'
 import { generateHashedMachineIds } from '../../../protocols/dht/nameHashing.ts'
-import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/config.ts'
+import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
 import { getOverlayJoinOrder } from '../../../protocols/overlays/population.ts'
 import type { OverlayScenario } from '../typedRun.ts'
 
-export const usesPrefixRouting = (overlay: OverlayName): boolean => overlay === 'pastry' || overlay === 'tapestry'
+/** Returns the number of bits in one digit of an ID. Only Pastry and Tapestry group bits into digits. */
+export const bitsPerIdDigit = ({ overlay, digitBits }: OverlayConfig): number =>
+  overlay === 'pastry' || overlay === 'tapestry' ? digitBits : 1
 
 export const countOverlayNodes = ({ nodes }: OverlayConfig): number =>
   Array.isArray(nodes) ? nodes.length : nodes.count
@@ -21,7 +23,7 @@ export const countOverlayNodes = ({ nodes }: OverlayConfig): number =>
  */
 export function withOverlayConfig(scenario: OverlayScenario, values: Partial<OverlayConfig>): OverlayScenario {
   const config = { ...scenario.config, ...values }
-  const unit = usesPrefixRouting(config.overlay) ? config.digitBits : 1
+  const unit = bitsPerIdDigit(config)
   const bits = unit * Math.min(Math.ceil(config.bits / unit), Math.floor(32 / unit))
   return withIdentifierBits({ ...scenario, config: { ...config, bits: scenario.config.bits } }, bits) as OverlayScenario
 }

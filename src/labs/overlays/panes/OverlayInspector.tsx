@@ -7,7 +7,7 @@ import pane from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { renderValueChange } from '../../../ui/panes/ValueDiff.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
-import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
+import { OmittedItemCount, StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { getOverlayNodeActions } from '../components/nodeMenuItems.ts'
 import { OverlayActions } from '../components/OverlayActions.tsx'
 import { getOverlayInspectorModel } from '../model/overlayViewModel.ts'
@@ -96,7 +96,7 @@ function Contacts({ before, after }: { before: readonly DhtId[]; after: readonly
           </span>
         ),
       )}
-      {shown.length < all.length && <span className={pane.none}>and {all.length - shown.length} more</span>}
+      <OmittedItemCount count={all.length - shown.length} />
     </>
   )
 }

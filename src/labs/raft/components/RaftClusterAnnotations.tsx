@@ -1,15 +1,14 @@
 import { areRaftTimersFrozen } from '../../../protocols/raft/cluster.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, ORIGIN_POINT, rectAround } from '../../../scene/graphics/geometry.ts'
 import { layOutRaftPartition } from '../layout/partitionLayout.ts'
-import type { RaftLayout } from '../layout/raftLayout.ts'
-import type { RaftViewModel } from '../model/raftViewModel.ts'
+import type { RaftShapesProps } from '../layout/raftLayout.ts'
 import styles from './figure.module.css'
 
 const PARTITION_LABEL_WIDTH = 112
 
 /** Draws the annotations for the whole cluster: the network partition, the "timers frozen" label and the log legend. */
-export function RaftClusterAnnotations({ model: { frame }, layout }: { model: RaftViewModel; layout: RaftLayout }) {
+export function RaftClusterAnnotations({ model: { frame }, layout }: RaftShapesProps) {
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
   const { width, height, x, isNarrow } = layout
   // Whether the word "partition" is written on the partition line. If the rows are short, it would touch their text, so
@@ -36,14 +35,7 @@ export function RaftClusterAnnotations({ model: { frame }, layout }: { model: Ra
       ))}
       {sides.map((box) => (
         <g key={formatSvgPoint(box)} transform={`translate(${box.x - box.width / 2 - 2} ${box.y - box.radius * 0.7})`}>
-          <rect
-            className={styles.side}
-            x={-4 - estimateTextWidth(box.side, 13) / 2}
-            y={-8}
-            width={8 + estimateTextWidth(box.side, 13)}
-            height={16}
-            rx={8}
-          />
+          <rect className={styles.side} {...rectAround(ORIGIN_POINT, 8 + estimateTextWidth(box.side, 13), 16)} rx={8} />
           <text className={styles.failed} y={4.5} textAnchor="middle">
             {box.side}
           </text>

@@ -1,8 +1,8 @@
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
 import type { RaftLogEntry } from '../../../protocols/raft/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { formatRaftMembers } from '../model/text.ts'
 import styles from './figure.module.css'
 
@@ -15,7 +15,7 @@ export function RaftLogEntryCell({
   y,
   width,
   height,
-}: Point & ElementSize & { entry: RaftLogEntry; is: 'committed' | 'open' | 'deleted'; isNew?: boolean }) {
+}: PixelRect & { entry: RaftLogEntry; is: 'committed' | 'open' | 'deleted'; isNew?: boolean }) {
   const whole = formatRaftCommand(command)
   const band = 11 + 8 * String(term).length
   const isBeside = width >= 66

@@ -1,7 +1,9 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
+import type { RaftShapesProps } from '../layout/raftLayout.ts'
 import { getVisibleLogIndices, type RaftLayout } from '../layout/raftLayout.ts'
-import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
+import type { RaftServerViewModel } from '../model/raftViewModel.ts'
 import { describeProgressToMajority, formatRaftServerStatus, formatRaftStateMachine } from '../model/text.ts'
 import styles from './figure.module.css'
 import { RaftLogEntryCell } from './RaftLogEntryCell.tsx'
@@ -12,9 +14,7 @@ interface RowProps {
   readonly indices: readonly number[]
 }
 
-interface RaftLogsProps {
-  model: RaftViewModel
-  layout: RaftLayout
+interface RaftLogsProps extends RaftShapesProps {
   focusedServer?: Address | undefined
 }
 
@@ -26,7 +26,7 @@ export function RaftLogs({ model, layout, focusedServer }: RaftLogsProps) {
   const { x, cell, top, rowHeight } = layout
   const indices = getVisibleLogIndices(
     layout,
-    servers.find(({ name }) => name === focusedServer)?.log.length ?? Math.max(...servers.map(({ log }) => log.length)),
+    servers.find(({ name }) => name === focusedServer)?.log.length ?? model.longestLogLength,
   )
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
   return (
@@ -90,7 +90,7 @@ function Entries({
   indices,
 }: RowProps) {
   const hidden = (indices[0] as number) - 1
-  const endOf = (index: number) => x.logs + Math.max(0, Math.min(indices.length, index - hidden)) * cell.width
+  const endOf = (index: number) => x.logs + clamp(index - hidden, 0, indices.length) * cell.width
   const gap = cell.width < 24 ? 2 : 4
   const y = -cell.height / 2 - 1
   const saved = s.snapshot.lastIncludedIndex

@@ -2,14 +2,12 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { votersInConfiguration } from '../../../protocols/raft/log.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
-import type { RaftLayout, RaftNodeBox } from '../layout/raftLayout.ts'
-import { getRaftDisplayedRole, type RaftServerViewModel, type RaftViewModel } from '../model/raftViewModel.ts'
+import type { RaftNodeBox, RaftShapesProps } from '../layout/raftLayout.ts'
+import { getRaftDisplayedRole, type RaftServerViewModel } from '../model/raftViewModel.ts'
 import { isCampaigning, listRaftClientRequests } from '../model/text.ts'
 import styles from './figure.module.css'
 
-interface RaftNodesProps {
-  model: RaftViewModel
-  layout: RaftLayout
+interface RaftNodesProps extends RaftShapesProps {
   chosen?: Address | undefined
 }
 
@@ -77,7 +75,7 @@ function ServerShape({ server, box, isChosen }: { server: RaftServerViewModel; b
   const { name, s, isUp, timeLeft } = server
   const { radius } = box
   const role = getRaftDisplayedRole(server)
-  // The name stays at the same height whether or not there is a second line below it.
+  // A large circle always reserves a second line, so that the name does not move when that line appears or disappears.
   const hasTwoLines = radius >= 28
   const below = hasTwoLines && (role === 'leader' ? 'leads' : timeLeft && `${timeLeft.ms} ms`)
   const size = radius > 20 && name.length < 4 ? 17 : 13

@@ -1,3 +1,4 @@
+import { max } from 'd3-array'
 import { useMemo } from 'react'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
@@ -38,14 +39,16 @@ function useRunExtent(): MaxLogLengthAndTerm {
       : []
     const servers = (states as (RaftNodeState | undefined)[]).filter((s) => s !== undefined && s.role !== 'client')
     return {
-      entries: servers.reduce((most, s) => Math.max(most, lastLogIndex(s)), 0),
-      term: servers.reduce((most, s) => Math.max(most, s.currentTerm), 0),
+      entries: max(servers, (s) => lastLogIndex(s)) ?? 0,
+      term: max(servers, (s) => s.currentTerm) ?? 0,
       cut: scenario?.actions.find(({ groups }) => groups)?.groups as NetworkPartition | undefined,
     }
   }, [recording, length, scenario])
 }
 
-/** At a zoom of 2.1, the smallest text in presenter mode is 27 px. */
+/**
+ * The rules for scaling the figure to the stage. Presenter mode zooms up to 2.1, which makes the smallest text 27 px.
+ */
 const SIZING: FigureSizingRule = ({ width, presenting, pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.4, width: 900, height: 500 },
   presenter: { maxZoom: Math.min(2.1, 1.45 * pageZoom), width: 400, height: 260 },

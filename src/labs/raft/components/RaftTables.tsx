@@ -1,11 +1,11 @@
+import { range } from 'd3-array'
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
 import { formatRaftMembers, formatRaftRole, formatRaftStateMachine, listRaftClientRequests } from '../model/text.ts'
 
 /** The table view of the figure. */
-export function RaftTables({ model: { servers, frame } }: { model: RaftViewModel }) {
-  const length = Math.max(...servers.map(({ log }) => log.length))
+export function RaftTables({ model: { servers, frame, longestLogLength } }: { model: RaftViewModel }) {
   return (
     <TableView>
       <DataTable
@@ -25,7 +25,7 @@ export function RaftTables({ model: { servers, frame } }: { model: RaftViewModel
         caption="Logs"
         omitIfEmpty
         titles={['Index', ...servers.map(({ name }) => name)]}
-        rows={Array.from({ length }, (_, i) => [i + 1, ...servers.map((server) => describeEntry(server, i))])}
+        rows={range(longestLogLength).map((i) => [i + 1, ...servers.map((server) => describeEntry(server, i))])}
       />
       <DataTable
         caption="Requests"

@@ -6,9 +6,9 @@ import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { type ActionMenuItem, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
 
-/** Returns a value that distinguishes the next put from earlier puts. */
-export const suggestValueToWrite = ({ frame, servers }: RaftViewModel): string =>
-  String(Math.max(frame.operations.length, ...servers.map(({ log }) => log.length)) + 1)
+/** Returns a value for the next write that differs from the values suggested for earlier writes. */
+export const suggestValueToWrite = ({ frame, longestLogLength }: RaftViewModel): string =>
+  String(Math.max(frame.operations.length, longestLogLength) + 1)
 
 /**
  * Returns the action that starts a node again: Resume if it is paused, Recover if it has crashed, or Restart if it is

@@ -24,14 +24,17 @@ import type { RaftViewModel } from '../model/raftViewModel.ts'
 import { layOutRaftPartition } from './partitionLayout.ts'
 import type { RaftLayout, RaftNodeBox } from './raftLayout.ts'
 
-/** How far a path may curve to its right, in order of preference. The curve keeps a request and its reply apart. */
+/**
+ * How far a message's path may bend to the right (negative: left), in pixels, best first. Because paths bend, a request
+ * and its reply do not overlap.
+ */
 const CURVE_OFFSETS = [14, 44, -44, 80, -80, 120, -120]
 const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85]
 const MAX_LABELED_MESSAGES = 4
 
 function findMessagePath({ nodes, x: { heads } }: RaftLayout, sender: Address, receiver: Address): BezierCurve {
   const ends = [nodes.get(sender), nodes.get(receiver)] as [RaftNodeBox, RaftNodeBox]
-  // Messages connect to the left end of a client, away from the logs.
+  // A client's box is wide. Its messages start and end at the left end of the box, to keep them away from the logs.
   const [a, b] = ends.map((box) => ({ ...box, x: box.x - box.width / 2 + box.radius })) as [RaftNodeBox, RaftNodeBox]
   const others = [...nodes.values()].filter((box) => !ends.includes(box))
   const [middle, length] = [interpolatePoints(a, b, 0.5), distance(a, b) || 1]

@@ -1,3 +1,4 @@
+import { sort } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import {
   areSeparatedByPartition,
@@ -15,7 +16,7 @@ export function layOutRaftPartition(
   partition: NetworkPartition | undefined,
   { nodes: seats, top, rowHeight }: RaftLayout,
 ): { lines: number[]; sides: (RaftNodeBox & { side: string })[] } {
-  const nodes = [...seats].sort(([, a], [, b]) => a.row - b.row)
+  const nodes = sort(seats, ([, { row }]) => row)
   if (partition !== undefined && hasOverlappingGroups(partition)) {
     // No line can show overlapping groups, so each node shows the numbers of its groups.
     const numbersOf = (name: Address) =>

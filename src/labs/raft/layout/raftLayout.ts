@@ -1,7 +1,10 @@
+import { range } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
+import type { RaftViewModel } from '../model/raftViewModel.ts'
 
 /**
  * The longest log and the highest term in a run. The layout reserves space for them from the start, so that nothing
@@ -10,7 +13,9 @@ import type { Point } from '../../../scene/graphics/geometry.ts'
 export interface MaxLogLengthAndTerm {
   readonly entries: number
   readonly term: number
-  /** The run's first network partition. Each client is drawn on its own side of the partition. */
+  /**
+   * The run's first network partition. Each client is drawn near the servers that it can reach during that partition.
+   */
   readonly cut?: NetworkPartition | undefined
 }
 
@@ -23,6 +28,12 @@ export interface RaftNodeBox extends Point {
 }
 
 export type RaftLayout = ReturnType<typeof layOutRaftStage>
+
+/** The props of a component that draws one group of shapes in the Raft figure. */
+export interface RaftShapesProps {
+  model: RaftViewModel
+  layout: RaftLayout
+}
 
 const TALLY_WIDTH = 112
 
@@ -46,7 +57,7 @@ export function layOutRaftStage(
   const logs = heads + (isNarrow ? 76 : 100)
   const counts = (width - logs - TALLY_WIDTH) / entries >= 40 ? TALLY_WIDTH : 0
   const free = width - logs - counts
-  const columns = Math.max(1, Math.min(entries, Math.floor(free / (5 + 9 * String(extent.term).length))))
+  const columns = clamp(Math.floor(free / (5 + 9 * String(extent.term).length)), 1, entries)
   const cell = { width: Math.min(104, free / columns), height: Math.min(46, rowHeight * 0.72) }
   const radius = Math.max(12, Math.min(33, rowHeight / 2 - 6, heads / 8.5))
   const middle = (heads - 10) / 2
@@ -101,5 +112,5 @@ export function layOutRaftStage(
 export function getVisibleLogIndices({ columns }: RaftLayout, index: number): number[] {
   const stride = Math.ceil(columns / 2)
   const before = Math.ceil(Math.max(0, index - columns) / stride) * stride
-  return Array.from({ length: columns }, (_, i) => before + i + 1)
+  return range(before + 1, before + columns + 1)
 }

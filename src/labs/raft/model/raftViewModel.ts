@@ -35,7 +35,10 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
       isUp,
       /** The whole log, including the entries that the snapshot has replaced. */
       log,
-      /** The number of leading entries that the last step did not change. The `deleted` entries followed them. */
+      /**
+       * The number of leading entries that the last step did not change. The step removed the later entries of the old
+       * log, which are in `deleted`.
+       */
       unchangedCount,
       deleted: old.slice(unchangedCount),
       committedBefore: before.commitIndex,
@@ -48,5 +51,5 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
       timeLeft: due && { ms: Math.ceil(ms), part: ms / (config.timeout_ms + config.spread_ms) },
     }
   })
-  return { frame, config, servers }
+  return { frame, config, servers, longestLogLength: Math.max(...servers.map(({ log }) => log.length)) }
 }

@@ -20,32 +20,32 @@ export function RaftSafetyRulesPane() {
   const opened = useRaftRun()
   if (opened === undefined) return null
   const lines = opened.listing.flatMap((procedure) => procedure.lines)
-  const rules = RULES.map((rule) => ({
-    ...rule,
-    text: lines.find(({ id }) => id === rule.line)?.text ?? rule.label,
-    isEnabled: getPseudocodeLineVariant(scenarioOfCurrentBranch(opened), rule.line) === 'own',
-  }))
+  const rules = RULES.map((rule) => {
+    const text = lines.find(({ id }) => id === rule.line)?.text ?? rule.label
+    const isEnabled = getPseudocodeLineVariant(scenarioOfCurrentBranch(opened), rule.line) === 'own'
+    return {
+      ...rule,
+      text,
+      isEnabled,
+      toggle: () => setPseudocodeLineVariant(rule.line, text, isEnabled ? 'out' : 'own'),
+    }
+  })
   const checkWithout = (disabledLine: string, property: string) => {
     const { startCheck, close } = useModelCheckStore.getState()
     close()
     // Disable the chosen rule and enable all others. Otherwise another disabled rule could be the cause of the
     // counterexample.
-    for (const { line, text, isEnabled } of rules)
-      if (isEnabled === (line === disabledLine)) setPseudocodeLineVariant(line, text, isEnabled ? 'out' : 'own')
+    for (const { line, isEnabled, toggle } of rules) if (isEnabled === (line === disabledLine)) toggle()
     startCheck(property)
   }
   return (
     <section className={styles.pane} aria-label="Safety rules">
       <h2>Safety rules</h2>
       <p>Disable a rule, or let the model checker search for a violation without that rule.</p>
-      {rules.map(({ line, label, invariant, text, isEnabled }) => (
+      {rules.map(({ line, label, invariant, text, isEnabled, toggle }) => (
         <div key={line} className={styles.rule}>
           <label title={text}>
-            <input
-              type="checkbox"
-              checked={isEnabled}
-              onChange={() => setPseudocodeLineVariant(line, text, isEnabled ? 'out' : 'own')}
-            />
+            <input type="checkbox" checked={isEnabled} onChange={toggle} />
             <span>{label}</span>
           </label>
           <Button

@@ -1,6 +1,5 @@
 import { latestConfiguration } from '../../../protocols/raft/log.ts'
 import type { RaftClientState, RaftServerState } from '../../../protocols/raft/state.ts'
-import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -20,8 +19,7 @@ export function RaftStatePane() {
   const { frame, servers, config } = model
   const name = selected ?? (config.servers[0] as string)
   const server = servers.find((server) => server.name === name)
-  const focus = getDisplayedStepDetails(frame)
-  const step = focus.lastStep
+  const step = frame.last
   const now = frame.state(name)
   const [before, after] = (step?.node === name ? [step.before ?? now, step.after ?? now] : [now, now]) as [
     RaftServerState,

@@ -1,5 +1,6 @@
 import { createUrlCodec, type ParsedUrlState } from '../../../engine/text/urlCodec.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 
 /** The ring of CS162 slide 10 has m = 6 and eight nodes. */
 export const DIRECTORY_RING_SIZE = 64
@@ -50,8 +51,8 @@ export interface LookupMethodSectionState {
  * The injected fault. `crashed`: the first hop of the example query is down. `wrecked`: all fingers point to random
  * nodes.
  */
-export type InjectedLookupFault = 'none' | 'crashed' | 'wrecked'
-const FAULTS: readonly InjectedLookupFault[] = ['none', 'crashed', 'wrecked']
+export type InjectedLookupFault = (typeof FAULTS)[number]
+const FAULTS = ['none', 'crashed', 'wrecked'] as const
 
 export const LOG2_NODE_COUNT_LIMITS = { min: 3, max: 12 } as const
 
@@ -61,7 +62,7 @@ export interface DirectoryPageState {
   readonly queries: LookupMethodSectionState
 }
 
-/** In the initial state, one join and one leave are ready to step through. */
+/** The page starts with one join and one leave already entered, so that the user can step through them at once. */
 export const DEFAULT_DIRECTORY_STATE: DirectoryPageState = {
   part: 'keys',
   keys: {
@@ -83,7 +84,7 @@ export function nodesAfterChanges(changes: readonly RingMembershipChange[], curs
 }
 
 function applyChange(nodes: readonly DhtId[], { do: verb, id }: RingMembershipChange): readonly DhtId[] {
-  return verb === 'add' ? [...nodes, id].sort((a, b) => a - b) : nodes.filter((other) => other !== id)
+  return verb === 'add' ? sortIdsAscending([...nodes, id]) : nodes.filter((other) => other !== id)
 }
 
 /**

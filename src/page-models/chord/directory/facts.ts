@@ -1,5 +1,6 @@
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import { nodeByModuloHashing } from '../../../protocols/chord/keyAssignment.ts'
+import { SILENT_COMPUTATION } from '../../silentComputation.ts'
 import {
   directoryPageUrlCodec,
   type KeyPlacementState,
@@ -27,16 +28,14 @@ function keyPlacementFacts(state: KeyPlacementState) {
 }
 
 /**
- * Measures the selected lookup design and the designs before it in `LOOKUP_METHODS`, because the text compares them.
+ * Measures the selected lookup design and the designs before it in `LOOKUP_METHODS`, because the lecture's sentences
+ * about this page compare the designs.
  */
 async function queryFacts({ power, design, trouble }: LookupMethodSectionState) {
   const results: Partial<Record<LookupMethod, object>> = {}
   for (const compared of LOOKUP_METHODS.slice(0, LOOKUP_METHODS.indexOf(design) + 1)) {
     const system = { design: compared, nodes: 2 ** power, trouble }
-    const { entries, steps, load, answered } = await measureLookupSystem(system, {
-      progress() {},
-      cancelled: () => false,
-    })
+    const { entries, steps, load, answered } = await measureLookupSystem(system, SILENT_COMPUTATION)
     results[compared] = { entries: entries.mean, steps: steps.mean, busiest: load.max, answered }
   }
   return results

@@ -54,7 +54,7 @@ export function computeKeyPlacement({ keys: count, seed, changes, cursor }: KeyP
   const keys = generateDirectoryKeys(count, seed)
   const after = nodesAfterChanges(changes, cursor)
   const before = nodesAfterChanges(changes, Math.max(0, cursor - 1))
-  const made = cursor === 0 ? undefined : changes[cursor - 1]
+  const made = changes[cursor - 1]
   // When the node count changes from M to M + 1 or back, `larger` is M + 1. Modulo hashing leaves only 1 / `larger` of
   // the keys in place, and consistent hashing moves only that fraction. For example, going from 8 to 9 nodes moves 8/9
   // of the keys with modulo hashing and 1/9 with consistent hashing.

@@ -14,11 +14,14 @@ import { initialRingIdentifiers } from '../../../protocols/chord/initialNodes.ts
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
+import type { DhtLookupResult } from '../../../protocols/dht/lookupResults.ts'
 import type { InjectedLookupFault, LookupMethod } from './directoryState.ts'
 
-/** The identifier length: enough for a few thousand nodes, while the numbers stay readable. */
+/**
+ * The number of bits in an identifier. It allows a few thousand nodes and keeps the identifiers short enough to read.
+ */
 export const LOOKUP_SYSTEM_ID_BITS = 16
-/** With one spare successor, the ring survives a crash. */
+/** Each node keeps two successors, so that lookups still work after one node crashes. */
 const SUCCESSOR_LIST_LENGTH = 2
 /** A fixed seed gives the same ring every time, so that only the design varies. */
 const SEED = 1
@@ -44,7 +47,6 @@ interface LookupSystem {
 }
 
 export function buildLookupSystem({ design, nodes, trouble }: LookupSystemSpec): LookupSystem {
-  const workload = new RandomStream(SEED, 'workload')
   const config: ChordConfig = {
     bits: LOOKUP_SYSTEM_ID_BITS,
     nodes: { count: nodes, placement: 'random' },
@@ -72,7 +74,7 @@ export function buildLookupSystem({ design, nodes, trouble }: LookupSystemSpec):
     actions: [],
     expect: [],
   }
-  const population = narratedChordProtocol.initialNodes(scenario, workload)
+  const population = narratedChordProtocol.initialNodes(scenario, new RandomStream(SEED, 'workload'))
   return assemble(
     narratedChordProtocol.behavior(scenario),
     trouble === 'wrecked' ? randomizeFingers(population, ids) : population,
@@ -103,27 +105,23 @@ function assemble<S, M extends { readonly kind: string }, T, C>(
   ids: readonly DhtId[],
   countEntries: (states: readonly S[]) => readonly number[],
 ): LookupSystem {
-  const handled = new Map<Address, number>()
-  const states: S[] = []
-  const built: { path: Address[] } = { path: [] }
-  const kernel = new Kernel(
-    withQueryObserver(behavior, (address) => {
-      handled.set(address, (handled.get(address) ?? 0) + 1)
-      built.path.push(address)
-    }),
-    DEFAULT_NETWORK,
-    SEED,
-  )
-  for (const [address, state] of population) {
-    kernel.addNode(address, state)
-    states.push(state)
+  const onQuery = (address: Address) => {
+    system.handled.set(address, (system.handled.get(address) ?? 0) + 1)
+    system.path.push(address)
   }
-  return Object.assign(built, {
+  const kernel = new Kernel(withQueryObserver(behavior, onQuery), DEFAULT_NETWORK, SEED)
+  const states = Array.from(population, ([address, state]) => {
+    kernel.addNode(address, state)
+    return state
+  })
+  const system: LookupSystem = {
     kernel: kernel as unknown as LookupSystem['kernel'],
     ids,
     entries: countEntries(states),
-    handled,
-  })
+    handled: new Map(),
+    path: [],
+  }
+  return system
 }
 
 /** Wraps a behavior so that `onQuery` is called whenever a node receives a query. */
@@ -151,7 +149,6 @@ export function runLookupQuery(built: LookupSystem, from: DhtId, key: DhtId, liv
   built.path = []
   kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
   while (!kernel.settled) kernel.step()
-  const operation = kernel.operations[kernel.operations.length - 1]
-  const owner = (operation?.result as { owner: DhtId | null } | undefined)?.owner ?? null
+  const owner = (kernel.operations.at(-1)?.result as DhtLookupResult | undefined)?.owner ?? null
   return { path: built.path, answered: owner !== null, isCorrect: owner === findKeyOwner(key, live) }
 }

@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { mean } from 'd3-array'
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { createYieldToEventLoop, type ExperimentCallbacks } from '../../../experiments/experiment.ts'
@@ -14,16 +14,21 @@ export const QUERIES_PER_MEASUREMENT = 2000
 const MAX_TOTAL_HOPS = 50_000
 const MIN_QUERIES = 64
 
+interface MeanAndMax {
+  readonly mean: number
+  readonly max: number
+}
+
 /** The results of running queries for random keys from random nodes. */
 export interface LookupMeasurement {
   readonly system: LookupSystemSpec
   readonly queries: number
   /** The number of routing entries per node, or of the directory in the central design. */
-  readonly entries: { readonly mean: number; readonly max: number }
+  readonly entries: MeanAndMax
   /** The number of hops until an answered query reaches its key. */
-  readonly steps: { readonly mean: number; readonly max: number }
+  readonly steps: MeanAndMax
   /** The fraction of all queries that one machine handles. */
-  readonly load: { readonly mean: number; readonly max: number }
+  readonly load: MeanAndMax
   /** The fractions of all queries (0 to 1) that were answered, and that were answered correctly. */
   readonly answered: number
   readonly right: number
@@ -46,8 +51,9 @@ export async function measureLookupSystem(
   system: LookupSystemSpec,
   control: ExperimentCallbacks,
 ): Promise<LookupMeasurement> {
-  const found = lookupMeasurementCache.get(getLookupSystemCacheKey(system)) ?? (await runMeasurement(system, control))
-  lookupMeasurementCache.set(getLookupSystemCacheKey(system), found)
+  const key = getLookupSystemCacheKey(system)
+  const found = lookupMeasurementCache.get(key) ?? (await runMeasurement(system, control))
+  lookupMeasurementCache.set(key, found)
   return found
 }
 
@@ -85,7 +91,7 @@ async function runMeasurement(system: LookupSystemSpec, control: ExperimentCallb
     system,
     queries,
     entries: meanAndMax(built.entries),
-    steps: hopCounts.length === 0 ? { mean: 0, max: 0 } : meanAndMax(hopCounts),
+    steps: meanAndMax(hopCounts),
     load: meanAndMax(machines.map(share)),
     answered: hopCounts.length / queries,
     right: right / queries,
@@ -102,6 +108,6 @@ function chooseQueryCount({ design, nodes }: LookupSystemSpec): number {
   return Math.max(MIN_QUERIES, Math.min(QUERIES_PER_MEASUREMENT, Math.floor(MAX_TOTAL_HOPS / (nodes / 2))))
 }
 
-function meanAndMax(values: readonly number[]) {
-  return { mean: sum(values) / values.length, max: Math.max(0, ...values) }
+function meanAndMax(values: readonly number[]): MeanAndMax {
+  return { mean: mean(values) ?? 0, max: Math.max(0, ...values) }
 }

@@ -1,5 +1,6 @@
 import { buildChordTestRing } from '../../../experiments/chord/ChordTestRing.ts'
 import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
+import { SILENT_COMPUTATION } from '../../silentComputation.ts'
 
 export const SUCCESS_CURVE_NODES = 1024
 /** The compared lengths k of the successor list. The longest is log₂ of the number of nodes (CS162 slide 30). */
@@ -23,9 +24,12 @@ export function measureLookupSuccessCurves(): Promise<readonly LookupSuccessCurv
   return cachedCurves
 }
 
-/** Lookups never repair a ring, so one ring serves for all points: more of its nodes crash before each point. */
+/**
+ * Measures all points of a curve on one ring, and crashes more nodes before each point. The earlier points do not
+ * affect the later ones, because lookups never repair the ring.
+ */
 async function measureCurve(successors: number): Promise<LookupSuccessCurve> {
-  const pause = createYieldToEventLoop({ progress() {}, cancelled: () => false })
+  const pause = createYieldToEventLoop(SILENT_COMPUTATION)
   const nodes = { count: SUCCESS_CURVE_NODES, placement: 'random' } as const
   const ring = await buildChordTestRing({ nodes, successors }, SEED, pause)
   const correctPercentages: number[] = []

@@ -38,7 +38,10 @@ export interface DhtMeanMetrics extends DhtLookupStats {
   readonly entries: number
 }
 
-/** The means measured so far, by node count and failure percentage. The page and its key steps share this cache. */
+/**
+ * The means measured so far, by node count and failure percentage. The page and the checks of a lecture share this
+ * cache.
+ */
 const meansCache = new Map<string, DhtMeanMetrics[]>()
 
 /** Returns the mean metrics of each DHT, in the same order as `testbeds`. */

@@ -1,22 +1,17 @@
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import { createYieldToEventLoop } from '../../../experiments/experiment.ts'
+import { SILENT_COMPUTATION } from '../../silentComputation.ts'
 import { DHT_DESCRIPTIONS } from './dhtDescriptions.ts'
 import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeanMetrics } from './dhtNetworks.ts'
 import { compareDhtLookups, type DhtLookupComparison } from './lookupComparison.ts'
 import { getPercentCorrect } from './lookupMetrics.ts'
 import { dhtComparisonUrlCodec } from './urlState.ts'
 
-/**
- * Options for a computation that shows no progress and cannot be canceled. It still pauses regularly, because it runs
- * on the main thread and would otherwise block the page.
- */
-const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
-
 /** Runs the five lookups that a URL state describes. */
 export async function loadDhtComparison(urlState: string): Promise<{ comparison: DhtLookupComparison; step: number }> {
   const state = dhtComparisonUrlCodec.read(urlState)
   const comparison = compareDhtLookups(
-    await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_PROGRESS_REPORTS)),
+    await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(SILENT_COMPUTATION)),
     state,
   )
   return { comparison, step: Math.min(state.step, comparison.end) }
@@ -25,7 +20,7 @@ export async function loadDhtComparison(urlState: string): Promise<{ comparison:
 /** Computes the numbers that the comparison page shows for a URL state. */
 export async function computeDhtComparisonFacts(urlState: string): Promise<RunResultSnapshot> {
   const { comparison, step } = await loadDhtComparison(urlState)
-  const means = await measureDhtMeanMetrics(comparison.networks, createYieldToEventLoop(NO_PROGRESS_REPORTS))
+  const means = await measureDhtMeanMetrics(comparison.networks, createYieldToEventLoop(SILENT_COMPUTATION))
   return Object.fromEntries(
     comparison.runs.map((lookup, i) => {
       const { name, key, workload, owner, isCorrect } = lookup

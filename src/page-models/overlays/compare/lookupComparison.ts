@@ -39,8 +39,8 @@ export function compareDhtLookups(
   input: Pick<DhtComparisonUrlState, 'key' | 'from'>,
 ): DhtLookupComparison {
   const { workload, live, testbeds } = networks
-  // Converts the user's text to an ID, modulo the size of the ID space. The text may be meant for a larger network that
-  // is still being built, while the page shows the old one.
+  // Converts the user's text to an ID. While a larger network is being built, the page still shows the old network, and
+  // the ID may be too large for it. So the ID is taken modulo the size of the ID space.
   const idOf = (text: string) => idFromNumberOrName(text, workload.bits) % 2 ** workload.bits
   const lookup = { key: idOf(input.key), from: findKeyOwner(idOf(input.from), live) as DhtId }
   const runs = testbeds.map((testbed): DhtLookupRun => {

@@ -2,14 +2,15 @@ import type { PointerEvent } from 'react'
 import type { PixelBounds } from '../../../../scene/graphics/camera.ts'
 import { curveToSvgPath } from '../../../../scene/graphics/geometry.ts'
 import { ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
 import {
   FINGER_INTERVAL_OFFSET,
   fingerIntervalPath,
   layOutFingerIntervalLabels,
 } from '../../layout/fingerIntervalLayout.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
+import type { FingerRange } from '../../model/fingerRows.ts'
 import { groupFingersByTarget } from '../../model/fingerRows.ts'
-import type { FingerRange } from '../../model/fingerTable.ts'
 import styles from './FingerIntervals.module.css'
 import tones from './fingerHighlight.module.css'
 import type { FingerTableState } from './useFingerTable.ts'
@@ -51,11 +52,10 @@ export function FingerIntervals({
       {isOutside &&
         rows.map(({ i, start, end }) => {
           const d = fingerIntervalPath(layout, start, end, offset)
-          const { x, y } = ringPointOf(layout, start, offset)
           return (
             <g key={i} data-finger-interval={i}>
               <path className={styles.interval} d={d} />
-              <circle className={styles.start} cx={x} cy={y} r={3.4 * zoom} />
+              <CircleAtPoint className={styles.start} at={ringPointOf(layout, start, offset)} r={3.4 * zoom} />
               <path d={d} {...hoverProps({ first: i, last: i })} />
             </g>
           )
@@ -63,11 +63,14 @@ export function FingerIntervals({
       {first && last && (
         <g data-lit-interval={`${first.start} ${last.end}`}>
           <HighlightedLine d={fingerIntervalPath(layout, first.start, last.end, offset)} zoom={zoom} />
-          {highlightedRows.map(({ i, start }) => {
-            const { x, y } = ringPointOf(layout, start, offset)
-            const r = (highlightedRows.length === 1 ? 6 : 4) * zoom
-            return <circle key={i} className={styles.litStart} cx={x} cy={y} r={r} />
-          })}
+          {highlightedRows.map(({ i, start }) => (
+            <CircleAtPoint
+              key={i}
+              className={styles.litStart}
+              at={ringPointOf(layout, start, offset)}
+              r={(highlightedRows.length === 1 ? 6 : 4) * zoom}
+            />
+          ))}
         </g>
       )}
       {highlight &&
@@ -85,16 +88,14 @@ export function FingerIntervals({
       ))}
       {isOutside &&
         layOutFingerIntervalLabels(layout, rows, highlight, bounds).map(({ text, at, isHighlighted }) => (
-          <text
+          <TextAtPoint
             key={text}
             className={`${styles.label} ${isHighlighted ? styles.litLabel : ''}`}
-            x={at.x}
-            y={at.y}
-            dy="0.36em"
+            at={at}
             fontSize={Math.max(13, (isHighlighted ? 15 : 13) * zoom)}
           >
             {text}
-          </text>
+          </TextAtPoint>
         ))}
     </g>
   )

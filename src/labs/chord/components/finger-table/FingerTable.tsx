@@ -1,20 +1,24 @@
 import { sum } from 'd3-array'
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
-import type { Frame } from '../../../../engine/record/frame.ts'
-import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import type { DisplayedFingerRow, FingerColumn, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
-import { firstFingerNumberOf, formatFingerStartFormula, isFingerChanged } from '../../model/fingerRows.ts'
+import {
+  firstFingerNumberOf,
+  formatFingerNumberRange,
+  formatFingerStartFormula,
+  isFingerChanged,
+} from '../../model/fingerRows.ts'
 import { FINGER_CHECK_LABELS } from '../../model/fingerSearch.ts'
 import { fingerRangesOverlap } from '../../model/fingerTable.ts'
+import type { ChordFrame } from '../../typedRun.ts'
 import styles from './FingerTable.module.css'
 import tones from './fingerHighlight.module.css'
 import type { FingerTableState } from './useFingerTable.ts'
 
-/** In a row that is less tall than this, a node appears as a plain number instead of a chip. */
+/** In a row whose height in pixels is below this, a node appears as a plain number instead of a chip. */
 const MIN_CHIP_ROW_HEIGHT = 28
 
-/** The whole finger table of a node, first finger on top, as on slide 29. */
+/** The whole finger table of a node, first finger on top, as on CS162 slide 29. */
 export function FingerTable({
   view: { table, highlight, select },
   layout: { shape, lines, columns, hasSums, rowHeight },
@@ -22,7 +26,7 @@ export function FingerTable({
 }: {
   view: FingerTableState
   layout: FingerTableLayout
-  frame: Frame<ChordState>
+  frame: ChordFrame
 }) {
   const { owner, rows, search } = table
   const bits = rows.length
@@ -112,9 +116,7 @@ export function FingerTable({
             data-finger-row={line.first}
           >
             <th scope="row" className={styles.index}>
-              {line.first === line.last
-                ? line.first + firstFinger
-                : `${line.first + firstFinger} to ${line.last + firstFinger}`}
+              {formatFingerNumberRange(line, firstFinger)}
             </th>
             {columns.slice(1).map(({ name }) => (
               <td
@@ -133,7 +135,7 @@ export function FingerTable({
   )
 }
 
-function Entry({ line, frame, isChip }: { line: DisplayedFingerRow; frame: Frame<ChordState>; isChip: boolean }) {
+function Entry({ line, frame, isChip }: { line: DisplayedFingerRow; frame: ChordFrame; isChip: boolean }) {
   const { before, after } = line
   const isDown = after !== undefined && frame.status(after) !== 'up'
   return (

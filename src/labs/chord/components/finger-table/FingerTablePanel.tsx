@@ -1,6 +1,4 @@
 import { type ReactNode, use } from 'react'
-import type { Frame } from '../../../../engine/record/frame.ts'
-import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { ComparedRunNameContext } from '../../../../store/compareSide.ts'
 import { usePlayer } from '../../../../store/player/player.ts'
 import { useView } from '../../../../store/view.ts'
@@ -13,6 +11,7 @@ import {
 } from '../../layout/fingerTableLayout.ts'
 import type { RingSidePanelLayout } from '../../layout/sidePanelLayout.ts'
 import { findStepWhenFingerTableIsFull } from '../../model/fingerTable.ts'
+import type { ChordFrame } from '../../typedRun.ts'
 import { FingerTable } from './FingerTable.tsx'
 import styles from './FingerTablePanel.module.css'
 import type { FingerTableState } from './useFingerTable.ts'
@@ -20,8 +19,8 @@ import type { FingerTableState } from './useFingerTable.ts'
 /** The height of the area below the table, in pixels before scaling. */
 const FOOTER_HEIGHT = 48
 /**
- * The minimum sizes for showing the explanation below the table. The table's rows must keep this height, and the panel
- * must be wide enough for the text to fit on two lines.
+ * The explanation below the table appears only if there is enough space: the table's rows must still be `rowHeight`
+ * high, and the panel must be `width` wide, so that the text fits on two lines.
  */
 const MIN_SIZE_FOR_EXPLANATION = { rowHeight: 24, width: 400 } as const
 
@@ -34,7 +33,7 @@ export function FingerTablePanel({
   expectsNotice,
 }: {
   view: FingerTableState
-  frame: Frame<ChordState>
+  frame: ChordFrame
   panel: RingSidePanelLayout
   notice: ReactNode
   /** Whether a later step will show a notice. Presenter mode then reserves space for the notice from the start. */
@@ -52,14 +51,11 @@ export function FingerTablePanel({
     FINGER_TABLE_HEADING_HEIGHT + rows.length * MIN_SIZE_FOR_EXPLANATION.rowHeight + FOOTER_HEIGHT <= space.height
   const explainsStale = stale.size > 0 && !presenting && !isBelowRing && !notice && completion === undefined
   const isSteady = presenting && !isBelowRing
-  const hasFooter =
-    (isSteady && expectsNotice) || explainsStale || Boolean(notice) || completion !== undefined || isExplained
-  const layout = (isSteady ? layOutPresenterFingerTable : layOutFingerTable)(view.table, {
-    ...space,
-    height: space.height - (hasFooter ? FOOTER_HEIGHT : 0),
-  })
-  const steadyHeight =
-    FINGER_TABLE_HEADING_HEIGHT + layout.lines.length * layout.rowHeight + (hasFooter ? FOOTER_HEIGHT : 0)
+  const hasFooter = (isSteady && expectsNotice) || explainsStale || notice || completion !== undefined || isExplained
+  const footerHeight = hasFooter ? FOOTER_HEIGHT : 0
+  const layOutTable = isSteady ? layOutPresenterFingerTable : layOutFingerTable
+  const layout = layOutTable(view.table, { ...space, height: space.height - footerHeight })
+  const steadyHeight = FINGER_TABLE_HEADING_HEIGHT + layout.lines.length * layout.rowHeight + footerHeight
   const explanation = search
     ? `Node ${owner} checks its fingers from the last row upward. It uses the first finger that lies in ${search.interval}.`
     : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'

@@ -1,17 +1,14 @@
 import { useMemo, useState } from 'react'
-import type { Frame } from '../../../../engine/record/frame.ts'
-import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
-import {
-  buildFingerTableModel,
-  type FingerHighlight,
-  type FingerRange,
-  type FingerTableModel,
-} from '../../model/fingerTable.ts'
+import type { FingerRange } from '../../model/fingerRows.ts'
+import { buildFingerTableModel, type FingerHighlight, type FingerTableModel } from '../../model/fingerTable.ts'
 import { findNodeOfShownFingerTable } from '../../model/fingerTableOwner.ts'
+import type { ChordFrame } from '../../typedRun.ts'
 
-/** The state that the finger table shares with its intervals and arrows on the ring. */
+/**
+ * A finger table and its highlighted rows. The table and the ring share this state, so both highlight the same fingers.
+ */
 export interface FingerTableState {
   readonly table: FingerTableModel
   /** The fingers to highlight: those under the mouse pointer, or else those that the current step uses or changes. */
@@ -24,7 +21,7 @@ export interface FingerTableState {
  * is cleared when the step or the node changes.
  */
 export function useFingerTable(
-  frame: Frame<ChordState>,
+  frame: ChordFrame,
   clicked: DhtId | undefined,
   bits: number,
 ): FingerTableState | undefined {
@@ -37,7 +34,6 @@ export function useFingerTable(
   if (table === undefined) return undefined
   const range = selection?.table === table ? selection.range : undefined
   const isSameAsStep = range?.first === table.highlight?.first && range?.last === table.highlight?.last
-  const highlight: FingerHighlight | undefined =
-    range === undefined || isSameAsStep ? table.highlight : { first: range.first, last: range.last, tone: 'selected' }
+  const highlight = range === undefined || isSameAsStep ? table.highlight : { ...range, tone: 'selected' as const }
   return { table, highlight, select: (selected) => setSelection(selected && { table, range: selected }) }
 }

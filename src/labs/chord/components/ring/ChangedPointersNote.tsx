@@ -1,3 +1,4 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
 import { findNotePositionInRing } from '../../layout/placeRingNote.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { PointerChangesDuringRun } from '../../model/pointerChanges.ts'
@@ -15,7 +16,7 @@ export function ChangedPointersNote({ marks, changes, since }: { marks: ChordRin
   if (y === undefined) return null
   return (
     <text className={styles.note} x={centre.x} y={y} fontSize={13.5 * scale} data-changed-pointers={count}>
-      <tspan dy="-0.3em">{count === 1 ? '1 pointer' : `${count} pointers`} changed </tspan>
+      <tspan dy="-0.3em">{formatCount(count, 'pointer')} changed </tspan>
       <tspan x={centre.x} dy="1.35em">
         {since === 'start' ? 'during this run.' : 'since the crash.'}
       </tspan>

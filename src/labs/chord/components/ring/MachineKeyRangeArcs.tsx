@@ -2,14 +2,16 @@ import { useMemo } from 'react'
 import type { World } from '../../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { machinesOfVirtualNodes } from '../../../../protocols/chord/virtualNodes.ts'
+import { categoryFill, categoryStyleOf } from '../../../../scene/graphics/categoryStyle.ts'
 import { formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath } from '../../../dht/ring/ringGeometry.ts'
+import { TextAtPoint } from '../../../dht/svgAtPoint.tsx'
 import type { RingViewport } from '../../layout/ringViewport.ts'
-import { formatMachineLabel, layOutMachineLabels, machineColorIndex } from '../../layout/virtualNodeMachines.ts'
+import { formatMachineLabel, layOutMachineLabels } from '../../layout/virtualNodeMachines.ts'
 import type { ChordScenario } from '../../typedRun.ts'
 import styles from './MachineKeyRangeArcs.module.css'
 
-/** With more nodes, the machine letters are not drawn. */
+/** On a ring with more nodes than this, the machine letters are not drawn. */
 const MAX_LETTERED_NODES = 64
 
 interface MachineKeyRangeArcsProps {
@@ -32,13 +34,12 @@ export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenar
           const machine = machines.get(id)
           const predecessor = world.state(id)?.predecessor ?? null
           if (machine === undefined || predecessor === null || world.status(id) !== 'up') return null
-          const identity = machineColorIndex(machine)
-          const fill = identity === 1 ? 'var(--cat-1)' : `url(#pattern-cat-${identity})`
+
           return (
             <path
               key={id}
               className={styles.machineArc}
-              fill={fill}
+              fill={categoryFill(categoryStyleOf(machine))}
               d={keyRangeBandSvgPath(layout, predecessor, id)}
               data-machine-arc={`${formatMachineLabel(machine)} ${id}`}
             />
@@ -49,17 +50,15 @@ export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenar
         <path key={id} className={styles.lead} d={`M${formatSvgPoint(from)}L${formatSvgPoint(to)}`} />
       ))}
       {letters.map(({ id, machine, at }) => (
-        <text
+        <TextAtPoint
           key={id}
           className={styles.letter}
-          fill={`var(--cat-${machineColorIndex(machine)}-ink)`}
-          x={at.x}
-          y={at.y}
-          dy="0.36em"
+          fill={`var(--cat-${categoryStyleOf(machine)}-ink)`}
+          at={at}
           fontSize={14 * zoom}
         >
           {formatMachineLabel(machine)}
-        </text>
+        </TextAtPoint>
       ))}
     </g>
   )

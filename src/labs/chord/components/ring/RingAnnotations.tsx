@@ -1,20 +1,20 @@
-import type { Frame } from '../../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
-import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
+import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
 import { layOutFingerStartMarker } from '../../layout/fingerStartMarker.ts'
 import { LOOKUP_KEY_FONT_SIZE, layOutLookupKeyLabel } from '../../layout/lookupKeyLabel.ts'
 import type { LookupHopShape } from '../../layout/lookupPathShapes.ts'
 import { type KeyBesideNodeShape, layOutKeysBesideNodes } from '../../layout/replicaShapes.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
+import type { ChordFrame } from '../../typedRun.ts'
 import styles from './RingAnnotations.module.css'
 
 interface RingOverlayProps {
-  frame: Frame<ChordState>
+  frame: ChordFrame
   focus: DisplayedStepDetails
   marks: ChordRingShapes
   config: ChordConfig
-  /** Whether keys are shown. */
+  /** Whether the "Keys" toggle is on. */
   keys: boolean
   /**
    * Whether to mark the start, n + 2^i, of the finger in use. False if the finger intervals around the ring already
@@ -72,20 +72,21 @@ function LookupPaths({ paths, zoom }: { paths: readonly LookupHopShape[]; zoom: 
   )
 }
 
-function FingerStart({ frame, marks }: { frame: Frame<ChordState>; marks: ChordRingShapes }) {
+function FingerStart({ frame, marks }: { frame: ChordFrame; marks: ChordRingShapes }) {
   const { layout } = marks.scene
+  const { zoom } = layout
   const marker = layOutFingerStartMarker(frame, layout, marks)
   if (marker === undefined) return null
   const { node, i, start, at, label } = marker
   return (
     <g className={styles.start} data-finger-start={start}>
-      <circle cx={at.x} cy={at.y} r={5 * layout.zoom} strokeWidth={2.5 * layout.zoom} />
+      <CircleAtPoint at={at} r={5 * zoom} strokeWidth={2.5 * zoom} />
       {label && (
-        <text x={label.at.x} y={label.at.y} dy="0.36em" textAnchor={label.anchor} fontSize={15 * layout.zoom}>
+        <TextAtPoint at={label.at} textAnchor={label.anchor} fontSize={15 * zoom}>
           {label.hasSum ? (
             <>
               {node} + 2
-              <tspan dy="-0.45em" fontSize={13 * layout.zoom}>
+              <tspan dy="-0.45em" fontSize={13 * zoom}>
                 {i}
               </tspan>
               <tspan dy="0.34em"> = {start}</tspan>
@@ -93,7 +94,7 @@ function FingerStart({ frame, marks }: { frame: Frame<ChordState>; marks: ChordR
           ) : (
             start
           )}
-        </text>
+        </TextAtPoint>
       )}
     </g>
   )
@@ -104,14 +105,12 @@ function LookupKeyLabel({ marks }: { marks: ChordRingShapes }) {
   if (label === undefined) return null
   return (
     <g className={styles.copy} data-lookup-key={label.key}>
-      <text {...label.at} dy="0.36em" textAnchor="middle" fontSize={LOOKUP_KEY_FONT_SIZE * marks.scene.layout.zoom}>
+      <TextAtPoint at={label.at} textAnchor="middle" fontSize={LOOKUP_KEY_FONT_SIZE * marks.scene.layout.zoom}>
         {label.key}
-      </text>
+      </TextAtPoint>
     </g>
   )
 }
-
-const REPLICA_TONE = { plain: '', come: styles.come, gone: styles.gone } as const
 
 function Replicas({ copies, zoom }: { copies: readonly KeyBesideNodeShape[]; zoom: number }) {
   const half = 5.5 * zoom
@@ -120,7 +119,7 @@ function Replicas({ copies, zoom }: { copies: readonly KeyBesideNodeShape[]; zoo
       {copies.map(({ node, key, at, side, kind, tone }) => (
         <g
           key={`${node} ${key}`}
-          className={`${styles.copy} ${kind === 'own' ? styles.own : styles.replica} ${REPLICA_TONE[tone]}`}
+          className={`${styles.copy} ${kind === 'own' ? styles.own : styles.replica} ${styles[tone] ?? ''}`}
           transform={`translate(${at.x} ${at.y})`}
           data-copy={`${key} ${node}`}
           data-kind={kind}

@@ -2,10 +2,12 @@ import { memo, useLayoutEffect, useRef } from 'react'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
-import type { ChordToggleVisibility } from '../../model/ringToggles.ts'
+import type { RingCanvasToggles } from './paintRing.ts'
 import { paintRingOnCanvas, RING_COLOR_TOKENS } from './paintRing.ts'
 
-/** Draws the static parts of a large ring. It repaints when the viewport or the theme changes, not at every step. */
+/**
+ * Draws the static parts of a large ring. It repaints when the ring, the zoom or the theme changes, not at every step.
+ */
 export const RingCanvas = memo(function RingCanvas({
   scene,
   size: { width, height },
@@ -13,7 +15,7 @@ export const RingCanvas = memo(function RingCanvas({
 }: {
   scene: RingViewport
   size: ElementSize
-  toggles: Pick<ChordToggleVisibility, 'keys' | 'ownership' | 'pointers'>
+  toggles: RingCanvasToggles
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const look = useCanvasRepaintKey()

@@ -1,12 +1,13 @@
 import { memo, type ReactNode } from 'react'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { clamp, crossPath, curveToSvgPath, type Point } from '../../../../scene/graphics/geometry.ts'
+import { clamp, crossPath, curveToSvgPath, ORIGIN_POINT, type Point } from '../../../../scene/graphics/geometry.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { layOutRingTicks } from '../../../dht/ring/ringTicks.ts'
-import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from '../../layout/fingerArrows.ts'
+import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
+import { fingerLabelRect, hasFingerLabel } from '../../layout/fingerArrows.ts'
 import type { KeyRangeArc, RingKeyShape } from '../../layout/keyShapes.ts'
-import type { RouteHopShape } from '../../layout/messageShapes.ts'
-import type { JoiningNodeShape, RingNodeLabel, RingNodeShape } from '../../layout/nodeShapes.ts'
+import { keyDiamondRadius } from '../../layout/keyShapes.ts'
+import type { JoiningNodeShape, RingNodeShape } from '../../layout/nodeShapes.ts'
 import type { RingPointerArrow } from '../../layout/pointerArrows.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
@@ -29,49 +30,53 @@ export const RingFigure = memo(function RingFigure({
   chosen?: DhtId | undefined
   /** Moves the tick labels inside the ring, because the finger intervals need the space outside. */
   hasInnerDial?: boolean
-  /** Content drawn on the band, below the keys, pointers and nodes. */
+  /** Content drawn on top of the key ranges, but below the keys, pointers and nodes. */
   beneath?: ReactNode
   /** Content drawn above the pointers and below the nodes. */
   above?: ReactNode
 }) {
-  const { layout } = marks.scene
+  const { scene, nodes, names, newcomer, paths = [], pointers, fingers, keyTransfer } = marks
+  const { layout } = scene
+  const { zoom } = layout
+  const labeledNodes = [...nodes.filter((node) => layout.lettered || hasLabel(node)), ...names]
   return (
     <>
       <Dial
-        scene={marks.scene}
+        scene={scene}
         isInner={hasInnerDial}
         named={[
-          ...[...marks.nodes.filter(layout.lettered ? isAny : hasLabel), ...marks.names].map(({ id }) => id),
-          ...(marks.newcomer ? [marks.newcomer.id] : []),
-          ...(marks.paths ?? [])
+          ...labeledNodes.map(({ id }) => id),
+          ...(newcomer ? [newcomer.id] : []),
+          ...paths
             .filter(({ side }) => side === 'outside')
             .map(({ numberAt }) => Math.round(ringIdAtPoint(layout, numberAt))),
         ].join(' ')}
-        pointers={marks.pointers.filter(isOutside).map(spanText).join(' ')}
+        pointers={pointers.filter(isOutside).map(spanText).join(' ')}
       />
       <Arcs arcs={marks.arcs} layout={layout} />
       {beneath}
       <Keys keys={marks.keys} layout={layout} />
-      <Fingers fingers={marks.fingers} zoom={layout.zoom} />
-      <Route route={marks.route} zoom={layout.zoom} />
-      <Pointers pointers={marks.pointers} zoom={layout.zoom} />
+      <Fingers fingers={fingers} zoom={zoom} />
+      <Route route={marks.route} zoom={zoom} />
+      <Pointers pointers={pointers} zoom={zoom} />
       {above}
-      {marks.keyTransfer && <AnimatedKeyTransfer handover={marks.keyTransfer} layout={layout} />}
-      <FingerLabels fingers={marks.fingers} zoom={layout.zoom} />
-      <Names names={marks.names} zoom={layout.zoom} />
-      {marks.newcomer && <Newcomer mark={marks.newcomer} zoom={layout.zoom} />}
+      {keyTransfer && <AnimatedKeyTransfer handover={keyTransfer} layout={layout} />}
+      <FingerLabels fingers={fingers} zoom={zoom} />
+      <Names names={names} zoom={zoom} />
+      {newcomer && <Newcomer mark={newcomer} zoom={zoom} />}
       <g>
-        {marks.nodes.map((node) => (
-          <Node key={node.id} node={node} isChosen={node.id === chosen} zoom={layout.zoom} />
+        {nodes.map((node) => (
+          <Node key={node.id} node={node} isChosen={node.id === chosen} zoom={zoom} />
         ))}
       </g>
     </>
   )
 })
 
-const isAny = () => true
-const hasLabel = ({ hasLabelInside, labelAt }: RingNodeShape) => hasLabelInside || labelAt !== undefined
+/** The props of a component that draws one list of the ring's shapes. */
+type ShapeListProps<List extends keyof ChordRingShapes> = Pick<ChordRingShapes, List> & { zoom: number }
 
+const hasLabel = ({ hasLabelInside, labelAt }: RingNodeShape) => hasLabelInside || labelAt !== undefined
 const isOutside = ({ kind, tone }: RingPointerArrow) => kind === 'successor' && tone !== 'background'
 const spanText = ({ from, to }: RingPointerArrow) => `${from}-${to}`
 
@@ -103,17 +108,11 @@ const Dial = memo(function Dial({
   return (
     <g>
       {!usesCanvas && (
-        <circle
-          className={styles.track}
-          cx={centre.x}
-          cy={centre.y}
-          r={radius}
-          strokeWidth={KEY_RANGE_BAND_WIDTH * zoom}
-        />
+        <CircleAtPoint className={styles.track} at={centre} r={radius} strokeWidth={KEY_RANGE_BAND_WIDTH * zoom} />
       )}
       <path className={styles.ticks} d={path} />
       {shown.map(({ id, at }) => (
-        <text key={id} className={styles.tickLabel} x={at.x} y={at.y}>
+        <text key={id} className={styles.tickLabel} {...at}>
           {id}
         </text>
       ))}
@@ -134,7 +133,7 @@ const Arcs = memo(function Arcs({ arcs, layout }: { arcs: readonly KeyRangeArc[]
 })
 
 const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[]; layout: RingLayout }) {
-  const half = (keys.length > 80 ? 3 : 6.4) * layout.zoom
+  const half = keyDiamondRadius(keys.length, layout)
   return (
     <g className={styles.keys}>
       {keys.map(({ key, at, isLookupTarget, isIdentifierOnly }) => {
@@ -172,7 +171,7 @@ const POINTER_TONE = {
   wrong: styles.pointerWrong,
 } as const
 
-const Pointers = memo(function Pointers({ pointers, zoom }: { pointers: readonly RingPointerArrow[]; zoom: number }) {
+const Pointers = memo(function Pointers({ pointers, zoom }: ShapeListProps<'pointers'>) {
   return (
     <g strokeWidth={2 * zoom}>
       {pointers.map((pointer) => (
@@ -193,21 +192,18 @@ const Pointers = memo(function Pointers({ pointers, zoom }: { pointers: readonly
 function arrowheadOf({ kind, tone }: RingPointerArrow): string {
   if (tone === 'new') return kind === 'successor' ? 'head-changed' : 'head-new'
   if (tone === 'background') return 'head-pale'
-  if (tone === 'old') return 'head-old'
-  if (tone === 'wrong') return 'head-wrong'
-  return kind === 'successor' ? 'head-successor' : 'head-predecessor'
+  return `head-${tone === 'plain' ? kind : tone}`
 }
 
-const FINGER_TONE = { plain: '', new: styles.pointerNew, old: styles.pointerOld } as const
 const FINGER_HEAD = { plain: 'head-finger', new: 'head-changed', old: 'head-old' } as const
 
-const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly FingerArrow[]; zoom: number }) {
+const Fingers = memo(function Fingers({ fingers, zoom }: ShapeListProps<'fingers'>) {
   return (
     <g strokeWidth={1.75 * zoom}>
       {fingers.map(({ from, to, label, curve, tone }) => (
         <path
           key={`${tone === 'old' ? 'old' : ''} ${to} ${label}`}
-          className={`${styles.finger} ${FINGER_TONE[tone]}`}
+          className={`${styles.finger} ${POINTER_TONE[tone]}`}
           d={curveToSvgPath(curve)}
           markerEnd={`url(#${FINGER_HEAD[tone]})`}
           data-finger={`${from} ${to}`}
@@ -218,20 +214,13 @@ const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly Fin
   )
 })
 
-const hasFingerLabel = ({ label }: FingerArrow) => label !== ''
-
-/** Drawn on top of all pointers, so that no line crosses a label. */
-const FingerLabels = memo(function FingerLabels({ fingers, zoom }: { fingers: readonly FingerArrow[]; zoom: number }) {
+/** Draws the labels of the finger arrows. They come after all pointers, so that no line crosses a label. */
+const FingerLabels = memo(function FingerLabels({ fingers, zoom }: ShapeListProps<'fingers'>) {
   return (
     <g fontSize={14 * zoom}>
       {fingers.filter(hasFingerLabel).map(({ label, labelAt }) => (
         <g key={label} transform={`translate(${labelAt.x} ${labelAt.y})`} className={styles.fingerLabel}>
-          <rect
-            x={-fingerLabelWidth(label, zoom) / 2}
-            y={(-FINGER_LABEL_SIZE.height * zoom) / 2}
-            width={fingerLabelWidth(label, zoom)}
-            height={FINGER_LABEL_SIZE.height * zoom}
-          />
+          <rect {...fingerLabelRect(label, ORIGIN_POINT, zoom)} />
           <text dy="0.36em">{label}</text>
         </g>
       ))}
@@ -239,7 +228,7 @@ const FingerLabels = memo(function FingerLabels({ fingers, zoom }: { fingers: re
   )
 })
 
-const Route = memo(function Route({ route, zoom }: { route: readonly RouteHopShape[]; zoom: number }) {
+const Route = memo(function Route({ route, zoom }: ShapeListProps<'route'>) {
   return (
     <g>
       {route.map(({ name, curve }) => (
@@ -256,14 +245,14 @@ const Route = memo(function Route({ route, zoom }: { route: readonly RouteHopSha
   )
 })
 
-/** Draws the labels beside the nodes that are not in the current event. */
-const Names = memo(function Names({ names, zoom }: { names: readonly RingNodeLabel[]; zoom: number }) {
+/** Draws identifiers beside the nodes that are too small to contain them. A highlighted node draws its own label. */
+const Names = memo(function Names({ names, zoom }: ShapeListProps<'names'>) {
   return (
     <g fontSize={15 * zoom}>
       {names.map(({ id, at }) => (
-        <text key={id} className={`${styles.nodeLabel} ${styles.beside}`} x={at.x} y={at.y} dy="0.36em">
+        <TextAtPoint key={id} className={`${styles.nodeLabel} ${styles.beside}`} at={at}>
           {id}
-        </text>
+        </TextAtPoint>
       ))}
     </g>
   )
@@ -280,18 +269,25 @@ function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: JoiningNod
   return (
     <g className={styles.newcomer} data-newcomer={id}>
       <title>{`Node ${id} has not joined the ring yet`}</title>
-      <circle cx={at.x} cy={at.y} r={radius} strokeWidth={1.75 * zoom} />
-      <text className={styles.nodeLabel} x={nameAt.x} y={nameAt.y} dy="0.36em" fontSize={size}>
+      <CircleAtPoint at={at} r={radius} strokeWidth={1.75 * zoom} />
+      <TextAtPoint className={styles.nodeLabel} at={nameAt} fontSize={size}>
         {id}
-      </text>
+      </TextAtPoint>
     </g>
   )
 }
 
+const isSamePoint = (a?: Point, b?: Point) => a?.x === b?.x && a?.y === b?.y
+
+const isSameNodeShape = (a: RingNodeShape, b: RingNodeShape) =>
+  isSamePoint(a.at, b.at) &&
+  isSamePoint(a.labelAt, b.labelAt) &&
+  (['radius', 'hasLabelInside', 'status', 'active', 'selected'] as const).every((field) => a[field] === b[field])
+
 const Node = memo(
   function Node({ node, isChosen, zoom }: { node: RingNodeShape; isChosen: boolean; zoom: number }) {
     const { id, at, radius, labelAt, status, active, selected } = node
-    const isLabeled = node.hasLabelInside || labelAt !== undefined
+
     const size = labelAt ? 15 * zoom : labelFontSize(radius, zoom)
     return (
       <g
@@ -310,7 +306,7 @@ const Node = memo(
             d={`M${-radius} ${-radius}L${radius} ${radius}M${radius} ${-radius}L${-radius} ${radius}`}
           />
         )}
-        {isLabeled && (
+        {hasLabel(node) && (
           <text
             className={`${styles.nodeLabel} ${labelAt ? styles.beside : ''}`}
             x={labelAt ? labelAt.x - at.x : 0}
@@ -324,16 +320,5 @@ const Node = memo(
       </g>
     )
   },
-  (a, b) =>
-    a.zoom === b.zoom &&
-    a.isChosen === b.isChosen &&
-    a.node.at.x === b.node.at.x &&
-    a.node.at.y === b.node.at.y &&
-    a.node.radius === b.node.radius &&
-    a.node.hasLabelInside === b.node.hasLabelInside &&
-    a.node.labelAt?.x === b.node.labelAt?.x &&
-    a.node.labelAt?.y === b.node.labelAt?.y &&
-    a.node.status === b.node.status &&
-    a.node.active === b.node.active &&
-    a.node.selected === b.node.selected,
+  (a, b) => a.zoom === b.zoom && a.isChosen === b.isChosen && isSameNodeShape(a.node, b.node),
 )

@@ -14,7 +14,9 @@ import { findRingNodeIndex } from '../../model/ringSnapshot.ts'
 const SNAP_BACK_DISTANCE = 90
 /** An arrow key moves a node by one identifier, or by this many pixels if one identifier is too small to see. */
 const MIN_STEP_px = 4
-/** The drag preview outlines at most this many of the keys that would move. The narration still counts all of them. */
+/**
+ * While a node is dragged, at most this many of the keys that would move get an outline. The narration counts all keys.
+ */
 const MAX_MARKED_KEYS = 200
 
 /**

@@ -1,6 +1,14 @@
-import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringDirectionOf, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { isPointInBounds } from '../../../../scene/graphics/camera.ts'
+import {
+  clockwiseAngle,
+  KEY_RANGE_BAND_WIDTH,
+  type RingLayout,
+  ringAngleOf,
+  ringPointOf,
+} from '../../../dht/ring/ringGeometry.ts'
 import { meanNodeSpacing, ringNodeRadius } from '../../../dht/ring/ringNodes.ts'
 import { successorPointerPath } from '../../../dht/ring/ringPointers.ts'
+import { keyDiamondRadius } from '../../layout/keyShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import { getKeyRangeStart, listStoredRingKeys, type RingNodeStatus } from '../../model/ringSnapshot.ts'
 import type { ChordToggleVisibility } from '../../model/ringToggles.ts'
@@ -20,7 +28,15 @@ export const RING_COLOR_TOKENS = [
   '--fail',
   '--fail-tint',
 ] as const
-export type RingColors = Readonly<Record<(typeof RING_COLOR_TOKENS)[number], string>>
+type RingColors = Readonly<Record<(typeof RING_COLOR_TOKENS)[number], string>>
+
+export type RingCanvasToggles = Pick<ChordToggleVisibility, 'keys' | 'ownership' | 'pointers'>
+
+/** The visible part of the ring, with the canvas and the colors to paint it with. */
+interface RingPainter extends RingViewport {
+  readonly context: CanvasRenderingContext2D
+  readonly colors: RingColors
+}
 
 /**
  * Nodes are drawn as dots if their mean spacing is at least this many pixels. Closer nodes are drawn as thin strokes
@@ -39,20 +55,20 @@ const MIN_POINTER_LENGTH = 6
 export function paintRingOnCanvas(
   context: CanvasRenderingContext2D,
   scene: RingViewport,
-  toggles: Pick<ChordToggleVisibility, 'keys' | 'ownership' | 'pointers'>,
+  toggles: RingCanvasToggles,
   colors: RingColors,
 ): void {
-  const { layout, snapshot } = scene
-  const spacing = meanNodeSpacing(layout, snapshot.ids.length)
-  paintTrack(context, layout, colors)
-  if (toggles.ownership && spacing >= MIN_ARC_WIDTH) paintArcs(context, scene, colors)
-  if (toggles.pointers) paintPointers(context, scene, colors)
-  if (spacing < MIN_DOT_SPACING) paintNodeStrokes(context, scene, colors)
-  if (toggles.keys) paintKeys(context, scene, colors)
-  if (spacing >= MIN_DOT_SPACING) paintNodeDots(context, scene, colors)
+  const painter = { ...scene, context, colors }
+  const spacing = meanNodeSpacing(scene.layout, scene.snapshot.ids.length)
+  paintTrack(painter)
+  if (toggles.ownership && spacing >= MIN_ARC_WIDTH) paintArcs(painter)
+  if (toggles.pointers) paintPointers(painter)
+  if (spacing < MIN_DOT_SPACING) paintNodeStrokes(painter)
+  if (toggles.keys) paintKeys(painter)
+  if (spacing >= MIN_DOT_SPACING) paintNodeDots(painter)
 }
 
-function paintTrack(context: CanvasRenderingContext2D, { centre, radius, zoom }: RingLayout, colors: RingColors) {
+function paintTrack({ context, colors, layout: { centre, radius, zoom } }: RingPainter) {
   context.beginPath()
   context.arc(centre.x, centre.y, radius, 0, 2 * Math.PI)
   context.lineWidth = KEY_RANGE_BAND_WIDTH * zoom
@@ -61,11 +77,9 @@ function paintTrack(context: CanvasRenderingContext2D, { centre, radius, zoom }:
 }
 
 /** Returns the canvas angle of an identifier, measured clockwise from three o'clock. */
-function canvasAngle({ size }: RingLayout, id: number): number {
-  return (id / size) * 2 * Math.PI - Math.PI / 2
-}
+const canvasAngle = (layout: RingLayout, id: number): number => ringAngleOf(layout, id) - Math.PI / 2
 
-function paintArcs(context: CanvasRenderingContext2D, { snapshot, layout, visible }: RingViewport, colors: RingColors) {
+function paintArcs({ context, colors, snapshot, layout, visible }: RingPainter) {
   const shown = new Set(visible)
   const paths = [new Path2D(), new Path2D()] as const
   let owners = 0
@@ -76,24 +90,24 @@ function paintArcs(context: CanvasRenderingContext2D, { snapshot, layout, visibl
     if (!shown.has(index)) return
     const start = canvasAngle(layout, from)
     const end = canvasAngle(layout, id)
-    const { x, y } = layout.centre
-    path.moveTo(x + layout.radius * Math.cos(start), y + layout.radius * Math.sin(start))
-    path.arc(x, y, layout.radius, start, end <= start ? end + 2 * Math.PI : end)
+    const { x, y } = ringPointOf(layout, from)
+    path.moveTo(x, y)
+    path.arc(layout.centre.x, layout.centre.y, layout.radius, start, end <= start ? end + 2 * Math.PI : end)
   })
   context.lineWidth = KEY_RANGE_BAND_WIDTH * layout.zoom
-  for (const [i, color] of [colors['--band-a'], colors['--band-b']].entries()) {
-    context.strokeStyle = color
-    context.stroke(paths[i] as Path2D)
-  }
+  context.strokeStyle = colors['--band-a']
+  context.stroke(paths[0])
+  context.strokeStyle = colors['--band-b']
+  context.stroke(paths[1])
 }
 
-function paintKeys(context: CanvasRenderingContext2D, { snapshot, layout, box }: RingViewport, colors: RingColors) {
+function paintKeys({ context, colors, snapshot, layout, box }: RingPainter) {
   const all = listStoredRingKeys(snapshot)
-  const half = (all.length > 80 ? 3 : 6.4) * layout.zoom
+  const half = keyDiamondRadius(all.length, layout)
   const path = new Path2D()
   for (const key of all) {
     const { x, y } = ringPointOf(layout, key)
-    if (box !== undefined && (x < box.left || x > box.right || y < box.top || y > box.bottom)) continue
+    if (box !== undefined && !isPointInBounds(box, { x, y })) continue
     path.moveTo(x, y - half)
     path.lineTo(x + half, y)
     path.lineTo(x, y + half)
@@ -107,19 +121,14 @@ function paintKeys(context: CanvasRenderingContext2D, { snapshot, layout, box }:
   context.stroke(path)
 }
 
-function paintPointers(
-  context: CanvasRenderingContext2D,
-  { snapshot, layout, visible }: RingViewport,
-  colors: RingColors,
-) {
+function paintPointers({ context, colors, snapshot, layout, visible }: RingPainter) {
   const { ids, successors } = snapshot
   context.strokeStyle = colors['--line-2']
   context.lineWidth = 1.5 * layout.zoom
   for (const index of visible) {
     const [from, to] = [ids[index] as number, successors[index]]
     if (to == null || getKeyRangeStart(snapshot, index) === undefined) continue
-    const steps = (to - from + layout.size) % layout.size || layout.size
-    if ((steps / layout.size) * 2 * Math.PI * layout.radius < MIN_POINTER_LENGTH) continue
+    if (clockwiseAngle(layout, from, to) * layout.radius < MIN_POINTER_LENGTH) continue
     const r = ringNodeRadius(layout, ids, index)
     context.stroke(new Path2D(successorPointerPath(layout, from, to, r, r)))
   }
@@ -135,12 +144,6 @@ const NODE_COLORS = {
 /** The node statuses in paint order, so that joining and crashed nodes appear on top. */
 const PAINT_ORDER: readonly RingNodeStatus[] = ['member', 'left', 'joining', 'down']
 
-function groupByStatus({ snapshot, visible }: RingViewport): Map<RingNodeStatus, number[]> {
-  const groups = new Map<RingNodeStatus, number[]>(PAINT_ORDER.map((status) => [status, []]))
-  for (const index of visible) groups.get(snapshot.statuses[index] as RingNodeStatus)?.push(index)
-  return groups
-}
-
 /**
  * Where a node's stroke starts and ends, in pixels outward from the middle of the ring's band. Crashed nodes are drawn
  * outside the band, so that they do not hide the live nodes.
@@ -152,21 +155,22 @@ const STROKE_SPANS: Readonly<Record<RingNodeStatus, readonly [from: number, to: 
   down: [9, 17],
 }
 /**
- * The strokes of nodes that are not members, such as crashed nodes, are drawn thicker. If more nodes than this have the
- * same status, their strokes are thin too.
+ * Crashed, joining and departed nodes get thicker strokes than members. The exception is a status that more nodes than
+ * this have, because so many thick strokes would merge.
  */
 const MAX_THICK_STROKES = 100
 
-function paintNodeStrokes(context: CanvasRenderingContext2D, scene: RingViewport, colors: RingColors) {
-  const { layout, snapshot } = scene
-  for (const [status, indices] of groupByStatus(scene)) {
+function paintNodeStrokes({ context, colors, snapshot, layout, visible }: RingPainter) {
+  for (const status of PAINT_ORDER) {
+    const indices = visible.filter((index) => snapshot.statuses[index] === status)
     const path = new Path2D()
     const [from, to] = STROKE_SPANS[status]
     for (const index of indices) {
-      const { x, y } = ringDirectionOf(layout, snapshot.ids[index] as number)
-      const [near, far] = [layout.radius + from * layout.zoom, layout.radius + to * layout.zoom]
-      path.moveTo(layout.centre.x + near * x, layout.centre.y + near * y)
-      path.lineTo(layout.centre.x + far * x, layout.centre.y + far * y)
+      const id = snapshot.ids[index] as number
+      const near = ringPointOf(layout, id, from * layout.zoom)
+      const far = ringPointOf(layout, id, to * layout.zoom)
+      path.moveTo(near.x, near.y)
+      path.lineTo(far.x, far.y)
     }
     const isMember = status === 'member'
     // Transparency makes dense areas darker than sparse areas.
@@ -178,12 +182,12 @@ function paintNodeStrokes(context: CanvasRenderingContext2D, scene: RingViewport
   context.globalAlpha = 1
 }
 
-function paintNodeDots(context: CanvasRenderingContext2D, scene: RingViewport, colors: RingColors) {
-  const { layout, snapshot } = scene
-  for (const [status, indices] of groupByStatus(scene)) {
+function paintNodeDots({ context, colors, snapshot, layout, visible }: RingPainter) {
+  for (const status of PAINT_ORDER) {
     const discs = new Path2D()
     const crosses = new Path2D()
-    for (const index of indices) {
+    for (const index of visible) {
+      if (snapshot.statuses[index] !== status) continue
       const { x, y } = ringPointOf(layout, snapshot.ids[index] as number)
       const r = ringNodeRadius(layout, snapshot.ids, index)
       discs.moveTo(x + r, y)

@@ -1,4 +1,5 @@
 import { type SVGProps, useRef } from 'react'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useStateChangeAnimation } from '../../../../ui/stage/useStateChangeAnimation.ts'
 import { type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { interpolateOnRing, type RingKeyTransfer } from '../../layout/changeAnimation.ts'
@@ -17,7 +18,7 @@ export function AnimatedPointerPath({
   return <path ref={element} {...path} />
 }
 
-/** The delay of the last key behind the first, as a fraction of the animation. */
+/** The last key starts to move about this much later than the first key, as a fraction of the animation's duration. */
 const STAGGER = 0.4
 
 interface AnimatedKeyTransferProps {
@@ -31,7 +32,7 @@ export function AnimatedKeyTransfer({ handover: { to, keys }, layout }: Animated
   const half = 9 * layout.zoom
   useStateChangeAnimation((t) => {
     const diamonds = keys.map((key, i) => {
-      const progress = Math.min(1, Math.max(0, (t - (STAGGER * i) / keys.length) / (1 - STAGGER)))
+      const progress = clamp((t - (STAGGER * i) / keys.length) / (1 - STAGGER), 0, 1)
       const { x, y } = ringPointOf(layout, interpolateOnRing(layout, to, Number(key), progress))
       return `M${x} ${y - half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`
     })

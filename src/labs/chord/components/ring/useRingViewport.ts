@@ -1,7 +1,5 @@
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useState } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
-import type { Frame } from '../../../../engine/record/frame.ts'
-import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import type { Camera } from '../../../../scene/graphics/camera.ts'
@@ -11,15 +9,16 @@ import { useView } from '../../../../store/view.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { useStableValue } from '../../../../ui/hooks/useStableValue.ts'
 import { type LayoutWithSize, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
-import { type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { centerOfFigure, type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../../dht/ring/ringNodes.ts'
 import { adjustCameraToResizedRing, keepRingVisible, maxRingZoom } from '../../../dht/ring/ringViewport.ts'
 import { computeRingViewport, MAX_SVG_RING_ITEMS } from '../../layout/ringViewport.ts'
 import { buildRingSnapshot, isSameRingSnapshot, listStoredRingKeys } from '../../model/ringSnapshot.ts'
+import type { ChordFrame } from '../../typedRun.ts'
 import { useChordRun } from '../../typedRun.ts'
 
 interface ViewportInput {
-  readonly frame: Frame<ChordState>
+  readonly frame: ChordFrame
   readonly focus: DisplayedStepDetails
   readonly selected: DhtId | undefined
   readonly layout: RingLayout | undefined
@@ -43,7 +42,7 @@ export function useRingViewport(
     () => snapshot.ids.length + (keys ? listStoredRingKeys(snapshot).length : 0),
     [snapshot, keys],
   )
-  // Only a dense ring allows zooming and panning.
+  // Zooming and panning are offered only if the ring has so many nodes that they are drawn as dots.
   const movable = isRingDense(snapshot.ids.length) && !table
   const usesCanvas = itemCount > MAX_SVG_RING_ITEMS
   const camera = useStageCamera(box, {
@@ -52,7 +51,7 @@ export function useRingViewport(
     layout,
     maxZoom: movable && layout ? maxRingZoom(layout, snapshot.ids.length) : 1,
     mapToLayout: carryCameraOver,
-    constrain: keepRing,
+    constrain: keepRingVisible,
     anchor: () =>
       layout && selected !== undefined ? { point: ringPointOf(layout, selected), place: layout.centre } : undefined,
     handlesDoubleClick: useCallback((event) => (event.target as Element).closest('[data-node]') !== null, []),
@@ -62,7 +61,7 @@ export function useRingViewport(
     [snapshot, layout, camera, size, usesCanvas],
   )
   const [hovered, setHovered] = useState<DhtId>()
-  const hover = useCallback((id: Address | undefined) => setHovered(id as DhtId | undefined), [])
+  const hover = setHovered as (id: Address | undefined) => void
   return { scene, movable, hovered: usesCanvas ? hovered : undefined, hover: usesCanvas ? hover : undefined }
 }
 
@@ -70,16 +69,13 @@ function carryCameraOver(camera: Camera, before: LayoutWithSize<RingLayout>, aft
   return adjustCameraToResizedRing(camera, framed(before), framed(after))
 }
 
-function keepRing(camera: Camera, layout: RingLayout) {
-  return keepRingVisible(layout, camera)
-}
-
 function framed({ layout, size }: LayoutWithSize<RingLayout>) {
-  return { layout, middle: { x: size.width / 2, y: size.height / 2 } }
+  return { layout, middle: centerOfFigure(size) }
 }
 
 /**
- * Pans to a node that the user selects by keyboard, table or card. With "Follow the active node" on, also pans to the
+ * On a zoomed ring, pans to the node that the user selects with the keyboard, in a table or on a card. With "Follow the
+ * active node" on, also pans to the
  * active node.
  */
 export function useKeepRingNodeVisible(activeNode: DhtId | undefined, layout: RingLayout | undefined): void {

@@ -1,30 +1,31 @@
 import type { ReactNode } from 'react'
-import type { Frame } from '../../../../engine/record/frame.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import { chipStyleForRingNodeStatus } from '../../model/nodeText.ts'
 import { getRingNodeStatus } from '../../model/ringSnapshot.ts'
 import { findSuccessorListInputs } from '../../model/successorListSource.ts'
 import { getSuccessorListChange } from '../../model/successorLists.ts'
+import type { ChordFrame } from '../../typedRun.ts'
 import styles from './SuccessorListPanel.module.css'
 
 const MAX_ROWS = 8
 
 interface SuccessorListPanelProps {
-  frame: Frame<ChordState>
+  frame: ChordFrame
   focus: DisplayedStepDetails
   /** All nodes of the ring in ascending order. */
   ids: readonly DhtId[]
 }
 
 /**
- * Shows the successor lists beside the ring. When a node receives its successor's list, the panel shows how the node
- * concatenates its new list instead (CS162 slide 30).
+ * Shows the successor lists beside the ring. In a step where a node receives its successor's list, the panel shows only
+ * how that node builds its new list from the received list (CS162 slide 30).
  */
 export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProps) {
-  const listOf = (id: DhtId) => getSuccessorListChange(id, frame.state(id) as ChordState, focus)
+  const listOf = (id: DhtId) => getSuccessorListChange({ id, state: frame.state(id) as ChordState, focus })
   const chips = (list: readonly DhtId[]) =>
     // A small ring can have the same node twice in a list, so the React key is the index.
     list.map((id, i) => (
@@ -55,7 +56,7 @@ export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProp
   }
 
   // A large ring lists only the nodes around the current step.
-  const first = Math.max(0, Math.min(ids.indexOf(current as DhtId) - MAX_ROWS / 2, ids.length - MAX_ROWS))
+  const first = clamp(ids.indexOf(current as DhtId) - MAX_ROWS / 2, 0, ids.length - MAX_ROWS)
   return (
     <Panel title="Successor lists">
       {ids.slice(first, first + MAX_ROWS).map((id) => (

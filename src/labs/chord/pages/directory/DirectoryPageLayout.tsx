@@ -4,22 +4,29 @@ import type { DirectoryPageState } from '../../../../page-models/chord/directory
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import styles from './DirectoryPageLayout.module.css'
 
-export type DirectorySection = DirectoryPageState['part']
+type DirectorySection = DirectoryPageState['part']
 
-const SECTIONS: readonly (readonly [DirectorySection, string])[] = [
+const SECTIONS = [
   ['keys', 'Placing keys'],
   ['queries', 'Finding keys'],
-]
+] as const
+
+/** The props of a section of the page. `onPart` switches to another section. */
+export interface DirectorySectionProps<State> {
+  state: State
+  onState(state: State): void
+  onPart(part: DirectorySection): void
+}
 
 interface DirectoryPageLayoutProps {
   part: DirectorySection
   onPart(part: DirectorySection): void
   sentence: Sentence
-  /** The figure. */
+
   children: ReactNode
   /** The step bar. It stays visible on a phone. */
   steps: ReactNode
-  /** Actions and settings. */
+  /** The section's buttons and settings, which appear beside the step bar. */
   bar: ReactNode
 }
 

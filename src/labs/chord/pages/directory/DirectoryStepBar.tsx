@@ -13,7 +13,10 @@ interface DirectoryStepBarProps {
   onGo(step: number): void
 }
 
-/** Shows the steps of a section in a row, with back and forward buttons, and binds the step keys. */
+/**
+ * Shows the steps of a section in a row, with back and forward buttons, and handles the keyboard shortcuts for
+ * stepping.
+ */
 export function DirectoryStepBar({ label, steps, current, onGo }: DirectoryStepBarProps) {
   const moves = createPageNavigationHandlers(steps.length - 1, [], current, onGo)
   useTimelineKeyboardShortcuts(moves)

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { directoryPageUrlCodec } from '../../../../page-models/chord/directory/directoryState.ts'
 import { computeKeyPlacement } from '../../../../page-models/chord/directory/keyPlacement.ts'
+import { ORIGIN_POINT, rectAround } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 
 const COLUMNS = 8
@@ -26,17 +27,7 @@ function Key({ x, y, size, moved }: { x: number; y: number; size: number; moved:
   const half = size * 0.28
   return (
     <g transform={`translate(${x + size / 2} ${y + size / 2})`}>
-      {moved && (
-        <rect
-          x={1 - size / 2}
-          y={1 - size / 2}
-          width={size - 2}
-          height={size - 2}
-          rx={2}
-          fill="var(--chg-tint)"
-          stroke="var(--chg-line)"
-        />
-      )}
+      {moved && <rect {...rectAround(ORIGIN_POINT, size - 2)} rx={2} fill="var(--chg-tint)" stroke="var(--chg-line)" />}
       <path d={`M0 ${-half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`} fill="var(--key)" />
     </g>
   )

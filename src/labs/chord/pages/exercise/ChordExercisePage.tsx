@@ -12,7 +12,7 @@ import { createChordExerciseScenario } from './exerciseScenario.ts'
 import { describeChordAnswer, formatChordQuestion } from './exerciseText.ts'
 import { solveChordExercise } from './solveExercise.ts'
 
-/** "Enter your own exercise": the whole answer for a ring and a question that the user types. */
+/** The page "Enter your own exercise". The user types a ring and a question, and the page shows the full answer. */
 export function ChordExercisePage(props: LabPageProps) {
   const [input, update] = usePageState(props, chordExerciseUrlCodec)
   const form = useMemo(() => fillChordExerciseForm(input), [input])

@@ -1,5 +1,6 @@
 import { useId } from 'react'
 import { curveToSvgPath, formatSvgPoint, rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { TextAtPoint } from '../../../dht/svgAtPoint.tsx'
 import styles from './ExerciseRing.module.css'
 import { layOutExerciseRing } from './exerciseRingLayout.ts'
 import { formatChordQuestion } from './exerciseText.ts'
@@ -49,9 +50,9 @@ export function ExerciseRing({ solution }: { solution: ChordExerciseSolution }) 
       </g>
       <path d={ticks} stroke="var(--line-2)" />
       {zeroLabelAt && (
-        <text {...zeroLabelAt} dy="0.36em" className={styles.zero}>
+        <TextAtPoint at={zeroLabelAt} className={styles.zero}>
           0
-        </text>
+        </TextAtPoint>
       )}
       {arrows.map(({ from, to, tone, curve }) => (
         <path
@@ -66,9 +67,7 @@ export function ExerciseRing({ solution }: { solution: ChordExerciseSolution }) 
           label && (
             <g key={`${from} ${to}`} className={`${styles.label} ${styles[tone]}`}>
               <rect {...label} rx="4" />
-              <text {...rectCenter(label)} dy="0.36em">
-                {text}
-              </text>
+              <TextAtPoint at={rectCenter(label)}>{text}</TextAtPoint>
             </g>
           ),
       )}
@@ -82,9 +81,7 @@ export function ExerciseRing({ solution }: { solution: ChordExerciseSolution }) 
       {keys.map(({ id: key, at, labelAt, isMarked }) => (
         <g key={key} className={`${styles.key} ${isMarked ? styles.marked : ''}`}>
           <path d={`M${formatSvgPoint(at)}m0 -7l7 7-7 7-7-7z`} />
-          <text {...labelAt} dy="0.36em">
-            {key}
-          </text>
+          <TextAtPoint at={labelAt}>{key}</TextAtPoint>
         </g>
       ))}
     </svg>

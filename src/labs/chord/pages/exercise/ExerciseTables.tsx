@@ -2,6 +2,7 @@ import { Fragment, type ReactNode } from 'react'
 import { formatFingerHopInterval } from '../../../../protocols/chord/node/routing.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
+import { ColumnHeadings } from '../../../../ui/stage/TableView.tsx'
 import styles from './ExerciseTables.module.css'
 import { toneOfExerciseNode } from './exerciseRingLayout.ts'
 import type { ChordExerciseSolution, ChordLookupAnswer, ExerciseFinger, ExerciseNodeRow } from './solveExercise.ts'
@@ -32,7 +33,7 @@ export function AllFingerTables({ solution }: { solution: ChordExerciseSolution 
                 Finger {number}
               </th>
             ))}
-            {/* After a failure, the run also stores replicas, which this column does not list. */}
+            {/* In an exercise about a failure, nodes also store replicas, but this column lists only owned keys. */}
             <th scope="col" rowSpan={2} className={styles.first}>
               {answer.kind === 'fail' ? 'Keys owned' : 'Keys stored'}
             </th>
@@ -116,8 +117,7 @@ function explainTables({ exercise: { bits, firstFinger }, answer }: ChordExercis
     </>
   )
   if (answer.kind === 'lookup') return formula
-  const { kind, node, predecessor, successor, movedKeys } = answer
-  const [oldOwner, newOwner] = kind === 'join' ? [successor, node] : [node, successor]
+  const { kind, node, predecessor, oldOwner, newOwner, movedKeys } = answer
   return (
     <>
       {formula}
@@ -137,15 +137,7 @@ export function LookupHopTable({ answer, firstFinger }: { answer: ChordLookupAns
   return (
     <ExerciseSection title="Lookup path" subtitle="including the last hop, to the key’s owner">
       <table className={styles.hops}>
-        <thead>
-          <tr>
-            {['Hop', 'From', 'To', 'Reason'].map((title) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <ColumnHeadings titles={['Hop', 'From', 'To', 'Reason']} />
         <tbody>
           {hops.map(({ from, to, fingerIndex, isSuccessorOwner }, i) => (
             <tr key={from} data-hop={`${from} ${to}`}>

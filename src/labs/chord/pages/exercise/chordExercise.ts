@@ -14,7 +14,7 @@ export interface ChordMembershipQuestion {
   readonly node: DhtId
 }
 
-/** A valid exercise. The nodes and keys are in ascending order. */
+/** A Chord exercise whose input has been validated. The nodes and keys are in ascending order. */
 export interface ChordExercise {
   readonly bits: number
   readonly nodes: readonly DhtId[]
@@ -24,7 +24,7 @@ export interface ChordExercise {
   readonly question: ChordLookupQuestion | ChordMembershipQuestion
 }
 
-/** Returns the configuration of the exercise's ring before the question's event. */
+/** Returns the configuration of the exercise's ring, before any node joins or fails. */
 export function chordConfigOfExercise({ bits, nodes, keys, firstFinger, question }: ChordExercise): ChordConfig {
   // To survive a failure, a node needs a second successor and a key needs a second replica.
   const redundancy = question.kind === 'fail' ? 2 : 1

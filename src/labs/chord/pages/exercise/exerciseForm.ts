@@ -1,3 +1,4 @@
+import { integersBetween } from '../../../../engine/text/collections.ts'
 import { type ParsedInput, urlListFieldFromParser } from '../../../../engine/text/parsedInput.ts'
 import { parsePastedInteger, parsePastedIntegers } from '../../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
@@ -28,7 +29,7 @@ interface ChoiceFields {
 
 /** The user's input. An identifier field is undefined until the user edits it. */
 export type ChordExerciseInput = ChoiceFields & { readonly [Name in keyof IdFields]: IdFields[Name] | undefined }
-/** The values that the fields show. */
+/** The values that the form shows: the user's input, with examples in the fields that the user has not edited. */
 export type ChordExerciseForm = ChoiceFields & IdFields
 export type ChordExerciseConflicts = { readonly [Name in keyof IdFields]?: string | undefined }
 
@@ -43,13 +44,8 @@ const optionalUrlField = <Value>(parse: (text: string) => ParsedInput<Value>): U
     value === undefined ? undefined : String(value),
   )
 
-const ALL_BITS = Array.from(
-  { length: CHORD_EXERCISE_BITS.max - CHORD_EXERCISE_BITS.min + 1 },
-  (_, i) => CHORD_EXERCISE_BITS.min + i,
-)
-
 export const chordExerciseUrlCodec = createUrlCodecFromFields<ChordExerciseInput>({
-  m: urlChoiceField(ALL_BITS, 5),
+  m: urlChoiceField(integersBetween(CHORD_EXERCISE_BITS.min, CHORD_EXERCISE_BITS.max), 5),
   nodes: optionalUrlField(parseExerciseNodes),
   keys: optionalUrlField(parseExerciseKeys),
   firstFinger: urlChoiceField<number>([0, 1], 0),
@@ -69,14 +65,15 @@ const EXAMPLE = { nodes: [3, 7, 12, 16, 21, 25, 30], keys: [1, 5, 8, 9, 11, 14, 
  */
 export function fillChordExerciseForm(input: ChordExerciseInput): ChordExerciseForm {
   const size = 2 ** input.m
-  const nodes = input.nodes ?? EXAMPLE.nodes.filter((id) => id < size)
-  const fitting = nodes.filter((id) => id < size)
+  const fits = (id: DhtId) => id < size
+  const nodes = input.nodes ?? EXAMPLE.nodes.filter(fits)
+  const fitting = nodes.filter(fits)
   let freeId = EXAMPLE.joins % size
   for (let tries = 0; tries < size && nodes.includes(freeId); tries++) freeId = (freeId + 1) % size
   return {
     ...input,
     nodes,
-    keys: input.keys ?? EXAMPLE.keys.filter((id) => id < size),
+    keys: input.keys ?? EXAMPLE.keys.filter(fits),
     joins: input.joins ?? freeId,
     fails: input.fails ?? fitting[2] ?? fitting[0] ?? 0,
     from: input.from ?? fitting[0] ?? 0,

@@ -1,11 +1,10 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
 import { eventNames } from '../../../../engine/run/eventNames.ts'
 import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
-import { formatCount } from '../../../../engine/text/plural.ts'
-import { formatIdsWithNoun } from '../../../../problems/chord/ringText.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
+import { formatKeysOrCount } from '../../model/nodeText.ts'
 import { formatFingerNumbers } from './exerciseText.ts'
 import {
   type ChordExerciseSolution,
@@ -15,7 +14,7 @@ import {
   listChangedFingerIndexes,
 } from './solveExercise.ts'
 
-/** A key step whose step number is known, but not yet the name of its event. */
+/** A key step that is located by its step number. A scenario needs the event's name (`at`), which is added later. */
 type NumberedKeyStep = Omit<ScenarioKeyStep, 'at'> & { readonly step: number }
 type ChordRecording = Recording<ChordState>
 
@@ -39,7 +38,7 @@ export function createChordExerciseKeySteps(
     .map(({ step, ...keyStep }) => ({ at: names[step - 1] ?? 'start', ...keyStep }))
 }
 
-/** Returns the first step after which a node's field has a value, with the check that says so. */
+/** Returns the first step after which a node's field equals `value`, and a key step check that tests this value. */
 function whenFieldEquals(
   recording: ChordRecording,
   id: DhtId,
@@ -157,10 +156,9 @@ function failureKeySteps(
 
 function fingerKeySteps(
   { exercise }: ChordExerciseSolution,
-  { kind, node, successor, changedRows }: ChordMembershipAnswer,
+  { oldOwner, newOwner, changedRows }: ChordMembershipAnswer,
   recording: ChordRecording,
 ): NumberedKeyStep[] {
-  const [old, target] = kind === 'join' ? [successor, node] : [node, successor]
   return changedRows.map((row, i) => {
     const indexes = listChangedFingerIndexes(row)
     const [noun, starts] = indexes.length === 1 ? ['finger', 'its start'] : ['fingers', 'their starts']
@@ -168,14 +166,9 @@ function fingerKeySteps(
     return {
       ...whenTableIsCorrect(recording, row),
       label: `Table of node ${row.id}`,
-      claim: `Node [${row.id}] changes *${noun} ${formatFingerNumbers(indexes, exercise.firstFinger)}* from node [${old}] to node [${target}], now the first node at or after ${starts}.${ending}`,
+      claim: `Node [${row.id}] changes *${noun} ${formatFingerNumbers(indexes, exercise.firstFinger)}* from node [${oldOwner}] to node [${newOwner}], now the first node at or after ${starts}.${ending}`,
     }
   })
 }
 
-const MAX_LISTED_KEYS = 4
-
-function formatKeys(keys: readonly DhtId[]): string {
-  if (keys.length > MAX_LISTED_KEYS) return formatCount(keys.length, 'key')
-  return formatIdsWithNoun('key', keys)
-}
+const formatKeys = (keys: readonly DhtId[]) => formatKeysOrCount(keys, 4)

@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import {
@@ -13,6 +14,8 @@ import {
   pointOnCurve,
   rectAround,
 } from '../../../../scene/graphics/geometry.ts'
+import type { NodeChipStyle } from '../../../../ui/narration/NodeChip.tsx'
+import { arcPathAroundOrigin, pointAroundOrigin } from '../../../dht/ring/ringGeometry.ts'
 import { rectsAlongCurve } from '../../layout/fingerLabelPositions.ts'
 import { formatFingerIndexRange } from '../../model/fingerRows.ts'
 import { type ChordExerciseSolution, listChangedFingerIndexes } from './solveExercise.ts'
@@ -26,8 +29,6 @@ const MAX_TICKS = 64
 /** Positions along an arrow to try for its label, best first. */
 const LABEL_POSITIONS = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82] as const
 
-export type ExerciseNodeTone = 'faint' | 'plain' | 'joining' | 'down'
-
 interface Arrow {
   readonly from: DhtId
   readonly to: DhtId
@@ -36,13 +37,13 @@ interface Arrow {
 }
 
 /** Returns how a node is drawn. The nodes that the answer does not involve are faint. */
-export function toneOfExerciseNode({ answer }: ChordExerciseSolution, id: DhtId): ExerciseNodeTone {
+export function toneOfExerciseNode({ answer }: ChordExerciseSolution, id: DhtId): NodeChipStyle {
   if (answer.kind === 'lookup') return id === answer.from || answer.hops.some(({ to }) => to === id) ? 'plain' : 'faint'
   if (id === answer.node) return answer.kind === 'join' ? 'joining' : 'down'
   return id === answer.successor || answer.changedRows.some((row) => row.id === id) ? 'plain' : 'faint'
 }
 
-/** Lays out the ring around the origin. */
+/** Lays out the exercise's ring, with its center at (0, 0). */
 export function layOutExerciseRing(solution: ChordExerciseSolution) {
   const { exercise, rows, answer } = solution
   const size = 2 ** exercise.bits
@@ -55,18 +56,8 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
   for (const id of exercise.keys) widths.set(id, keyWidth(id))
   for (const id of nodeIds) widths.set(id, Math.max(widths.get(id) ?? 0, 2 * nodeRadius + 4))
   const { radius, angleOf } = spreadRingPositions(widths, size, MIN_RADIUS)
-  const pointOf = (id: DhtId, offset = 0): Point => ({
-    x: (radius + offset) * Math.sin(angleOf(id)),
-    y: -(radius + offset) * Math.cos(angleOf(id)),
-  })
-  /** The path of the range (from, to]. It has two halves, so that it can also be the whole circle. */
-  const arcPath = (from: DhtId, to: DhtId) => {
-    const [start, end] = [angleOf(from), angleOf(to) + (to <= from ? 2 * Math.PI : 0)]
-    const points = [start, (start + end) / 2, end].map((angle) =>
-      formatSvgPoint({ x: radius * Math.sin(angle), y: -radius * Math.cos(angle) }),
-    )
-    return `M${points.join(`A${radius} ${radius} 0 0 1 `)}`
-  }
+  const pointOf = (id: DhtId, offset = 0) => pointAroundOrigin(angleOf(id), radius + offset)
+  const arcPath = (from: DhtId, to: DhtId) => arcPathAroundOrigin(angleOf(from), angleOf(to), radius)
   const nodes = nodeIds.map((id) => ({ id, at: pointOf(id), tone: toneOfExerciseNode(solution, id) }))
   const keys = exercise.keys.map((id) => {
     // A key that equals a node's identifier sits on the outer edge of that node.
@@ -88,10 +79,9 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
     keys,
     ranges: rows.map(({ id }, i) => ({ id, path: arcPath(rows.at(i - 1)?.id ?? id, id) })),
     movedRange: isLookup ? undefined : arcPath(answer.predecessor, answer.node),
-    ticks: Array.from(
-      { length: size <= MAX_TICKS ? size : 1 },
-      (_, id) => `M${formatSvgPoint(pointOf(id, 9))}L${formatSvgPoint(pointOf(id, 13))}`,
-    ).join(''),
+    ticks: range(size <= MAX_TICKS ? size : 1)
+      .map((id) => `M${formatSvgPoint(pointOf(id, 9))}L${formatSvgPoint(pointOf(id, 13))}`)
+      .join(''),
     zeroLabelAt: nodeIds[0] === 0 || exercise.keys[0] === 0 ? undefined : pointOf(0, 25),
     arrows: placeArrowLabels(
       curves,
@@ -103,16 +93,15 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
 function listArrows({ exercise: { firstFinger }, answer }: ChordExerciseSolution): Arrow[] {
   if (answer.kind === 'lookup')
     return answer.hops.map(({ from, to }, i) => ({ from, to, tone: 'hop', text: `hop ${i + 1}` }))
-  const { kind, node, predecessor, successor, changedRows } = answer
-  const [old, target] = kind === 'join' ? [successor, node] : [node, successor]
+  const { predecessor, oldOwner, newOwner, changedRows } = answer
   return changedRows
     .flatMap((row): Arrow[] => {
       const indexes = listChangedFingerIndexes(row)
       const text = formatFingerIndexRange({ first: Math.min(...indexes), last: Math.max(...indexes) }, firstFinger)
-      const arrow: Arrow = { from: row.id, to: target, tone: 'changed', text }
+      const arrow: Arrow = { from: row.id, to: newOwner, tone: 'changed', text }
       // The predecessor's two arrows are short, so they would lie on top of each other.
       const showsOld = changedRows.length <= MAX_TABLES_WITH_OLD_ARROWS && row.id !== predecessor
-      return showsOld ? [arrow, { from: row.id, to: old, tone: 'old', text: `old ${text}` }] : [arrow]
+      return showsOld ? [arrow, { from: row.id, to: oldOwner, tone: 'old', text: `old ${text}` }] : [arrow]
     })
     .filter(({ from, to }) => from !== to)
 }
@@ -129,7 +118,10 @@ function curveInsideRing(from: Point, to: Point, radius: number, nodeRadius: num
   }
 }
 
-/** Puts each label on its arrow, or beside a short arrow. Omits a label that fits nowhere; the table has its content. */
+/**
+ * Puts each label on its arrow, or beside a short arrow. A label that fits nowhere is omitted, because the table gives
+ * the same information.
+ */
 function placeArrowLabels(arrows: readonly (Arrow & { curve: BezierCurve })[], nodeRects: readonly PixelRect[]) {
   const taken = [...nodeRects]
   return arrows.map((arrow) => {

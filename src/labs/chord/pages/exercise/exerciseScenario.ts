@@ -8,7 +8,9 @@ import { createChordExerciseKeySteps } from './exerciseKeySteps.ts'
 import { formatChordQuestion } from './exerciseText.ts'
 import type { ChordExerciseSolution } from './solveExercise.ts'
 
-/** Creates the run that "Step through it" opens. It ends with the solution's tables. */
+/**
+ * Creates the scenario that the "Step through it" button opens. Its run ends with the finger tables of the solution.
+ */
 export function createChordExerciseScenario(solution: ChordExerciseSolution): Scenario {
   const { exercise } = solution
   const document = {
@@ -27,7 +29,10 @@ export function createChordExerciseScenario(solution: ChordExerciseSolution): Sc
   return { ...parsed.scenario, beats: createChordExerciseKeySteps(solution, recorder.recording) }
 }
 
-/** Only the nodes whose pointers change run maintenance. On the other nodes, it would only make the run longer. */
+/**
+ * Returns the scenario's actions. Maintenance runs only on the nodes whose pointers must change. On the other nodes, it
+ * would only make the run longer.
+ */
 function listActions({ answer, rows }: ChordExerciseSolution): ScenarioAction[] {
   if (answer.kind === 'lookup') return [{ do: 'lookup', from: answer.from, key: answer.key }]
   const { node, predecessor, successor, changedRows } = answer

@@ -7,13 +7,14 @@ import {
   say,
 } from '../../../../engine/kernel/role.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
+import { joinSentences } from '../../../../narration/joinSentences.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
 import type { ChordExercise } from './chordExercise.ts'
 import type { ChordExerciseSolution, ChordLookupAnswer, ChordMembershipAnswer } from './solveExercise.ts'
 import { listChangedFingerIndexes } from './solveExercise.ts'
 
-/** A headline gives the length of a longer list instead of its items. */
+/** If there are more nodes or keys than this, the headline gives their count instead of listing them. */
 const MAX_LISTED_NODES = 6
 const MAX_LISTED_KEYS = 4
 
@@ -34,7 +35,14 @@ function describeLookup({ from, key, owner, hops }: ChordLookupAnswer): Sentence
   return say`The lookup takes ${changedValueInSentence(formatHopCount(hops.length))}: ${nodeInSentence(from)}${path}. ${ownership} ${owner}.`
 }
 
-function describeMembershipChange({ kind, node, successor, movedKeys, changedRows }: ChordMembershipAnswer): Sentence {
+function describeMembershipChange({
+  kind,
+  node,
+  oldOwner,
+  newOwner,
+  movedKeys,
+  changedRows,
+}: ChordMembershipAnswer): Sentence {
   const count = changedRows.flatMap(listChangedFingerIndexes).length
   const entries = changedValueInSentence(formatCount(count, 'entry changes', 'entries change'))
   const tables =
@@ -43,8 +51,8 @@ function describeMembershipChange({ kind, node, successor, movedKeys, changedRow
       : say`the finger ${changedRows.length === 1 ? 'table' : 'tables'} of ${joinWithAnd(changedRows.map(({ id }) => nodeInSentence(id)))}`
   const change = say`When ${nodeInSentence(node)} ${kind === 'join' ? 'joins' : 'fails'}, ${entries} in ${tables}`
   if (movedKeys.length === 0) return say`${change}, and no key moves.`
-  const [from, to] = kind === 'join' ? [successor, node] : [node, successor]
-  return say`${change}, and ${describeMovingKeys(movedKeys)} from node ${nodeInSentence(from)} to node ${nodeInSentence(to)}.`
+
+  return say`${change}, and ${describeMovingKeys(movedKeys)} from node ${nodeInSentence(oldOwner)} to node ${nodeInSentence(newOwner)}.`
 }
 
 function describeMovingKeys(keys: readonly DhtId[]): Sentence {
@@ -53,9 +61,7 @@ function describeMovingKeys(keys: readonly DhtId[]): Sentence {
   return keys.length === 1 ? say`key ${list} moves` : say`keys ${list} move`
 }
 
-function joinWithAnd(items: readonly SentenceSegment[]): Sentence {
-  return items.flatMap((item, i) => (i === 0 ? [item] : [i === items.length - 1 ? ' and ' : ', ', item]))
-}
+const joinWithAnd = (items: readonly SentenceSegment[]): Sentence => joinSentences(items.map((item) => [item]))
 
 /** Formats consecutive fingers in the user's numbering: "4", "0 and 1" or "0 to 3". */
 export function formatFingerNumbers(indexes: readonly number[], firstFinger: number): string {

@@ -4,6 +4,7 @@ import { chordInitialNodes } from '../../../../protocols/chord/initialNodes.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../../protocols/chord/node/fixFingers.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
+import type { ChordPointerName } from '../../model/pointerChanges.ts'
 import {
   type ChordExercise,
   type ChordLookupQuestion,
@@ -18,7 +19,7 @@ export interface ExerciseFinger {
   readonly old?: DhtId
 }
 
-/** One node in the stable ring after the question's event. */
+/** One node's row in the answer. It describes the stable ring after the join or failure, if the question has one. */
 export interface ExerciseNodeRow {
   readonly id: DhtId
   readonly fingers: readonly ExerciseFinger[]
@@ -44,8 +45,11 @@ export interface ChordLookupAnswer extends ChordLookupQuestion {
 export interface ChordMembershipAnswer extends ChordMembershipQuestion {
   readonly predecessor: DhtId
   readonly successor: DhtId
+  /** The nodes that own these identifiers before and after the change. One of them is `node`, the other `successor`. */
+  readonly oldOwner: DhtId
+  readonly newOwner: DhtId
   readonly movedKeys: readonly DhtId[]
-  /** The rows in which a finger changes. The new table of a joining node does not count. */
+  /** The nodes in whose finger table an entry changes. The new table of a joining node does not count. */
   readonly changedRows: readonly ExerciseNodeRow[]
 }
 
@@ -57,7 +61,10 @@ export interface ChordExerciseSolution {
 
 type Ring = ReadonlyMap<DhtId, ChordState>
 
-/** Solves an exercise with the protocol's own functions. A join or failure compares two stable rings. */
+/**
+ * Solves an exercise with the protocol's own functions. For a join or failure, it compares the stable rings before and
+ * after the change.
+ */
 export function solveChordExercise(exercise: ChordExercise): ChordExerciseSolution {
   const { bits, nodes, keys, question } = exercise
   const nodesAfter = listNodesAfterEvent(exercise)
@@ -73,11 +80,14 @@ export function solveChordExercise(exercise: ChordExercise): ChordExerciseSoluti
     }),
   )
   if (question.kind === 'lookup') return { exercise, rows, answer: followLookup(before, bits, question) }
-  const { predecessor, successor } = (question.kind === 'join' ? after : before).get(question.node) as ChordState
+  const { kind, node } = question
+  const { predecessor, successor } = (kind === 'join' ? after : before).get(node) as Record<ChordPointerName, DhtId>
   const answer = {
     ...question,
-    predecessor: predecessor as DhtId,
-    successor: successor as DhtId,
+    predecessor,
+    successor,
+    oldOwner: kind === 'join' ? successor : node,
+    newOwner: kind === 'join' ? node : successor,
     movedKeys: keys.filter((key) => findKeyOwner(key, nodes) !== findKeyOwner(key, nodesAfter)),
     changedRows: rows.filter((row) => listChangedFingerIndexes(row).length > 0),
   }

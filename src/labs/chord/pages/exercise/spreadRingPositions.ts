@@ -1,7 +1,10 @@
 import { sum } from 'd3-array'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 
-/** The share of the circle that the shapes may fill. The ring grows if they need more. */
+/**
+ * The fraction of the circumference that nodes and keys may fill. If they need more space, the ring is drawn larger.
+ */
 const MAX_FILL = 0.9
 const BISECTION_STEPS = 30
 
@@ -9,7 +12,7 @@ const BISECTION_STEPS = 30
  * Maps identifiers to angles, clockwise from the top. Shapes that would overlap move apart but keep their order, so
  * every key still lies before its owner.
  *
- * @param widths the space that each identifier's shape needs along the ring. It must contain identifier 0.
+ * @param widths the space that each identifier's shape needs along the ring. This map must contain identifier 0.
  */
 export function spreadRingPositions(
   widths: ReadonlyMap<DhtId, number>,
@@ -32,6 +35,6 @@ export function spreadRingPositions(
   }
   const lengths = lengthsAt(low)
   const angleOf = (id: DhtId) =>
-    sum(gaps, (gap, i) => (lengths[i] ?? 0) * Math.max(0, Math.min(1, (id - gap.id) / gap.ids))) / radius
+    sum(gaps, (gap, i) => (lengths[i] ?? 0) * clamp((id - gap.id) / gap.ids, 0, 1)) / radius
   return { radius, angleOf }
 }

@@ -8,6 +8,7 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { HashingRing } from './HashingRing.tsx'
 import { HashingTables } from './HashingTables.tsx'
+import type { HashingExercise } from './hashingInput.ts'
 import {
   formatAddedServer,
   formatHashedKey,
@@ -29,7 +30,11 @@ const QUESTIONS = { owners: 'Owners', add: 'Add a server', remove: 'Remove a ser
 /** Answers a consistent hashing exercise with the user's server positions and keys, and compares it with mod N. */
 export function HashingExercisePage(props: LabPageProps) {
   const [exercise, update] = usePageState(props, hashingExerciseUrlCodec)
-  const { size, servers, keys, question, added, removed } = exercise
+  const { size, servers, question } = exercise
+  const bind = <Name extends keyof HashingExercise>(name: Name) => ({
+    value: exercise[name],
+    onChange: (value: HashingExercise[Name]) => update({ [name]: value }),
+  })
   const answer = solveHashingExercise(exercise)
   return (
     <ExercisePage
@@ -43,52 +48,42 @@ export function HashingExercisePage(props: LabPageProps) {
           <ExerciseTextField
             label="Ring size"
             width={92}
-            value={size}
             format={String}
             parse={(text) => parseHashRingSize(text, exercise)}
-            onChange={(to) => update({ size: to })}
+            {...bind('size')}
           />
           <ExerciseTextField
             label={`Servers and positions (0 to ${size - 1})`}
             width={290}
-            value={servers}
             format={formatHashRingServers}
             parse={(text) => parseHashRingServers(text, size)}
-            onChange={(to) => update({ servers: to })}
+            {...bind('servers')}
           />
           <ExerciseTextField
             label={`Hashes of the keys (up to ${HASHING_EXERCISE_LIMITS.keys})`}
             width={260}
-            value={keys}
             format={(list) => list.map(formatHashedKey).join(', ')}
             parse={(text) => parseHashedKeys(text, size)}
-            onChange={(to) => update({ keys: to })}
+            {...bind('keys')}
           />
           <ExerciseQuestionFields>
-            <ExerciseChoiceField
-              label="Question"
-              options={QUESTIONS}
-              value={question}
-              onChange={(to) => update({ question: to })}
-            />
+            <ExerciseChoiceField label="Question" options={QUESTIONS} {...bind('question')} />
             {question === 'add' && (
               <ExerciseTextField
                 label="Server to add"
                 width={150}
-                value={added}
                 format={formatAddedServer}
                 parse={(text) => parseAddedServer(text, exercise)}
-                onChange={(to) => update({ added: to })}
+                {...bind('added')}
               />
             )}
             {question === 'remove' && (
               <ExerciseTextField
                 label="Server to remove"
                 width={150}
-                value={removed}
                 format={String}
                 parse={(text) => parseRemovedServer(text, servers)}
-                onChange={(to) => update({ removed: to })}
+                {...bind('removed')}
               />
             )}
           </ExerciseQuestionFields>

@@ -1,5 +1,8 @@
+import { categoryStyleOf } from '../../../../scene/graphics/categoryStyle.ts'
 import { formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
-import { machineColorIndex, spreadAnglesApart } from '../../layout/virtualNodeMachines.ts'
+import { arcPathAroundOrigin, pointAroundOrigin } from '../../../dht/ring/ringGeometry.ts'
+import { CircleAtPoint, TextAtPoint } from '../../../dht/svgAtPoint.tsx'
+import { spreadAnglesApart } from '../../layout/virtualNodeMachines.ts'
 import styles from './HashingExercise.module.css'
 import { formatHashRingServers } from './hashingInput.ts'
 import { type HashingAnswer, sortedServerPositions } from './solveHashing.ts'
@@ -7,23 +10,16 @@ import { type HashingAnswer, sortedServerPositions } from './solveHashing.ts'
 /** Distances from the center of the ring. */
 const RADIUS = { keyLabel: 112, key: 138, band: 152, server: 190, position: 222 } as const
 const SERVER_SPACING = 36
-/** Enough to separate all labels even if they start at one spot. */
+/**
+ * The number of rounds in which overlapping labels push each other apart. It suffices even if all start at one spot.
+ */
 const SPREAD_ROUNDS = 600
 const DIGIT_WIDTH = 9.5
-/** Longer numbers do not fit around the ring. The table lists them. */
+/** Positions with more digits than this do not fit around the ring, so only the table shows them. */
 const MAX_DIGITS = 4
 
-const pointAt = (angle: number, radius: number) => ({ x: radius * Math.sin(angle), y: -radius * Math.cos(angle) })
-
-const radialLine = (from: number, fromRadius: number, to: number, toRadius: number) =>
-  `M${formatSvgPoint(pointAt(from, fromRadius))}L${formatSvgPoint(pointAt(to, toRadius))}`
-
-/** The clockwise arc between two angles. It has two halves, because one SVG arc cannot be a full circle. */
-function bandPath(from: number, to: number): string {
-  const end = to > from ? to : to + 2 * Math.PI
-  const arcTo = (angle: number) => `A${RADIUS.band} ${RADIUS.band} 0 0 1 ${formatSvgPoint(pointAt(angle, RADIUS.band))}`
-  return `M${formatSvgPoint(pointAt(from, RADIUS.band))}${arcTo((from + end) / 2)}${arcTo(end)}`
-}
+const radialLine = (angle: number, fromRadius: number, toRadius: number) =>
+  `M${formatSvgPoint(pointAroundOrigin(angle, fromRadius))}L${formatSvgPoint(pointAroundOrigin(angle, toRadius))}`
 
 /** A long name keeps its first and last character, so that "cache1" and "cache2" still differ. */
 const abbreviate = (name: string) => name.replace(/^(.).{2,}(.)$/u, '$1$2')
@@ -34,7 +30,7 @@ export function HashingRing({ size, answer }: { size: number; answer: HashingAns
   const servers = change?.kind === 'add' ? serversAfter : serversBefore
   const angleOf = (position: number) => (2 * Math.PI * position) / size
   const indexAt = (position: number) => servers.findIndex(({ positions }) => positions.includes(position))
-  const colorAt = (position: number) => `--cat-${machineColorIndex(indexAt(position))}`
+  const colorAt = (position: number) => `--cat-${categoryStyleOf(indexAt(position))}`
   const [live, shown] = [sortedServerPositions(serversAfter), sortedServerPositions(servers)]
   const digits = String(size - 1).length
   const serverAngles = spreadAnglesApart(shown.map(angleOf), SERVER_SPACING / RADIUS.server, SPREAD_ROUNDS)
@@ -58,50 +54,42 @@ export function HashingRing({ size, answer }: { size: number; answer: HashingAns
           key={position}
           className={styles.band}
           stroke={`var(${colorAt(position)})`}
-          d={bandPath(angleOf(live.at(i - 1) as number), angleOf(position))}
+          d={arcPathAroundOrigin(angleOf(live.at(i - 1) as number), angleOf(position), RADIUS.band)}
         />
       ))}
       {shown.map((position, i) => {
         const angle = serverAngles[i] as number
-        const { x, y } = pointAt(angle, RADIUS.server)
+        const at = pointAroundOrigin(angle, RADIUS.server)
         const name = servers[indexAt(position)]?.name ?? ''
         const changeKind = change?.server.positions.includes(position) ? change.kind : undefined
         return (
           <g key={position} className={styles.server} data-change={changeKind}>
-            <path
-              d={`${radialLine(angleOf(position), RADIUS.band - 8, angleOf(position), RADIUS.band + 10)}L${x} ${y}`}
-            />
-            <circle
-              cx={x}
-              cy={y}
+            <path d={`${radialLine(angleOf(position), RADIUS.band - 8, RADIUS.band + 10)}L${at.x} ${at.y}`} />
+            <CircleAtPoint
+              at={at}
               r={serverRadius}
               fill={`var(${colorAt(position)}-tint)`}
               stroke={`var(${colorAt(position)})`}
             />
-            <text x={x} y={y} dy="0.36em">
-              {abbreviate(name)}
-            </text>
+            <TextAtPoint at={at}>{abbreviate(name)}</TextAtPoint>
             {digits <= MAX_DIGITS && (
-              <text
+              <TextAtPoint
                 className={styles.position}
-                {...pointAt(angle, RADIUS.position + (digits - 2) * 4 * Math.abs(Math.sin(angle)))}
-                dy="0.36em"
+                at={pointAroundOrigin(angle, RADIUS.position + (digits - 2) * 4 * Math.abs(Math.sin(angle)))}
               >
                 {position}
-              </text>
+              </TextAtPoint>
             )}
           </g>
         )
       })}
       {rows.map(({ key }, i) => {
-        const { x, y } = pointAt(angleOf(key), RADIUS.key)
+        const { x, y } = pointAroundOrigin(angleOf(key), RADIUS.key)
         return (
           <g key={key} className={styles.keyMark} data-moved={movedOnRing.includes(key) || undefined}>
             <path d={`M${x} ${y - 6}l6 6l-6 6l-6 -6z`} />
             {hasKeyLabels && (
-              <text {...pointAt(keyAngles[i] as number, RADIUS.keyLabel)} dy="0.36em">
-                {key}
-              </text>
+              <TextAtPoint at={pointAroundOrigin(keyAngles[i] as number, RADIUS.keyLabel)}>{key}</TextAtPoint>
             )}
           </g>
         )

@@ -1,9 +1,10 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { renderValueChange } from '../../../../ui/panes/ValueDiff.tsx'
+import { ColumnHeadings } from '../../../../ui/stage/TableView.tsx'
 import styles from './HashingExercise.module.css'
 import type { HashRingServer } from './hashingInput.ts'
-import type { HashingAnswer } from './solveHashing.ts'
+import type { HashingAnswer, HashingScheme } from './solveHashing.ts'
 
 const formatChange = (before: number, after: number) => (before === after ? `${after}` : `${before} → ${after}`)
 
@@ -14,7 +15,7 @@ const formatNumbering = (servers: readonly HashRingServer[]) =>
 export function HashingTables({ answer }: { answer: HashingAnswer }) {
   const { change, rows, serversBefore, serversAfter, movedOnRing, movedByModulo } = answer
   const movedSuffix = (moved: readonly number[]) => change && `: ${formatCount(moved.length, 'key moves', 'keys move')}`
-  const load = (name: string, scheme: 'ringServer' | 'moduloServer') => {
+  const load = (name: string, scheme: HashingScheme) => {
     const count = (when: 'before' | 'after') => rows.filter((row) => row[when][scheme] === name).length
     return renderValueChange(count('before'), count('after'))
   }
@@ -70,13 +71,7 @@ export function HashingTables({ answer }: { answer: HashingAnswer }) {
       </ExerciseSection>
       <ExerciseSection title="Keys per server">
         <table>
-          <thead>
-            <tr>
-              <th scope="col">Server</th>
-              <th scope="col">Consistent hashing</th>
-              <th scope="col">Mod N</th>
-            </tr>
-          </thead>
+          <ColumnHeadings titles={['Server', 'Consistent hashing', 'Mod N']} />
           <tbody>
             {(change?.kind === 'add' ? serversAfter : serversBefore).map(({ name }) => (
               <tr key={name}>

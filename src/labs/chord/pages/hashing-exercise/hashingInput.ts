@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import {
   invalidInput,
   type ParsedInput,
@@ -33,7 +34,10 @@ export interface HashingExercise {
 export const HASHING_EXERCISE_LIMITS = { size: 2 ** 32, positions: 32, addedPositions: 8, keys: 30 } as const
 
 const SERVER_NAME = /^[\p{L}\d][\p{L}\d._-]{0,11}$/u
-/** These words would be nouns or numbers in a list of nodes. */
+/**
+ * Words such as "node1" or "key:" that count as server names here, although the list parser normally skips them or
+ * reads a number from them.
+ */
 const ALWAYS_SERVER_NAME = /^(?:[nk]|node_?\d+):?$|^(?:node|key|id|server|position|hash|value|vote|at):$/i
 
 const invalidName = (name: string) => invalidInput(`${quoteEntry(name)} is not a name of up to 12 letters and digits.`)
@@ -42,7 +46,11 @@ const invalidName = (name: string) => invalidInput(`${quoteEntry(name)} is not a
  * Parses servers such as "A: 10, 55; B: 30". A number that follows no name is a server of its own, and gets the first
  * letter that is not in `takenNames`.
  */
-function parseServerList(text: string, size: number, takenNames: readonly string[]): ParsedInput<HashRingServer[]> {
+export function parseHashRingServers(
+  text: string,
+  size: number,
+  takenNames: readonly string[] = [],
+): ParsedInput<HashRingServer[]> {
   const rules = { min: 0, max: size - 1, maxCount: HASHING_EXERCISE_LIMITS.positions, isDistinct: true }
   const parsed = parseNamedIntegers(text, rules, ALWAYS_SERVER_NAME)
   if (!parsed.ok) return parsed
@@ -57,14 +65,12 @@ function parseServerList(text: string, size: number, takenNames: readonly string
   const empty = named.find(({ positions }) => positions.length === 0)
   if (empty) return invalidInput(`Server ${quoteEntry(empty.name)} has no position.`)
   if (parsed.value.length === 0) return invalidInput('Enter a server and its positions, such as “A: 1, 5”.')
-  const letters = Array.from({ length: 3 * HASHING_EXERCISE_LIMITS.positions }, (_, i) => formatMachineLabel(i)).filter(
-    (name) => !positionsByName.has(name) && !takenNames.includes(name),
-  )
+  const letters = range(3 * HASHING_EXERCISE_LIMITS.positions)
+    .map(formatMachineLabel)
+    .filter((name) => !positionsByName.has(name) && !takenNames.includes(name))
   const lettered = unnamed.map((position, i) => ({ name: letters[i] as string, positions: [position] }))
   return { ok: true, value: [...lettered, ...named] }
 }
-
-export const parseHashRingServers = (text: string, size: number) => parseServerList(text, size, [])
 
 export const formatHashRingServers = (servers: readonly HashRingServer[]): string =>
   servers.map(({ name, positions }) => `${name}: ${positions.join(', ')}`).join('; ')
@@ -77,7 +83,7 @@ export function parseAddedServer(
   { size, servers }: Pick<HashingExercise, 'size' | 'servers'>,
 ): ParsedInput<HashRingServer> {
   const names = servers.map(({ name }) => name)
-  const parsed = parseServerList(text, size, names)
+  const parsed = parseHashRingServers(text, size, names)
   if (!parsed.ok) return parsed
   const { name } = parsed.value[0] as HashRingServer
   if (parsed.value.length > 1 && /\p{L}|:/u.test(text)) return invalidInput('Enter only one server.')
@@ -118,16 +124,15 @@ export function parseHashedKeys(text: string, size: number): ParsedInput<HashedK
 
 export const formatHashedKey = ({ name, hash }: HashedKey): string => (name ? `${name}: ${hash}` : String(hash))
 
-const largestPosition = ({ servers, keys }: Pick<HashingExercise, 'servers' | 'keys'>): number =>
+type ServersAndKeys = Pick<HashingExercise, 'servers' | 'keys'>
+
+const largestPosition = ({ servers, keys }: ServersAndKeys): number =>
   Math.max(...keys.map(({ hash }) => hash), ...servers.flatMap(({ positions }) => positions))
 
 /** Parses the size of the ring, which must be large enough for the given servers and keys. */
-export function parseHashRingSize(
-  text: string,
-  { servers, keys }: Pick<HashingExercise, 'servers' | 'keys'>,
-): ParsedInput<number> {
+export function parseHashRingSize(text: string, contents: ServersAndKeys): ParsedInput<number> {
   const size = parsePastedInteger(text, { min: 2, max: HASHING_EXERCISE_LIMITS.size })
-  const largest = largestPosition({ servers, keys })
+  const largest = largestPosition(contents)
   return size.ok && size.value <= largest ? invalidInput(`Position ${largest} does not fit in this ring.`) : size
 }
 
@@ -139,8 +144,8 @@ const DEFAULT_SERVERS = [
   { name: 'C', positions: [45, 90] },
 ]
 
-// The size comes last, because it must fit the servers and keys. A link may hold a change that does not fit the
-// servers: its field then shows the error, as it did for the user who made the link.
+// The size comes last, because it must fit the servers and keys. The server to add or remove is not checked against the
+// list of servers here. If they conflict, the form shows the error, as it did for the user who made the link.
 export const hashingExerciseUrlCodec = createUrlCodecFromFields<HashingExercise>({
   servers: urlListFieldFromParser<readonly HashRingServer[]>(
     DEFAULT_SERVERS,

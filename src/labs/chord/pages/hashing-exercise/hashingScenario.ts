@@ -38,12 +38,12 @@ function readKeys({ rows, serversAfter }: HashingAnswer): RunPart[] {
   }))
 }
 
-/** The positions of the server join or leave one after another. */
+/** Adds or removes a server. Each of its positions is a Chord node, and these nodes join or leave one after another. */
 function changePositions(answer: HashingAnswer, { kind, server }: NonNullable<HashingAnswer['change']>): RunPart[] {
   const keys = answer.rows.map(({ key }) => key)
   let ring = sortedServerPositions(answer.serversBefore)
   const ascending = sortIdsAscending(server.positions)
-  // In this order, a key rarely passes through a second position of the same server.
+  // Nodes join in ascending order and leave in descending order, so that a key rarely has to move twice.
   return (kind === 'add' ? ascending : ascending.toReversed()).map((node) => {
     const others = ring.filter((position) => position !== node)
     const next = kind === 'add' ? sortIdsAscending([...ring, node]) : others

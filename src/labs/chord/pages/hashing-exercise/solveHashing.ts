@@ -1,4 +1,4 @@
-import { nodeByModuloHashing } from '../../../../protocols/chord/keyAssignment.ts'
+import { sort } from 'd3-array'
 import { findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import {
   formatAddedServer,
@@ -19,7 +19,10 @@ interface KeyServers {
 }
 
 export interface HashingAnswer {
-  /** Undefined if the question is only about owners, or if the change does not fit the servers. */
+  /**
+   * Undefined if the question is only about owners, or if the server to add or remove conflicts with the list of
+   * servers.
+   */
   readonly change: { readonly kind: 'add' | 'remove'; readonly server: HashRingServer } | undefined
   readonly serversBefore: readonly HashRingServer[]
   readonly serversAfter: readonly HashRingServer[]
@@ -34,13 +37,14 @@ export interface HashingAnswer {
   readonly movedByModulo: readonly number[]
 }
 
+export type HashingScheme = 'ringServer' | 'moduloServer'
+
 export const sortedServerPositions = (servers: readonly HashRingServer[]): number[] =>
   sortIdsAscending(servers.flatMap(({ positions }) => positions))
 
 function locateKey(key: number, servers: readonly HashRingServer[]): KeyServers {
   const position = findKeyOwner(key, sortedServerPositions(servers)) as number
-  // The protocol numbers its nodes from 1.
-  const remainder = nodeByModuloHashing(key, servers.length) - 1
+  const remainder = key % servers.length
   const owner = servers.find(({ positions }) => positions.includes(position)) as HashRingServer
   return { position, ringServer: owner.name, remainder, moduloServer: (servers[remainder] as HashRingServer).name }
 }
@@ -60,15 +64,13 @@ export function solveHashingExercise(exercise: HashingExercise): HashingAnswer {
   const change = findChange(exercise)
   const serversAfter =
     change?.kind === 'add' ? [...servers, change.server] : servers.filter((server) => server !== change?.server)
-  const rows = keys
-    .toSorted((a, b) => a.hash - b.hash)
-    .map(({ name, hash: key }) => ({
-      key,
-      name,
-      before: locateKey(key, servers),
-      after: locateKey(key, serversAfter),
-    }))
-  const movedKeys = (scheme: 'ringServer' | 'moduloServer') =>
+  const rows = sort(keys, ({ hash }) => hash).map(({ name, hash: key }) => ({
+    key,
+    name,
+    before: locateKey(key, servers),
+    after: locateKey(key, serversAfter),
+  }))
+  const movedKeys = (scheme: HashingScheme) =>
     rows.filter(({ before, after }) => before[scheme] !== after[scheme]).map(({ key }) => key)
   return {
     change,

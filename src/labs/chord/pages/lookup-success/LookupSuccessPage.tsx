@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react'
+import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   CRASHED_PERCENTAGES,
   correctPercentageAt,
@@ -56,10 +57,7 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
             <LabeledValueList
               rows={curves
                 .toReversed()
-                .map((curve) => [
-                  `k = ${curve.successors} ${curve.successors === 1 ? 'successor' : 'successors'}`,
-                  formatResult(curve),
-                ])}
+                .map((curve) => [`k = ${formatCount(curve.successors, 'successor')}`, formatResult(curve)])}
             />
           </CalculatorSection>
           <CalculatorSection title="How this is measured">

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { thrownErrorMessage } from '../../../../engine/text/errorMessage.ts'
 import { getLoadedProtocol } from '../../../../narration/registry.ts'
 import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import type { LabPageProps } from '../../../lab.ts'
@@ -15,7 +16,7 @@ import { compareVariants, findEventTimelinePosition, type VariantComparison } fr
 import { CHORD_VARIANTS } from './variants.ts'
 import { describeVariantSummaries, type VariantSummary } from './variantText.ts'
 
-/** With more nodes, three rings side by side are unreadable. */
+/** With more nodes than this, three rings side by side are unreadable. */
 const MAX_NODES = 512
 
 type VariantRecordingState =
@@ -45,21 +46,16 @@ function useVariantComparison(scenario: ChordScenario | undefined): VariantRecor
         })
       },
       done: (runs) => set({ state: 'ready', comparison: compareVariants(protocol, scenario, runs) }),
-      failed(error) {
-        const reason = error instanceof Error ? error.message : String(error)
-        set({ state: 'failed', message: `The simulation failed: ${reason}` })
-      },
+      failed: (error) => set({ state: 'failed', message: `The simulation failed: ${thrownErrorMessage(error)}` }),
     })
   }, [scenario])
-  return recorded === undefined || recorded.of !== scenario ? INITIAL_STATE : recorded.what
+  return recorded && recorded.of === scenario ? recorded.what : INITIAL_STATE
 }
 
-function countNodes({ config }: ChordScenario): number {
-  const { nodes, virtualNodes } = config
-  return Array.isArray(nodes) ? nodes.length : (nodes as { count: number }).count * virtualNodes
-}
+const countNodes = ({ config: { nodes, virtualNodes } }: ChordScenario): number =>
+  'count' in nodes ? nodes.count * virtualNodes : nodes.length
 
-/** Runs one script under the three versions of Chord and shows them on one timeline. */
+/** Runs the actions of one scenario under the three versions of Chord and shows them on one timeline. */
 export function ChordVariantsPage(props: LabPageProps) {
   const pageState = useVariantsPageState(props)
   const { chosen, go } = pageState

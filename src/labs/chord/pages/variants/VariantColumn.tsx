@@ -13,6 +13,7 @@ import { getRingNodeStatus } from '../../model/ringSnapshot.ts'
 import styles from './VariantColumn.module.css'
 import { VariantInvariantList } from './VariantInvariantList.tsx'
 import { VariantRing } from './VariantRing.tsx'
+import type { ComparedVariant } from './variantComparison.ts'
 import { getVariantInvariantStatuses, type VariantComparison, variantStepAt } from './variantComparison.ts'
 import { CHORD_VARIANTS, describeChordVariant } from './variants.ts'
 import { formatLinkToChordStep } from './variantsUrl.ts'
@@ -23,8 +24,8 @@ interface VariantColumnProps {
   index: number
   position: number
   /**
-   * Where the scenario came from, such as its built-in name. Only the column that runs the unmodified scenario uses it
-   * for its "Open in the lab" link.
+   * Where the scenario came from, such as its built-in name. The "Open in the lab" link uses this name if the column
+   * runs the unmodified scenario.
    */
   source: ScenarioSource
   /** Whether this is the visible column on a narrow screen, which shows one column at a time. */
@@ -35,11 +36,10 @@ interface VariantColumnProps {
 /** Shows one variant's ring, narration and invariants at a position of the shared timeline. */
 export function VariantColumn({ comparison, index, position, source, chosen, onGo }: VariantColumnProps) {
   const { alignment, protocol, scenario } = comparison
-  const column = comparison.columns[index]
-  const variant = CHORD_VARIANTS[index]
+  const column = comparison.columns[index] as ComparedVariant
+  const { variant, recording, notes } = column
   const cursor = variantStepAt(comparison, index, position)
-  const frame = useMemo(() => column?.recording.frame(cursor), [column, cursor])
-  if (column === undefined || variant === undefined || frame === undefined) return null
+  const frame = useMemo(() => recording.frame(cursor), [recording, cursor])
 
   const waits = alignment.isWaitingAt(index, position)
   const { bits, successors } = column.scenario.config
@@ -47,36 +47,36 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
   // description of their variant instead.
   const isOriginalVariant = column.scenario === scenario
   const opening =
-    isOriginalVariant && scenario.summary !== '' ? scenario.summary : describeChordVariant(variant.id, successors)
+    isOriginalVariant && scenario.summary !== '' ? scenario.summary : describeChordVariant(variant, successors)
   const linkSource = isOriginalVariant ? source : { builtIn: undefined }
-  const link = formatLinkToChordStep(column.scenario, linkSource, cursor, column.recording)
-  const { length } = column.recording
+  const link = formatLinkToChordStep(column.scenario, linkSource, cursor, recording)
+  const { length } = recording
   const toneOf = (node: Address) =>
     frame.status(node) === undefined ? 'plain' : chipStyleForRingNodeStatus(getRingNodeStatus(frame, node as DhtId))
   const fallbackText = describeFirstLiveSuccessors(frame)
   return (
     <section
       className={`${styles.column} ${waits ? styles.waiting : ''} ${chosen ? styles.chosen : ''}`}
-      aria-labelledby={`variant-${variant.id}`}
-      data-variant={variant.id}
+      aria-labelledby={`variant-${variant}`}
+      data-variant={variant}
       data-cursor={cursor}
       data-waits={waits || undefined}
     >
       <header className={styles.head}>
-        <h2 id={`variant-${variant.id}`}>{variant.id}</h2>
+        <h2 id={`variant-${variant}`}>{variant}</h2>
         <span className={styles.source} data-aside>
-          {variant.source}
+          {CHORD_VARIANTS[index]?.source}
         </span>
         <span className={styles.count}>
           {waits && <span className={styles.waits}>{cursor < length ? 'Waiting' : 'Finished'}</span>}
           <span data-aside>
-            Step <b>{formatStepNumber(column.recording, cursor)}</b> of {formatStepNumber(column.recording, length)}
-            {!column.recording.complete && ', truncated'}
+            Step <b>{formatStepNumber(recording, cursor)}</b> of {formatStepNumber(recording, length)}
+            {!recording.complete && ', truncated'}
           </span>
         </span>
-        {column.notes.length > 0 && (
+        {notes.length > 0 && (
           <p className={styles.notes} data-aside data-adjustments>
-            Changes made to run the scenario in this version: {column.notes.join('; ')}.
+            Changes made to run the scenario in this version: {notes.join('; ')}.
           </p>
         )}
       </header>
@@ -86,7 +86,7 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
       <VariantRing
         frame={frame}
         bits={bits}
-        label={[`${variant.id}: ${formatRingCount(frame)}`, fallbackText].filter(Boolean).join('; ')}
+        label={[`${variant}: ${formatRingCount(frame)}`, fallbackText].filter(Boolean).join('; ')}
         faint={waits}
       />
       <footer className={styles.foot}>
@@ -105,7 +105,7 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
             <a
               className={styles.open}
               href={`#${link}`}
-              aria-label={`Open the ${variant.id} version in the lab`}
+              aria-label={`Open the ${variant} version in the lab`}
               data-aside
             >
               Open in the lab
@@ -115,7 +115,7 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
         </p>
         <VariantInvariantList
           statuses={getVariantInvariantStatuses(comparison, column, frame)}
-          places={column.recording}
+          places={recording}
           onStep={(step) => onGo(alignment.positionOf(index, step))}
         />
       </footer>

@@ -1,16 +1,20 @@
 import { useMemo, useRef } from 'react'
-import type { Frame } from '../../../../engine/record/frame.ts'
-import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { type ElementSize, useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { AnimatedMessages } from '../../../../ui/stage/AnimatedMessages.tsx'
 import type { RingLayout } from '../../../dht/ring/ringGeometry.ts'
+import { centerOfFigure } from '../../../dht/ring/ringGeometry.ts'
 import { RingFigure } from '../../components/ring/RingFigure.tsx'
 import { withFirstLiveSuccessorArrows } from '../../layout/bestSuccessors.ts'
 import { layOutChordRing } from '../../layout/ringShapes.ts'
+import type { ChordFrame } from '../../typedRun.ts'
 import styles from './VariantRing.module.css'
 
-/** Show all successor pointers, because the page compares the rings that they form. */
+/**
+ * All toggles are on. The successor pointers of all nodes matter most, because the page compares the rings that they
+ * form.
+ */
 const TOGGLES = { keys: true, ownership: true, pointers: true, route: true } as const
 
 /** The figure size, in pixels, at which the zoom is 1. */
@@ -19,7 +23,7 @@ const NORMAL_SIZE = 400
 const ZOOM = { min: 0.87, max: 1.3 } as const
 
 interface VariantRingProps {
-  frame: Frame<ChordState>
+  frame: ChordFrame
   bits: number
   /** The description for screen readers. */
   label: string
@@ -57,10 +61,10 @@ export function VariantRing({ frame, bits, label, faint }: VariantRingProps) {
 /** The click handler for messages. It is never called, because this figure ignores pointer events. */
 function noop(): void {}
 
-function layoutFor({ width, height }: ElementSize, size: number): RingLayout {
-  const zoom = Math.max(ZOOM.min, Math.min(ZOOM.max, Math.min(width, height) / NORMAL_SIZE))
+function layoutFor(figure: ElementSize, size: number): RingLayout {
+  const extent = Math.min(figure.width, figure.height)
+  const zoom = clamp(extent / NORMAL_SIZE, ZOOM.min, ZOOM.max)
   // Leave space for the pointers outside the ring.
-  const margin = 50 * zoom
-  const radius = Math.max(40, Math.min(width / 2 - margin, height / 2 - margin))
-  return { centre: { x: width / 2, y: height / 2 }, radius, size, zoom }
+  const radius = Math.max(40, extent / 2 - 50 * zoom)
+  return { centre: centerOfFigure(figure), radius, size, zoom }
 }

@@ -1,23 +1,26 @@
+import type { SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'
 import type { StepAxis } from '../../../../scene/timeline/stepAxis.ts'
 import styles from './VariantsTimeline.module.css'
 import type { ComparedVariant, VariantComparison } from './variantComparison.ts'
+import { findActionTimelinePositions } from './variantComparison.ts'
 
-/** The top margin, the height of one variant's lane, and the thickness of its bar, in pixels. */
-const VARIANT_LANE_SIZES = { top: 8, lane: 17, bar: 7 } as const
+const TOP_MARGIN = 8
+const LANE_HEIGHT = 17
+const BAR_THICKNESS = 7
 
 /** Ticks that are closer than this many pixels would merge into a gray band. */
 const MIN_TICK_GAP = 4
 
 /** Returns the y coordinate below the last lane. */
-export const variantLanesBottomY = (count: number) => VARIANT_LANE_SIZES.top + count * VARIANT_LANE_SIZES.lane
+export const variantLanesBottomY = (count: number) => TOP_MARGIN + count * LANE_HEIGHT
 
 /**
- * Draws one lane per variant: a bar while it works on an action, a line while it waits for the other variants, and red
- * while an invariant is violated.
+ * Draws one timeline row for each variant. The row is a thick bar while the variant works on an action, and a dotted
+ * line while it waits for the other variants. It is red while an invariant is violated.
  */
 export function VariantTimelineLanes({ comparison, axis }: { comparison: VariantComparison; axis: StepAxis }) {
   const { alignment, columns } = comparison
-  const begins = alignment.starts.filter((_, part) => part > 0 && alignment.widthOf(part) > 0)
+  const begins = findActionTimelinePositions(comparison).map((position) => position - 1)
   return (
     <>
       {dropCloseTicks(begins, axis).map((start) => (
@@ -28,7 +31,7 @@ export function VariantTimelineLanes({ comparison, axis }: { comparison: Variant
         />
       ))}
       {columns.map((column, index) => (
-        <Lane key={column.variant} column={column} index={index} comparison={comparison} axis={axis} />
+        <Lane key={column.variant} column={column} index={index} alignment={alignment} axis={axis} />
       ))}
     </>
   )
@@ -37,12 +40,12 @@ export function VariantTimelineLanes({ comparison, axis }: { comparison: Variant
 interface LaneProps {
   column: ComparedVariant
   index: number
-  comparison: VariantComparison
+  alignment: SharedTimelineOfRuns
   axis: StepAxis
 }
 
-function Lane({ column, index, comparison: { alignment }, axis }: LaneProps) {
-  const y = VARIANT_LANE_SIZES.top + index * VARIANT_LANE_SIZES.lane + VARIANT_LANE_SIZES.lane / 2
+function Lane({ column, index, alignment, axis }: LaneProps) {
+  const y = TOP_MARGIN + (index + 0.5) * LANE_HEIGHT
   const from = (position: number) => axis.x(position).toFixed(1)
   let busy = ''
   let waiting = ''
@@ -56,8 +59,8 @@ function Lane({ column, index, comparison: { alignment }, axis }: LaneProps) {
   return (
     <g data-lane={column.variant}>
       <path className={styles.waiting} d={waiting} />
-      <path className={styles.busy} d={busy} strokeWidth={VARIANT_LANE_SIZES.bar} />
-      <path className={styles.broken} d={broken.join('')} strokeWidth={VARIANT_LANE_SIZES.bar} />
+      <path className={styles.busy} d={busy} strokeWidth={BAR_THICKNESS} />
+      <path className={styles.broken} d={broken.join('')} strokeWidth={BAR_THICKNESS} />
       {column.broken.map(({ from: first }) => (
         <path
           key={first}

@@ -4,12 +4,8 @@ import type { StepToPositionMapping } from '../../../../scene/timeline/stepAxis.
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import { formatRingCount, formatRingMembers } from '../../model/ringCycles.ts'
 import styles from './ChordVariantsPage.module.css'
-import {
-  getVariantInvariantStatuses,
-  type VariantComparison,
-  type VariantInvariantStatus,
-  variantStepAt,
-} from './variantComparison.ts'
+import { getVariantsAt } from './summarizeVariants.ts'
+import type { VariantComparison, VariantInvariantStatus } from './variantComparison.ts'
 import { CHORD_VARIANTS } from './variants.ts'
 import { VARIANT_INVARIANT_STATUS_LABELS } from './variantText.ts'
 
@@ -18,13 +14,9 @@ import { VARIANT_INVARIANT_STATUS_LABELS } from './variantText.ts'
  * a variant.
  */
 export function VariantsTableView({ comparison, position }: { comparison: VariantComparison; position: number }) {
-  const columns = comparison.columns.map((column, index) => {
-    const { recording } = column
-    const cursor = variantStepAt(comparison, index, position)
-    const frame = recording.frame(cursor)
-    const statuses = getVariantInvariantStatuses(comparison, column, frame)
+  const columns = getVariantsAt(comparison, position).map(({ recording, frame, statuses }) => {
     return {
-      step: `${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, recording.length)}`,
+      step: `${formatStepNumber(recording, frame.cursor)} of ${formatStepNumber(recording, recording.length)}`,
       rings: [formatRingCount(frame), formatRingMembers(frame)].filter(Boolean).join(': '),
       statuses: new Map(statuses.map((status) => [status.property.name, formatStatus(status, recording)])),
     }

@@ -1,8 +1,9 @@
 import type { ChordMessage } from '../../../../protocols/chord/messages.ts'
 
 /**
- * Returns a key that is equal for corresponding messages in the runs of different Chord variants. The key consists of
- * the message's kind and main arguments. It omits request numbers, paths and the later entries of lists, because those
+ * Returns a string that is equal for corresponding messages in the runs of different Chord variants. This string
+ * consists of the message's kind and main arguments. It omits request numbers, paths and the later entries of lists,
+ * because those
  * differ between variants.
  */
 export function chordMessageComparisonKey(message: ChordMessage): string {

@@ -1,3 +1,5 @@
+import { sort } from 'd3-array'
+import type { RecordingBranchPoint } from '../../../../engine/record/recorder.ts'
 import { Recorder } from '../../../../engine/record/recorder.ts'
 import type { Recording } from '../../../../engine/record/recording.ts'
 import type { ScenarioAction } from '../../../../engine/scenario/scenario.ts'
@@ -57,50 +59,49 @@ export function recordChordVariantRuns(
   let stop = () => {}
   let stopped = false
 
-  function record(variant: ChordVariant, recorder: AnyRecorder): Promise<Recording<ChordState>> {
-    return new Promise((resolve, reject) => {
+  /** Records a run. If `earlier` is given, the run shares its first steps with that recording. */
+  async function record(scenario: ChordScenario, earlier?: RecordingBranchPoint<unknown>): Promise<RunSplitByAction> {
+    const recorder = new Recorder(protocol, scenario, earlier)
+    const recording = recorder.recording as Recording<ChordState>
+    await new Promise<void>((resolve, reject) => {
       stop = recordRunIncrementally(recorder, maxSteps, {
         onProgress(isRecording) {
           if (stopped) return
-          listener.progress(variant, recorder.recording.length)
-          if (!isRecording) resolve(recorder.recording as Recording<ChordState>)
+          listener.progress(scenario.config.variant, recording.length)
+          if (!isRecording) resolve()
         },
         onError: reject,
       })
     })
+    return { scenario, recording, parts: splitRunByActions(recording, scenario.actions) }
   }
 
-  async function run(variant: ChordVariant, originalRun: VariantRun | undefined): Promise<VariantRun> {
-    const adjusted = adaptScenarioToVariant(scenario, variant)
-    let current = adjusted.scenario
-    const notes = [...adjusted.notes]
-    let recording = await record(variant, new Recorder(protocol, current))
-    let parts = splitRunByActions(recording, current.actions)
-    if (originalRun === undefined) return { variant, scenario: current, recording, parts, notes }
+  async function run(variant: ChordVariant, originalRun?: VariantRun): Promise<VariantRun> {
+    const { scenario: adapted, notes } = adaptScenarioToVariant(scenario, variant)
+    let current = await record(adapted)
+    if (originalRun === undefined) return { ...current, variant, notes }
     let earliest = 0
     for (const [number, action] of getUserActions(scenario).entries()) {
       const description = describeUserAction(action, protocol, originalRun.recording)
       const translated =
-        number < MAX_REPLAYED_ACTIONS
-          ? mapUserActionToOtherRun(action, originalRun, { scenario: current, recording, parts }, earliest)
-          : undefined
+        number < MAX_REPLAYED_ACTIONS ? mapUserActionToOtherRun(action, originalRun, current, earliest) : undefined
       if (translated?.at_step === undefined) {
         notes.push(describeSkippedAction(description, number))
         continue
       }
+      const { recording } = current
       const step = formatStepNumber(recording, translated.at_step)
       const ownStep = formatStepNumber(originalRun.recording, action.at_step as number)
       if (step !== ownStep) notes.push(`${description} happens after step ${step} instead of step ${ownStep}`)
       earliest = translated.at_step
-      current = { ...current, actions: [...current.actions, translated] }
-      recording = await record(variant, new Recorder(protocol, current, { recording, cursor: earliest }))
-      parts = splitRunByActions(recording, current.actions)
+      const actions = [...current.scenario.actions, translated]
+      current = await record({ ...adapted, actions }, { recording, cursor: earliest })
     }
-    return { variant, scenario: current, recording, parts, notes }
+    return { ...current, variant, notes }
   }
 
   async function all(): Promise<void> {
-    const originalRun = await run(scenario.config.variant, undefined)
+    const originalRun = await run(scenario.config.variant)
     const runs: VariantRun[] = []
     for (const { id } of CHORD_VARIANTS)
       runs.push(id === originalRun.variant ? originalRun : await run(id, originalRun))
@@ -116,13 +117,12 @@ export function recordChordVariantRuns(
   }
 }
 
-type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
-
 /** Returns the user's actions in the order in which they happened. */
 function getUserActions({ actions }: ChordScenario): ScenarioAction[] {
-  return actions
-    .filter(({ at_step }) => at_step !== undefined)
-    .sort((a, b) => (a.at_step as number) - (b.at_step as number))
+  return sort(
+    actions.filter(({ at_step }) => at_step !== undefined),
+    ({ at_step }) => at_step,
+  )
 }
 
 function describeSkippedAction(description: string, number: number): string {

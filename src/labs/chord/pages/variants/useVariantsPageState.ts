@@ -9,13 +9,17 @@ import {
   type VariantsLoadResult,
 } from './variantsUrl.ts'
 
-/** `request` is the URL that the user opened. It keeps its identity while the page updates `text`. */
+/**
+ * `request` holds the URL that the user opened. It stays the same object when the page itself updates `text`, so those
+ * updates do not load the scenario again.
+ */
 const parseUrl = (text: string) => ({ request: { text }, text })
 const formatUrl = ({ text }: { text: string }) => text
 
 /**
  * Keeps the page's scenario and position in sync with the URL, so that a reload shows the same position. `chosen` is
- * undefined until the first scenario is loaded. `event` is the mark of the event in the URL, until `go` moves there.
+ * undefined until the first scenario is loaded. `event` is the hash of the event that an old link points to. It is
+ * cleared when `go` is called.
  */
 export function useVariantsPageState({ urlState, saveUrlState }: LabPageProps) {
   const [{ request }, setUrl] = useUrlState(urlState, saveUrlState, parseUrl, formatUrl)

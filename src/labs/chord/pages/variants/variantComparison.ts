@@ -1,19 +1,17 @@
 import { isPropertyViolated, type Property } from '../../../../engine/checker/property.ts'
-import type { Frame } from '../../../../engine/record/frame.ts'
 import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
-import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { InvariantStatus } from '../../../../scene/invariantStatus.ts'
 import { findPropertyStatusChanges, type PropertyStatusChange } from '../../../../scene/timeline/propertyHistory.ts'
 import { alignRuns, type SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'
 import { findViolationRanges, type ViolationRange } from '../../../../scene/timeline/violationRanges.ts'
 import { findStepByEventHash } from '../../../../store/url/eventHash.ts'
 import { inapplicableChordProperties } from '../../model/hiddenProperties.ts'
-import type { ChordScenario } from '../../typedRun.ts'
+import type { ChordFrame, ChordScenario } from '../../typedRun.ts'
 import type { VariantRun } from './recordVariants.ts'
 
-/** The run of one variant, with precomputed data about its invariants. */
+/** The run of one variant, with the steps at which it violates its invariants. */
 export interface ComparedVariant extends VariantRun {
   /** For each property, the steps at which it was violated and restored. */
   readonly turns: readonly (readonly PropertyStatusChange[])[]
@@ -99,7 +97,7 @@ export interface VariantInvariantStatus {
 export function getVariantInvariantStatuses(
   { protocol }: VariantComparison,
   { turns, scenario }: ComparedVariant,
-  frame: Frame<ChordState>,
+  frame: ChordFrame,
 ): readonly VariantInvariantStatus[] {
   const hidden = inapplicableChordProperties(scenario.config)
   return propertySuiteOf(protocol, scenario).properties.flatMap((property, i): VariantInvariantStatus[] => {

@@ -29,12 +29,10 @@ export function violatesRingCountInvariant(statuses: readonly VariantInvariantSt
 
 /** Describes the differences between the variants for screen readers. */
 export function describeVariantSummaries(summaries: readonly VariantSummary[]): string {
-  const [first] = summaries
-  const isSame = summaries.every(({ rings, broken }) => rings === first?.rings && broken === first.broken)
-  if (isSame) return `All three versions: ${first?.rings ?? ''}${first?.broken ? `, ${first.broken}` : ''}.`
-  return `${summaries
-    .map(({ variant, rings, broken }) => `${variant}: ${rings}${broken === undefined ? '' : `, ${broken}`}`)
-    .join('; ')}.`
+  const describe = ({ rings, broken }: VariantSummary) => (broken ? `${rings}, ${broken}` : rings)
+  const [first = '', ...others] = summaries.map(describe)
+  if (others.every((text) => text === first)) return `All three versions: ${first}.`
+  return `${summaries.map((summary) => `${summary.variant}: ${describe(summary)}`).join('; ')}.`
 }
 
 /** Describes a position, such as "Action 8 of 10: fail 19", or "Start" before the first action. */

@@ -31,11 +31,15 @@ const MAX_TITLE_LENGTH = 120
 const MIN_CORRECTED_SUCCESSORS = 2
 
 /**
- * Returns the same script under another variant, changing only what the format requires. Drops the expectations,
+ * Returns the same scenario under another variant, changing only what the format requires. Drops the expectations,
  * because they describe the original variant's run. Also drops the user's actions, because they refer to steps and
- * messages of that run. `mapUserActionToOtherRun` maps them to the new run. `notes` describes the other changes.
+ * messages of that run. `mapUserActionToOtherRun` maps them to the new run. The returned `notes` tell the user about
+ * any other change, such as a longer successor list.
  */
-export function adaptScenarioToVariant(scenario: ChordScenario, variant: ChordVariant) {
+export function adaptScenarioToVariant(
+  scenario: ChordScenario,
+  variant: ChordVariant,
+): { scenario: ChordScenario; notes: string[] } {
   const { config } = scenario
   if (config.variant === variant) return { scenario, notes: [] }
   const isShort = variant === 'corrected' && config.successors < MIN_CORRECTED_SUCCESSORS

@@ -23,7 +23,8 @@ export type VariantsLoadResult =
       readonly chosen: VariantComparisonScenario
       readonly position: number
       /**
-       * A hash that identifies the linked event. It is set only for links from an older version of Clusterscope, which
+       * A hash that identifies the linked event. It is present only for links from an older version of Clusterscope,
+       * which
        * numbered the positions differently.
        */
       readonly event?: string | undefined

@@ -1,15 +1,13 @@
-import { formatCount } from '../../../../engine/text/plural.ts'
 import { COORDINATE_SPACE_WIDTH, formatCanPoint, idToCanPoint } from '../../../../protocols/overlays/can/zones.ts'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import {
-  DHT_FIGURE_FONT_SIZE,
   DHT_FIGURE_LINE_HEIGHT,
+  estimateDhtTextWidth,
   type OverlayRequestPanelProps,
   takeLastItemsThatFit,
 } from '../../layout/overlayLayout.ts'
 import { formatCanDistance, getCanDistanceToTarget } from '../../model/progressTable.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
-import { DhtFigureText, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
+import { DhtFigureText, EarlierNodeCount, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 
 const ROW_HEIGHT = 28
@@ -19,7 +17,7 @@ export function CanDistanceChart({ request, rules, box: { x, y, width, height } 
   const { task, hops } = request
   const top = y + 3 * DHT_FIGURE_LINE_HEIGHT + 22
   const { shown, earlier } = takeLastItemsThatFit(hops, (y + height - top + 16) / ROW_HEIGHT)
-  const names = estimateTextWidth(String(2 ** rules.bits - 1), DHT_FIGURE_FONT_SIZE) + 12
+  const names = estimateDhtTextWidth(2 ** rules.bits - 1) + 12
   const scale = Math.max(0, width - names - 36) / ((COORDINATE_SPACE_WIDTH / 2) * Math.sqrt(rules.dimensions))
   const point = idToCanPoint(task.key, rules)
   return (
@@ -40,11 +38,7 @@ export function CanDistanceChart({ request, rules, box: { x, y, width, height } 
           Distance to key
         </DhtFigureText>
       )}
-      {earlier > 0 && (
-        <DhtFigureText x={x} y={top} tone="faint">
-          {formatCount(earlier, 'earlier node')}
-        </DhtFigureText>
-      )}
+      <EarlierNodeCount x={x} y={top} count={earlier} />
       {shown.map((hop, i) => {
         const remaining = getCanDistanceToTarget(hop, task)
         const line = top + (i + Math.sign(earlier)) * ROW_HEIGHT

@@ -1,10 +1,9 @@
 import { CAN_AXES, COORDINATE_SPACE_WIDTH } from '../../../../protocols/overlays/can/zones.ts'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { CAN_BORDER_WIDTH } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
-import { DHT_FIGURE_FONT_SIZE, DHT_FIGURE_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
+import { DHT_FIGURE_LINE_HEIGHT, estimateDhtTextWidth } from '../../layout/overlayLayout.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 
@@ -34,7 +33,7 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
       <path className={styles.rim} d={beyond.map(({ cell }) => svgBoxPath(cell)).join('')} />
       {beyond.map(
         ({ id, cell }, i) =>
-          estimateTextWidth(String(id), DHT_FIGURE_FONT_SIZE) + 3 < cell.width &&
+          estimateDhtTextWidth(id) + 3 < cell.width &&
           cell.height >= DHT_FIGURE_LINE_HEIGHT && (
             <DhtFigureText key={i} {...rectCenter(cell)} anchor="middle" tone="faint">
               {id}
@@ -71,8 +70,8 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
  * A note beside CAN's square. If some nodes are drawn outside the square, the note says why. Otherwise it explains that
  * the space wraps around.
  */
-export function CanFigureSideNote({ plan: { aside, slice }, box }: { plan: CanLayout; box: PixelRect }) {
-  const lines = aside
+export function CanFigureSideNote({ plan: { hasNodesAside, slice }, box }: { plan: CanLayout; box: PixelRect }) {
+  const lines = hasNodesAside
     ? [slice.length > 0 ? 'Not in this slice' : 'No zone yet']
     : box.width > 270
       ? ['The space wraps around (a torus)', 'The border shows the opposite edge.']

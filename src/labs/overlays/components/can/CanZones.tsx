@@ -2,17 +2,16 @@ import { getCanNeighborIds } from '../../../../protocols/overlays/can/neighbors.
 import type { CanNodeState } from '../../../../protocols/overlays/can/state.ts'
 import { type CanZone, subtractZone } from '../../../../protocols/overlays/can/zones.ts'
 import type { OverlayMessage } from '../../../../protocols/overlays/messages.ts'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { rectContains } from '../../../../scene/graphics/geometry.ts'
 import { type CanLayout, type CanZoneTile, getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
-import { DHT_FIGURE_FONT_SIZE, type OverlayShapesProps } from '../../layout/overlayLayout.ts'
+import type { OverlayShapesProps } from '../../layout/overlayLayout.ts'
+import { estimateDhtTextWidth } from '../../layout/overlayLayout.ts'
 import { canZoneToPixelRect } from '../../layout/torus.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 
-const outlines = (tiles: readonly Pick<CanZoneTile, 'box'>[]): string =>
-  tiles.map(({ box }) => svgBoxPath(box)).join('')
+const outlines = (tiles: readonly CanZoneTile[]): string => tiles.map(({ box }) => svgBoxPath(box)).join('')
 
 /**
  * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
@@ -24,11 +23,10 @@ export function CanZones({ picture, plan, neighbours }: OverlayShapesProps<CanLa
   const live = tiles.filter(({ isDead }) => !isDead)
   const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanNodeState) : []
   const drawn = (zones: readonly CanZone[]) =>
-    outlines(
-      zones
-        .filter((zone) => isZoneInDrawnPlane(zone, slice))
-        .map((zone) => ({ box: canZoneToPixelRect(square, zone) })),
-    )
+    zones
+      .filter((zone) => isZoneInDrawnPlane(zone, slice))
+      .map((zone) => svgBoxPath(canZoneToPixelRect(square, zone)))
+      .join('')
   const zonesInFlight = (frame.messagesInFlight() as OverlayMessage[]).flatMap((item) =>
     item.kind === 'zone' ? item.zone : [],
   )
@@ -60,7 +58,7 @@ export function CanExtraZoneLabels({ plan: { tiles, marks } }: { plan: CanLayout
       mark === undefined ||
       rectContains(box, mark.at) ||
       box.height < 56 ||
-      estimateTextWidth(`${id}’s`, DHT_FIGURE_FONT_SIZE) + 8 > box.width
+      estimateDhtTextWidth(`${id}’s`) + 8 > box.width
     )
       return null
     return (

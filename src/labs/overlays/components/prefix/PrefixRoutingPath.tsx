@@ -1,17 +1,15 @@
-import { formatCount } from '../../../../engine/text/plural.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { compareIdDigits } from '../../layout/digitBoxes.ts'
 import {
-  DHT_FIGURE_FONT_SIZE,
+  estimateDhtTextWidth,
   type OverlayRequestPanelProps,
   takeLastItemsThatFit,
 } from '../../layout/overlayLayout.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
 import { getPrefixRoutingReason } from '../../model/routingReason.ts'
-import { DhtFigureText, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
+import { DhtFigureText, EarlierNodeCount, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 import { IdDigitRow } from '../IdDigitRow.tsx'
 
@@ -20,9 +18,9 @@ export function PrefixRoutingPath({ request, rules, box: { x, y, width, height }
   const { task, hops } = request
   const line = clamp(height / 5.2, 24, 36)
   const { shown, earlier } = takeLastItemsThatFit(hops, height / line - 1)
-  const names = estimateTextWidth(`key ${2 ** rules.bits - 1}`, DHT_FIGURE_FONT_SIZE) + 14
+  const names = estimateDhtTextWidth(`key ${2 ** rules.bits - 1}`) + 14
   const digitsWidth = Math.max(60, width - names - 116)
-  const pitch = Math.max(15, Math.min(line - 4, digitsWidth / getIdDigitCount(rules)))
+  const pitch = clamp(digitsWidth / getIdDigitCount(rules), 15, line - 4)
   const maxDigits = Math.min(getIdDigitCount(rules), Math.floor(digitsWidth / pitch + 0.01))
   const reasons = x + names + maxDigits * pitch + 10
   const yOf = (row: number) => y + (row + 0.5) * line
@@ -44,11 +42,7 @@ export function PrefixRoutingPath({ request, rules, box: { x, y, width, height }
       {digits(task.key, 0)}
       <DhtFigureText x={reasons} y={yOf(0)} tone="faint">{`in base ${getRadixOfIdDigits(rules)}`}</DhtFigureText>
       <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
-      {earlier > 0 && (
-        <DhtFigureText x={x} y={yOf(1)} tone="faint">
-          {formatCount(earlier, 'earlier node')}
-        </DhtFigureText>
-      )}
+      <EarlierNodeCount x={x} y={yOf(1)} count={earlier} />
       {shown.map((hop, i) => {
         const row = i + 1 + Math.sign(earlier)
         const { label } = getPrefixRoutingReason(hop, task)

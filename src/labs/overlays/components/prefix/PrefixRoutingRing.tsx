@@ -1,7 +1,8 @@
+import { range } from 'd3-array'
 import { getLeafSetRange, type PastryNodeState } from '../../../../protocols/overlays/pastry/routing.ts'
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { distance, formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
-import { keyRangeBandSvgPath, ringAngleOf, ringPointAtAngle } from '../../../dht/ring/ringGeometry.ts'
+import { keyRangeBandSvgPath, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import type { OverlayShapesProps } from '../../layout/overlayLayout.ts'
 import type { PrefixRoutingRingLayout } from '../../layout/prefixLayout.ts'
 import { DhtFigureText } from '../DhtFigureText.tsx'
@@ -18,10 +19,10 @@ export function PrefixRoutingRing({
 }: OverlayShapesProps<PrefixRoutingRingLayout> & { leaves: boolean }) {
   const { rules, request, after, frame } = picture
   const { ring, spread, crowd, marks } = plan
-  const spotOf = (id: number, offset = 0) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)), offset)
+  const spotOf = (id: number, offset: number) => ringPointOf(ring, spread(id), offset)
   const part = ring.size / getRadixOfIdDigits(rules)
-  const firsts = Array.from({ length: getRadixOfIdDigits(rules) }, (_, digit) => digit * part)
-  const range = leaves && rules.overlay === 'pastry' ? getLeafSetRange(after as PastryNodeState) : undefined
+  const firsts = range(getRadixOfIdDigits(rules)).map((digit) => digit * part)
+  const leafRange = leaves && rules.overlay === 'pastry' ? getLeafSetRange(after as PastryNodeState) : undefined
   const ticks = (isUp: boolean) =>
     crowd
       .filter((id) => (frame.status(id) === 'up') === isUp)
@@ -38,10 +39,10 @@ export function PrefixRoutingRing({
             d={keyRangeBandSvgPath(ring, spread(first - 0.5), spread(first + part - 0.5))}
           />
         ))}
-        {range && (
+        {leafRange && (
           <path
             className={styles.leafArc}
-            d={keyRangeBandSvgPath({ ...ring, zoom: 0.3 }, spread(range[0]), spread(range[1]))}
+            d={keyRangeBandSvgPath({ ...ring, zoom: 0.3 }, spread(leafRange[0]), spread(leafRange[1]))}
           />
         )}
       </g>

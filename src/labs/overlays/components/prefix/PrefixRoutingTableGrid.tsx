@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { DHT_FIGURE_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
@@ -46,7 +47,7 @@ export function PrefixRoutingTableGrid({ picture, box: { x, y, width, height } }
       <DhtFigureText x={x} y={top - 10} tone="faint">
         digit
       </DhtFigureText>
-      {Array.from({ length: base }, (_, digit) => (
+      {range(base).map((digit) => (
         <DhtFigureText
           key={digit}
           x={x + LABEL_WIDTH + ((digit + 0.5) * (width - LABEL_WIDTH)) / base}

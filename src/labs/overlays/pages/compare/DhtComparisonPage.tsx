@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { ArrowRight } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { createYieldToEventLoop } from '../../../../experiments/experiment.ts'
@@ -124,15 +125,18 @@ export function DhtComparisonPage(props: LabPageProps) {
   )
 }
 
+interface MeasuredNetworks {
+  networks?: DhtNetworks
+  means?: readonly DhtMeanMetrics[]
+}
+
 /**
- * Builds the five networks and then measures their means, in short time slices. Changing an argument cancels the work.
+ * Builds the five networks and then measures their mean lookup costs, in short time slices. Changing an argument
+ * cancels the work.
  * `share` is the progress of the build, from 0 to 1.
  */
-function useDhtNetworks(
-  nodes: number,
-  fail: number,
-): { networks?: DhtNetworks; means?: readonly DhtMeanMetrics[]; share: number } {
-  const [done, setDone] = useState<{ networks: DhtNetworks; means?: readonly DhtMeanMetrics[] }>()
+function useDhtNetworks(nodes: number, fail: number): MeasuredNetworks & { share: number } {
+  const [done, setDone] = useState<MeasuredNetworks>()
   const [share, setShare] = useState(0)
   useEffect(() => {
     return runCancelable(async (cancelled) => {
@@ -170,7 +174,7 @@ function DhtComparisonTables({ comparison: { runs }, step, means }: DhtCompariso
       <DataTable
         caption="Nodes contacted at each step so far (× marks a crashed node)"
         titles={['Step', ...titles]}
-        rows={Array.from({ length: step + 1 }, (_, at) => [
+        rows={range(step + 1).map((at) => [
           at,
           ...runs.map((lookup) => {
             const { measure, distance } = DHT_DESCRIPTIONS[lookup.name]

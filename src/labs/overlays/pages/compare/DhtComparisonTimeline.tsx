@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import type { ReactNode } from 'react'
 import { useRef } from 'react'
 import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
@@ -11,7 +12,10 @@ import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import styles from './DhtComparisonTimeline.module.css'
 import { formatDhtStepLabel } from './model/narration.ts'
 
-/** Draws the paths of the five lookups above the slider. A step shows a symbol if its node IDs do not fit. */
+/**
+ * Draws the paths of the five lookups above the slider. Each step lists the contacted nodes, or shows one symbol for
+ * each node if their IDs do not fit.
+ */
 function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison; step: number }) {
   const frame = useRef<HTMLDivElement>(null)
   const stepWidth = (useElementSize(frame)?.width ?? 0) / comparison.end
@@ -23,7 +27,7 @@ function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison;
           <em>{comparedDhtTitle(lookup.name)}</em>
           <hr style={{ width: positionOf(lookup.end) }} />
           <hr style={{ width: positionOf(Math.min(step, lookup.end)) }} data-when="past" />
-          {Array.from({ length: lookup.end + 1 }, (_, at) => {
+          {range(lookup.end + 1).map((at) => {
             const label = formatDhtStepLabel(lookup, at)
             const symbol =
               at === lookup.end
@@ -59,7 +63,7 @@ interface DhtComparisonTimelineProps {
 
 /** The playback controls and the slider, which move all five lookups together. */
 export function DhtComparisonTimeline({ comparison, step, onGo, children }: DhtComparisonTimelineProps) {
-  const stops = Array.from({ length: comparison.end + 1 }, (_, i) => i)
+  const stops = range(comparison.end + 1)
   const milestones = stops.filter((stop) => comparison.runs.some(({ end }) => end === stop))
   const { moves, playing, goTo } = usePagePlayback(
     { stops, milestones, now: step, last: comparison.end },

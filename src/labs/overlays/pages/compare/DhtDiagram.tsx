@@ -1,3 +1,4 @@
+import { sort, sum } from 'd3-array'
 import type { SVGProps } from 'react'
 import type { ComparedDhtName } from '../../../../experiments/overlays/dhtAdapters.ts'
 import type { DhtLookupRun } from '../../../../page-models/overlays/compare/lookupComparison.ts'
@@ -6,7 +7,9 @@ import {
   curveSection,
   curveToSvgPath,
   distance,
+  ORIGIN_POINT,
   pointOnCurve,
+  rectAround,
 } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { layOutCanDiagram } from './layout/canDiagram.ts'
@@ -29,7 +32,8 @@ const LAYOUT_BY_DHT: Readonly<Record<ComparedDhtName, DhtDiagramLayoutFunction>>
   kademlia: layOutKademliaDiagram,
 }
 
-// Styles are SVG attributes instead of classes, because the guided tour shows these diagrams without this page's CSS.
+// Styles are SVG attributes instead of classes, because the diagrams also appear in thumbnails, which do not load this
+// page's CSS.
 const SHAPE_STYLES: Readonly<Record<DhtDiagramShape['kind'], SVGProps<SVGPathElement>>> = {
   band: { stroke: 'var(--band-a)', strokeWidth: 10 },
   line: { stroke: 'var(--line-2)' },
@@ -77,11 +81,9 @@ export function DhtDiagram({
       {shapes.map(({ kind, path }, i) => (
         <path key={i} d={path} {...SHAPE_STYLES[kind]} />
       ))}
-      {arrows
-        .toSorted((a, b) => drawingOrder(a) - drawingOrder(b))
-        .map((arrow) => (
-          <HopArrow key={`${arrow.leg.step} ${arrow.leg.to}`} arrow={arrow} step={step} />
-        ))}
+      {sort(arrows, drawingOrder).map((arrow) => (
+        <HopArrow key={`${arrow.leg.step} ${arrow.leg.to}`} arrow={arrow} step={step} />
+      ))}
       {words.map(({ kind, text, at, anchor }, i) => (
         <text key={i} x={at.x} y={at.y + BASELINE_OFFSET} textAnchor={anchor} {...LABEL_STYLES[kind]}>
           {text}
@@ -96,7 +98,7 @@ export function DhtDiagram({
 
 function HopArrow({ arrow: { leg, curves }, step }: { arrow: DhtDiagramArrow; step: number }) {
   const d = curves.map(curveToSvgPath).join('')
-  const length = curves.reduce((sum, curve) => sum + 2 * distance(curve.from, pointOnCurve(curve, 0.5)), 0)
+  const length = sum(curves, (curve) => 2 * distance(curve.from, pointOnCurve(curve, 0.5)))
   const head = (name: string) => (length > 24 && !leg.isUnanswered ? `url(#head-${name})` : undefined)
   if (leg.step > step)
     return leg.isUnanswered ? null : <path d={d} stroke="var(--line-2)" strokeWidth={1.25} markerEnd={head('pale')} />
@@ -137,10 +139,7 @@ function NodePill({ pill, lookup, step }: { pill: DhtDiagramNodeLabel; lookup: D
   return (
     <g transform={`translate(${at.x} ${at.y})`}>
       <rect
-        x={-width / 2}
-        y={-height / 2}
-        width={width}
-        height={height}
+        {...rectAround(ORIGIN_POINT, width, height)}
         rx={height / 2}
         fill={tone ? `var(--${tone}-tint)` : 'var(--node)'}
         stroke={`var(--${tone ?? 'ink'})`}

@@ -2,13 +2,15 @@ import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
 import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
+import { ColumnHeadings } from '../../../../ui/stage/TableView.tsx'
 import styles from './Figure8Sidebar.module.css'
-import { findLastElection, getNotesOfLastCommitCheck } from './panelModel.ts'
+import { findLastElection } from './panelModel.ts'
 import {
   CURRENT_TERM_RULE_LINE_ID,
   FIGURE8_ENDINGS,
   type Figure8Run,
   type Figure8RunsByEnding,
+  findStepOfLastCommitCheck,
   getFigure8Frame,
 } from './runs.ts'
 import type { Figure8Part } from './urlState.ts'
@@ -35,7 +37,7 @@ export function Figure8Sidebar({ runs, part }: { runs: Figure8RunsByEnding; part
 
 /** Shows the pseudocode of the commit rule, with the result of each line. */
 function CommitCheck({ run, part }: { run: Figure8Run; part: Figure8Part }) {
-  const notes = getNotesOfLastCommitCheck(run, part)
+  const notes = findStepOfLastCommitCheck(run.recording, part)?.notes ?? []
   const lines = narratedRaftProtocol
     .listing(run.scenario)
     .flatMap((item) => item.lines)
@@ -69,15 +71,7 @@ function Votes({ runs }: { runs: Figure8RunsByEnding }) {
         {candidate}.
       </p>
       <table className={styles.votes}>
-        <thead>
-          <tr>
-            {['Last term', ...all.map(({ name }) => name), 'Votes'].map((title) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <ColumnHeadings titles={['Last term', ...all.map(({ name }) => name), 'Votes']} />
         <tbody>
           {FIGURE8_ENDINGS.map((ending) => {
             const { wins, voters } = findLastElection(runs[ending])

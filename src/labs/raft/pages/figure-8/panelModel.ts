@@ -1,8 +1,7 @@
-import type { StepNote } from '../../../../engine/kernel/role.ts'
 import { findRaftLeader, type NamedRaftServer, raftServersOf } from '../../../../protocols/raft/cluster.ts'
 import { lastLogTerm, logTermAt } from '../../../../protocols/raft/log.ts'
 import type { RaftMessage, RaftServerState } from '../../../../protocols/raft/state.ts'
-import { type Figure8Run, type Figure8RunsByEnding, findStepOfLastCommitCheck, getFigure8Frame } from './runs.ts'
+import { type Figure8Run, type Figure8RunsByEnding, getFigure8Frame } from './runs.ts'
 import type { Figure8Part } from './urlState.ts'
 
 /** The log entry that Figure 8 follows, which is either overwritten or committed in the end. */
@@ -20,12 +19,9 @@ export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part) 
   const [frame, before] = [getFigure8Frame(runs, part), getFigure8Frame(runs, PREVIOUS_PART[part])]
   const servers = raftServersOf(frame)
   const [leader, { currentTerm }] = findRaftLeader(frame) as NamedRaftServer
-  const holders = servers
-    .filter(([, s]) => logTermAt(s, FIGURE8_TRACKED_LOG_ENTRY.index) === FIGURE8_TRACKED_LOG_ENTRY.term)
-    .map(([name]) => name)
-  const wasCommitted = servers.some(
-    ([, s]) => s.past.applied[FIGURE8_TRACKED_LOG_ENTRY.index - 1]?.entry.term === FIGURE8_TRACKED_LOG_ENTRY.term,
-  )
+  const { index, term } = FIGURE8_TRACKED_LOG_ENTRY
+  const holders = servers.filter(([, s]) => logTermAt(s, index) === term).map(([name]) => name)
+  const wasCommitted = servers.some(([, s]) => s.past.applied[index - 1]?.entry.term === term)
   return {
     part,
     rows: servers.map(
@@ -36,7 +32,7 @@ export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part) 
           log: s.log,
           /** The terms of the entries that the server has deleted since the previous panel. */
           deleted: getTermsOfLogEntries(before.state(name) as RaftServerState).filter(
-            (term, i) => term !== logTermAt(s, i + 1),
+            (oldTerm, i) => oldTerm !== logTermAt(s, i + 1),
           ),
           commitIndex: s.commitIndex,
         }) as const,
@@ -76,10 +72,3 @@ export function findLastElection({ recording }: Figure8Run) {
     ),
   }
 }
-
-/**
- * Returns the pseudocode notes of the last step in which the leader checked whether it could commit. Only steps up to
- * the end of panel `part` count.
- */
-export const getNotesOfLastCommitCheck = ({ recording }: Figure8Run, part: Figure8Part): readonly StepNote[] =>
-  findStepOfLastCommitCheck(recording, part)?.notes ?? []

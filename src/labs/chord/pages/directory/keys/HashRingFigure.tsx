@@ -1,3 +1,4 @@
+import { sort } from 'd3-array'
 import { type MouseEvent, useMemo, useRef, useState } from 'react'
 import {
   canApplyMembershipChange,
@@ -6,9 +7,13 @@ import {
 } from '../../../../../page-models/chord/directory/directoryState.ts'
 import { formatHashRingRange, type KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
+import { clamp, distance } from '../../../../../scene/graphics/geometry.ts'
 import { getPointerPosition } from '../../../../../ui/dom/pointerPosition.ts'
 import { type ElementSize, useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { ContextMenu } from '../../../../../ui/menus/ContextMenu.tsx'
+import type { RingLayout } from '../../../../dht/ring/ringGeometry.ts'
+import { pointAroundOrigin, ringIdAtPoint } from '../../../../dht/ring/ringGeometry.ts'
+import { TextAtPoint } from '../../../../dht/svgAtPoint.tsx'
 import { RingFigure } from '../../../components/ring/RingFigure.tsx'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
@@ -31,7 +36,7 @@ interface HashRingFigureProps {
 }
 
 /**
- * Shows consistent hashing (CS162 slides 9 and 10): a ring of nodes, each with its keys lined up before it. A click
+ * Shows consistent hashing (CS162 slides 9 and 10): a ring of nodes, each with its keys in a row beside it. A click
  * between nodes adds a node there. A click on a node offers to remove it.
  */
 export function HashRingFigure({ placement, selected, inMotion, onChange }: HashRingFigureProps) {
@@ -45,7 +50,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
   const ringKeys = useMemo(() => layOutHashRingKeys(keys, after), [keys, after])
   const labelDepths = useMemo(() => {
     // The selected key's label is placed before the others.
-    const sorted = ringKeys.toSorted((a, b) => Number(b.key === selected) - Number(a.key === selected))
+    const sorted = sort(ringKeys, ({ key }) => key !== selected)
     return layout && placeHashRingKeyLabels(sorted, layout, ({ key }) => key === selected || hashing.moved.has(key))
   }, [ringKeys, layout, selected, hashing])
   const range = formatHashRingRange(owner, after)
@@ -58,10 +63,8 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
       return setMenu({ id: Number(node), x: event.clientX, y: event.clientY })
     }
     const at = getPointerPosition(event)
-    const [x, y] = [at.x - layout.centre.x, at.y - layout.centre.y]
-    if (Math.abs(Math.hypot(x, y) - layout.radius) > 22 * layout.zoom) return
-    const turn = (Math.atan2(x, -y) / (2 * Math.PI) + 1) % 1
-    onChange({ do: 'add', id: Math.round(turn * DIRECTORY_RING_SIZE) % DIRECTORY_RING_SIZE })
+    if (Math.abs(distance(at, layout.centre) - layout.radius) > 22 * layout.zoom) return
+    onChange({ do: 'add', id: Math.round(ringIdAtPoint(layout, at)) % DIRECTORY_RING_SIZE })
   }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the bar below the figure offers the same actions to keyboard users
@@ -73,7 +76,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
       onClick={click}
     >
       {layout && shapes && size && (
-        <svg width={size.width} height={size.height} aria-hidden="true">
+        <svg {...size} aria-hidden="true">
           <RingFigure marks={shapes} />
           <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
             {ringKeys.map(({ key, angle }) => (
@@ -81,9 +84,8 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
                 key={key}
                 id={key}
                 angle={angle}
-                radius={keyDistanceFromRingCenter(layout)}
+                layout={layout}
                 svgSize={size}
-                zoom={layout.zoom}
                 moved={hashing.moved.has(key)}
                 numberDepth={labelDepths?.get(key)}
                 selected={key === selected}
@@ -113,7 +115,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
   )
 }
 
-/** The radius that the center text needs, in multiples of its font size. */
+/** The radius of free space that the text in the ring's center needs, in multiples of its font size. */
 const TEXT_RADIUS = { full: 6.2, short: 2.9 } as const
 const MIN_FONT_SIZE = 13
 
@@ -149,9 +151,8 @@ function CenterText({ space, selected, owner, range }: CenterTextProps) {
 interface RingKeyProps {
   id: DhtId
   angle: number
-  radius: number
+  layout: RingLayout
   svgSize: ElementSize
-  zoom: number
   moved: boolean
   /** The distance from the key to its label, toward the center. Undefined if the key has no label. */
   numberDepth: number | undefined
@@ -163,12 +164,11 @@ interface RingKeyProps {
  * A key that is positioned by rotating around the ring's center, so that it slides along the ring. Its content stays
  * upright.
  */
-function RingKey({ id, angle, radius, svgSize, zoom, moved, numberDepth, selected, inMotion }: RingKeyProps) {
+function RingKey({ id, angle, layout, svgSize, moved, numberDepth, selected, inMotion }: RingKeyProps) {
+  const { zoom } = layout
+  const radius = keyDistanceFromRingCenter(layout)
   const sliding = inMotion ? styles.sliding : ''
-  const half = Math.min(6.4 * Math.max(1, Math.min(zoom, 1.2)), keySpacingAtRadius(radius) * 0.42)
-  const inward = -(numberDepth ?? 0)
-  const turn = (angle * Math.PI) / 180
-  const label = { x: inward * Math.sin(turn), y: -inward * Math.cos(turn) }
+  const half = Math.min(6.4 * clamp(zoom, 1, 1.2), keySpacingAtRadius(radius) * 0.42)
   return (
     <g
       className={sliding}
@@ -177,15 +177,13 @@ function RingKey({ id, angle, radius, svgSize, zoom, moved, numberDepth, selecte
       <g className={sliding} style={{ transform: `rotate(${-angle}deg)` }}>
         <HashedKeyIcon id={id} half={half} moved={moved} selected={selected} />
         {numberDepth !== undefined && (
-          <text
+          <TextAtPoint
             className={`${styles.number} ${moved ? styles.moved : ''}`}
-            x={label.x}
-            y={label.y}
-            dy="0.36em"
+            at={pointAroundOrigin((angle * Math.PI) / 180, -numberDepth)}
             fontSize={Math.max(13, 13 * zoom)}
           >
             {id}
-          </text>
+          </TextAtPoint>
         )}
       </g>
     </g>

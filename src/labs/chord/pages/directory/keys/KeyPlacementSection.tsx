@@ -14,7 +14,8 @@ import {
 } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
+import type { DirectorySectionProps } from '../DirectoryPageLayout.tsx'
+import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
 import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
 import { HashRingFigure } from './HashRingFigure.tsx'
 import styles from './KeyPlacementSection.module.css'
@@ -23,18 +24,12 @@ import { getMembershipChangeLabels, KeyPlacementToolbar } from './KeyPlacementTo
 import { ModuloHashingFigure } from './ModuloHashingFigure.tsx'
 import { MovedKeysCount } from './MovedKeysCount.tsx'
 
-interface KeyPlacementSectionProps {
-  state: KeyPlacementState
-  onState(state: KeyPlacementState): void
-  onPart(part: DirectorySection): void
-}
-
 /**
  * Compares modulo hashing with consistent hashing (CS162 slides 8 to 10) by showing which keys move when a node joins
  * or leaves.
  */
-export function KeyPlacementSection({ state: given, onState, onPart }: KeyPlacementSectionProps) {
-  // Keys slide only on a step forward. All other changes appear instantly.
+export function KeyPlacementSection({ state: given, onState, onPart }: DirectorySectionProps<KeyPlacementState>) {
+  // Whether keys slide to their new positions. They do so only on a step forward. All other changes appear instantly.
   const [inMotion, setInMotion] = useState(false)
   const [asTable, setAsTable] = useState(false)
   const state = useMemo(() => withStoredKey(given), [given])
@@ -112,7 +107,7 @@ export function KeyPlacementSection({ state: given, onState, onPart }: KeyPlacem
             {!asTable && (
               <div className={styles.figure}>
                 {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
-                {/* biome-ignore lint/a11y/noStaticElementInteractions: the same */}
+                {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users choose the key in the bar */}
                 <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
                   {figure}
                 </div>

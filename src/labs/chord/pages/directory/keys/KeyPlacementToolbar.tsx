@@ -86,9 +86,9 @@ export function getMembershipChangeLabels({ do: verb, id }: RingMembershipChange
 function NodeIdForm({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(change: RingMembershipChange): void }) {
   const [text, setText] = useState('26')
   const parsed = parsePastedInteger(text, { min: 0, max: DIRECTORY_RING_SIZE - 1 })
-  const id = parsed.ok ? parsed.value : undefined
-  const change: RingMembershipChange | undefined =
-    id === undefined ? undefined : { do: nodes.includes(id) ? 'remove' : 'add', id }
+  const change: RingMembershipChange | undefined = parsed.ok
+    ? { do: nodes.includes(parsed.value) ? 'remove' : 'add', id: parsed.value }
+    : undefined
   const possible = change !== undefined && canApplyMembershipChange(nodes, change)
   return (
     <form
@@ -104,7 +104,7 @@ function NodeIdForm({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(cha
           inputMode="numeric"
           size={3}
           value={text}
-          aria-invalid={id === undefined}
+          aria-invalid={!parsed.ok}
           title={`A node identifier from 0 to ${DIRECTORY_RING_SIZE - 1}`}
           onChange={({ target }) => setText(target.value)}
         />

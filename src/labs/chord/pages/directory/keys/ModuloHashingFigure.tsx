@@ -2,6 +2,7 @@ import { useMemo, useRef } from 'react'
 import type { KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
+import { padRect } from '../../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
@@ -10,7 +11,7 @@ import { layOutModuloHashingBoxes } from './moduloLayout.ts'
 
 interface ModuloHashingFigureProps {
   placement: KeyPlacement
-  /** The number of nodes at every step. */
+  /** The number of nodes after each join or leave. The grid reserves space for the largest number. */
   counts: readonly number[]
   selected: DhtId
   /** Whether keys slide to their new positions instead of jumping. */
@@ -36,15 +37,15 @@ export function ModuloHashingFigure({ placement, counts, selected, inMotion }: M
       aria-label={`${keys.length} keys placed on ${after.length} nodes by (key mod ${after.length}) + 1`}
     >
       {layout && size && (
-        <svg width={size.width} height={size.height} aria-hidden="true">
-          {layout.boxes.map(({ node, x, y, width, height }) => {
+        <svg {...size} aria-hidden="true">
+          {layout.boxes.map(({ node, ...rect }) => {
             const state =
               node <= after.length ? (node > before.length ? 'new' : 'up') : node <= before.length ? 'gone' : 'free'
             return (
               <g key={node} className={styles[state]} data-box={node} data-state={state}>
-                <rect x={x + 1} y={y + 1} width={width - 2} height={height - 2} rx={8} />
+                <rect {...padRect(rect, -1)} rx={8} />
                 {state !== 'free' && (
-                  <text x={x + 10} y={y + 20}>
+                  <text x={rect.x + 10} y={rect.y + 20}>
                     {node}
                     {state === 'gone' && ' (removed)'}
                   </text>

@@ -1,9 +1,17 @@
-import { groups } from 'd3-array'
+import { groups, sort } from 'd3-array'
 import { DIRECTORY_RING_SIZE } from '../../../../../page-models/chord/directory/directoryState.ts'
 import type { KeyPlacement } from '../../../../../page-models/chord/directory/keyPlacement.ts'
-import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
+import type { Point } from '../../../../../scene/graphics/geometry.ts'
+import { clamp } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import { keyRangeBandSvgPath, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
+import {
+  centerOfFigure,
+  keyRangeBandSvgPath,
+  pointAroundOrigin,
+  type RingLayout,
+  ringPointOf,
+} from '../../../../dht/ring/ringGeometry.ts'
 import { idFitsInsideNode, ringNodeRadius } from '../../../../dht/ring/ringNodes.ts'
 import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
 import type { RingNodeShape } from '../../../layout/nodeShapes.ts'
@@ -26,9 +34,9 @@ const LABEL_DEPTH = 23
 
 export function layOutHashRing(size: ElementSize): RingLayout {
   const extent = Math.min(size.width, size.height)
-  const zoom = Math.max(0.72, Math.min(1.45, extent / 520))
+  const zoom = clamp(extent / 520, 0.72, 1.45)
   return {
-    centre: { x: size.width / 2, y: size.height / 2 },
+    centre: centerOfFigure(size),
     radius: extent / 2 - 34 * zoom,
     size: DIRECTORY_RING_SIZE,
     zoom,
@@ -46,23 +54,20 @@ export function keyDistanceFromRingCenter({ radius, zoom }: RingLayout): number 
  */
 const KEY_SPACING_deg = (360 / DIRECTORY_RING_SIZE) * 0.9
 
-/** Returns the space for one key at a given distance from the ring's center, in pixels. */
+/** Returns the arc length that is available for one key at a given distance from the ring's center, in pixels. */
 export function keySpacingAtRadius(radius: number): number {
   return (radius * KEY_SPACING_deg * Math.PI) / 180
 }
 
-/**
- * Draws each node's keys in a row along the ring, with the row ending at the node. When a node leaves, its keys slide
+/** Places each node's keys in a row along the ring, with the row ending at the node. When a node leaves, its keys slide
  * to the row of the next node.
  */
 export function layOutHashRingKeys(keys: readonly DhtId[], nodes: readonly DhtId[]): HashRingKey[] {
   return groups(keys, (key) => findKeyOwner(key, nodes) as DhtId).flatMap(([owner, row]) =>
-    row
-      .sort((a, b) => clockwiseDistance(a, owner) - clockwiseDistance(b, owner))
-      .map((key, i) => ({
-        key,
-        angle: (key + clockwiseDistance(key, owner)) * (360 / DIRECTORY_RING_SIZE) - i * KEY_SPACING_deg,
-      })),
+    sort(row, (key) => clockwiseDistance(key, owner)).map((key, i) => ({
+      key,
+      angle: (key + clockwiseDistance(key, owner)) * (360 / DIRECTORY_RING_SIZE) - i * KEY_SPACING_deg,
+    })),
   )
 }
 
@@ -92,14 +97,12 @@ export function placeHashRingKeyLabels(
 ): ReadonlyMap<DhtId, number> {
   const { zoom } = layout
   const [width, height] = [LABEL_SIZE.width * Math.max(1, zoom), LABEL_SIZE.height * Math.max(1, zoom)]
-  const taken: { readonly x: number; readonly y: number }[] = []
+  const taken: Point[] = []
   const depths = new Map<DhtId, number>()
   for (const ringKey of ringKeys.filter(hasLabel)) {
-    const turn = (ringKey.angle * Math.PI) / 180
     for (const row of [0, 1]) {
       const depth = labelDepth(zoom, row)
-      const radius = keyDistanceFromRingCenter(layout) - depth
-      const at = { x: radius * Math.sin(turn), y: -radius * Math.cos(turn) }
+      const at = pointAroundOrigin((ringKey.angle * Math.PI) / 180, keyDistanceFromRingCenter(layout) - depth)
       const isFree = taken.every((o) => Math.abs(o.x - at.x) >= width || Math.abs(o.y - at.y) >= height)
       if (!isFree) continue
       taken.push(at)
@@ -110,7 +113,7 @@ export function placeHashRingKeyLabels(
   return depths
 }
 
-/** Returns the number of identifiers from the key to its owner. */
+/** Returns the clockwise distance from a key to its owner, in identifiers. */
 function clockwiseDistance(key: DhtId, owner: DhtId): number {
   return (owner - key + DIRECTORY_RING_SIZE) % DIRECTORY_RING_SIZE
 }
@@ -124,7 +127,7 @@ export function buildHashRingShapes(
   owner: DhtId,
 ): ChordRingShapes {
   const gone = change?.do === 'remove' ? [change.id] : []
-  const drawn = [...after, ...gone].sort((a, b) => a - b)
+  const drawn = sortIdsAscending([...after, ...gone])
   const nodes = drawn.map((id, i): RingNodeShape => {
     const isChanged = id === change?.id
     const radius = ringNodeRadius(layout, drawn, i)

@@ -1,4 +1,4 @@
-import { group } from 'd3-array'
+import { group, max, range, sort } from 'd3-array'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { PixelRect, Point } from '../../../../../scene/graphics/geometry.ts'
@@ -20,7 +20,7 @@ const GAP = 12
 /** The height of a box's header, which shows the node's number. */
 export const MODULO_BOX_HEADER_HEIGHT = 30
 const PADDING = 8
-/** The cell sizes in order of preference. */
+/** The sizes in which a key can be drawn. The layout uses the largest size at which all keys fit in their boxes. */
 const CELL_SIZES: readonly ModuloKeyCell[] = [
   { width: 56, height: 34, font: 18 },
   { width: 43, height: 26, font: 14 },
@@ -40,9 +40,9 @@ export function layOutModuloHashingBoxes(
 ) {
   const slots = countSlots(Math.max(nodes, ...counts))
   const maxKeys = Math.max(1, ...[nodes, ...counts].map((count) => maxKeysPerNode(keys, count)))
-  const grids = Array.from({ length: slots }, (_, i) => gridOf(size, slots, i + 1))
+  const grids = range(slots).map((i) => gridOf(size, slots, i + 1))
   const { grid, cell } = chooseGridAndCell(maxKeys, grids)
-  const boxes = Array.from({ length: slots }, (_, i) => boxAt(grid, i))
+  const boxes = range(slots).map((i) => boxAt(grid, i))
   const at = new Map<DhtId, Point>()
   for (const [node, nodeKeys] of groupKeysByNode(keys, nodes)) {
     const box = boxes[node - 1] as ModuloNodeBox
@@ -59,12 +59,12 @@ function countSlots(nodes: number): number {
 const groupKeysByNode = (keys: readonly DhtId[], nodes: number) => group(keys, (key) => nodeByModuloHashing(key, nodes))
 
 function maxKeysPerNode(keys: readonly DhtId[], nodes: number): number {
-  return Math.max(0, ...[...groupKeysByNode(keys, nodes).values()].map((nodeKeys) => nodeKeys.length))
+  return max(groupKeysByNode(keys, nodes).values(), ({ length }) => length) ?? 0
 }
 
 /** Chooses the largest cell size that fits in a grid of roughly square boxes. */
 function chooseGridAndCell(maxKeys: number, grids: readonly Grid[]) {
-  const sorted = [...grids].sort((a, b) => gridPenalty(a) - gridPenalty(b))
+  const sorted = sort(grids, gridPenalty)
   const best = sorted[0] as Grid
   const good = sorted.filter((grid) => gridPenalty(grid) <= gridPenalty(best) + TOLERANCE)
   for (const cell of CELL_SIZES) {
@@ -105,7 +105,8 @@ const capacity = ({ width, height }: Grid, cell: ElementSize) =>
 /** Returns a cell that is small enough to fit all keys, for when even the smallest standard cell is too large. */
 function shrinkCellToFit({ width, height }: Grid, maxKeys: number): ModuloKeyCell {
   const side = Math.sqrt(Math.max(1, (width - 2 * PADDING) * (height - MODULO_BOX_HEADER_HEIGHT - PADDING)) / maxKeys)
-  return { width: Math.floor(side * 0.8), height: Math.floor(side * 0.8), font: 0 }
+  const size = Math.floor(side * 0.8)
+  return { width: size, height: size, font: 0 }
 }
 
 function boxAt({ columns, width, height }: Grid, i: number): ModuloNodeBox {

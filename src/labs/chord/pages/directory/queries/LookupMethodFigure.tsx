@@ -2,6 +2,7 @@ import { useMemo, useRef } from 'react'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { CircleAtPoint } from '../../../../dht/svgAtPoint.tsx'
 import { DIRECTORY_BOX_SIZE, layOutLookupFigure } from './designLayout.ts'
 import { formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodFigure.module.css'
@@ -14,16 +15,11 @@ export function LookupMethodFigure({ measured, label }: { measured: LookupMeasur
   return (
     <div ref={box} className={styles.figure} role="img" aria-label={label}>
       {size && shapes && measured && (
-        <svg width={size.width} height={size.height} aria-hidden="true">
-          <circle
-            className={styles.ring}
-            cx={shapes.layout.centre.x}
-            cy={shapes.layout.centre.y}
-            r={shapes.layout.radius}
-          />
+        <svg {...size} aria-hidden="true">
+          <CircleAtPoint className={styles.ring} at={shapes.layout.centre} r={shapes.layout.radius} />
           <path className={styles.bars} strokeWidth={shapes.barWidth} d={shapes.bars} />
-          {shapes.nodes.map(({ x, y }, i) => (
-            <circle key={i} className={styles.node} cx={x} cy={y} r={4} />
+          {shapes.nodes.map((at, i) => (
+            <CircleAtPoint key={i} className={styles.node} at={at} r={4} />
           ))}
           {measured.directoryLoad !== undefined && (
             <DirectoryBox
@@ -36,7 +32,7 @@ export function LookupMethodFigure({ measured, label }: { measured: LookupMeasur
             <Hop key={i} curve={curve} />
           ))}
           {shapes.pathArc && <path className={styles.path} d={shapes.pathArc} markerEnd="url(#head-message)" />}
-          <circle className={styles.from} cx={shapes.from.x} cy={shapes.from.y} r={6} />
+          <CircleAtPoint className={styles.from} at={shapes.from} r={6} />
           {shapes.to && <Diamond at={shapes.to} />}
           {shapes.crashed && <Cross at={shapes.crashed} />}
           {shapes.lost && (
@@ -55,14 +51,15 @@ export function LookupMethodFigure({ measured, label }: { measured: LookupMeasur
 function DirectoryBox({ at, load, crashed }: { at: Point; load: number; crashed: boolean }) {
   const { width, height } = DIRECTORY_BOX_SIZE
   const filled = height * load
+  const textProps = { className: crashed ? '' : styles.onFill, x: width / 2 }
   return (
     <g className={crashed ? styles.down : ''} transform={`translate(${at.x - width / 2} ${at.y - height / 2})`}>
       <rect className={styles.box} width={width} height={height} rx={6} />
       <rect className={styles.fill} y={height - filled} width={width} height={filled} rx={6} />
-      <text className={crashed ? '' : styles.onFill} x={width / 2} y={19}>
+      <text {...textProps} y={19}>
         directory
       </text>
-      <text className={crashed ? '' : styles.onFill} x={width / 2} y={37}>
+      <text {...textProps} y={37}>
         {crashed ? 'crashed' : formatQueryPercentage(load)}
       </text>
     </g>
@@ -79,7 +76,11 @@ function Hop({ curve }: { curve: BezierCurve }) {
 export function QueryLegendIcon({ kind }: { kind: 'from' | 'key' }) {
   return (
     <svg className={styles.icon} width={18} height={18} role="img" aria-label={ICON_LABELS[kind]}>
-      {kind === 'from' ? <circle className={styles.from} cx={9} cy={9} r={6} /> : <Diamond at={ICON_CENTER} />}
+      {kind === 'from' ? (
+        <CircleAtPoint className={styles.from} at={ICON_CENTER} r={6} />
+      ) : (
+        <Diamond at={ICON_CENTER} />
+      )}
     </svg>
   )
 }

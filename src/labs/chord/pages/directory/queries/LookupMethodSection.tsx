@@ -7,7 +7,8 @@ import {
   type LookupMethodSectionState,
 } from '../../../../../page-models/chord/directory/directoryState.ts'
 import { Button } from '../../../../../ui/controls/Button.tsx'
-import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
+import type { DirectorySectionProps } from '../DirectoryPageLayout.tsx'
+import { DirectoryPageLayout } from '../DirectoryPageLayout.tsx'
 import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
 import bar from '../Toolbar.module.css'
 import { findLookupSectionStepIndex, LOOKUP_SECTION_STEPS, narrateLookupMethod } from './designSteps.ts'
@@ -21,29 +22,24 @@ const FAULT_BUTTONS = [
   ['wrecked', 'Corrupt fingers', 'Point every finger to a random node. Successors stay correct.'],
 ] as const
 
-interface LookupMethodSectionProps {
-  state: LookupMethodSectionState
-  onState(state: LookupMethodSectionState): void
-  onPart(part: DirectorySection): void
-}
-
 /**
  * Compares a central directory with two distributed lookup designs (CS162 slides 11 and 12) by measuring them in the
  * simulator.
  */
-export function LookupMethodSection({ state, onState, onPart }: LookupMethodSectionProps) {
+export function LookupMethodSection({ state, onState, onPart }: DirectorySectionProps<LookupMethodSectionState>) {
   const { power, design, trouble } = state
   const { pairs, progress, isCurrent } = useLookupMeasurements(state)
   const pair = isCurrent(design) ? pairs[design] : undefined
   const isMeasured = LOOKUP_METHODS.every(isCurrent)
   const step = findLookupSectionStepIndex(state)
+  const edit = (fields: Partial<LookupMethodSectionState>) => onState({ ...state, ...fields })
   const goToStep = (to: number) => {
     const next = LOOKUP_SECTION_STEPS[to]
-    if (next) onState({ ...state, design: next.design, trouble: next.trouble })
+    if (next) edit({ design: next.design, trouble: next.trouble })
   }
   const toggleFault = (fault: InjectedLookupFault) => {
-    if (trouble === fault) onState({ ...state, trouble: 'none' })
-    else onState({ ...state, design: fault === 'wrecked' ? 'fingers' : design, trouble: fault })
+    if (trouble === fault) edit({ trouble: 'none' })
+    else edit({ design: fault === 'wrecked' ? 'fingers' : design, trouble: fault })
   }
   return (
     <DirectoryPageLayout
@@ -53,7 +49,18 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
       steps={<DirectoryStepBar label="Designs" steps={LOOKUP_SECTION_STEPS} current={step} onGo={goToStep} />}
       bar={
         <>
-          <NodeCountSlider power={power} onPower={(to) => onState({ ...state, power: to })} />
+          <label className={bar.field}>
+            Nodes
+            <input
+              type="range"
+              data-own-keys
+              {...LOG2_NODE_COUNT_LIMITS}
+              value={power}
+              aria-valuetext={`${2 ** power} nodes`}
+              onChange={({ target }) => edit({ power: Number(target.value) })}
+            />
+            <output className={styles.nodes}>{(2 ** power).toLocaleString('en')}</output>
+          </label>
           <progress
             className={styles.progress}
             aria-label="Measuring"
@@ -95,7 +102,7 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
                   type="button"
                   aria-pressed={item === design}
                   data-design={item}
-                  onClick={() => onState({ ...state, design: item })}
+                  onClick={() => edit({ design: item })}
                 >
                   {LOOKUP_METHOD_TITLES[item]}
                 </button>
@@ -113,22 +120,4 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
 function describeFigure(design: LookupMethod, nodes: number, trouble: InjectedLookupFault): string {
   const crashNote = trouble === 'crashed' ? ', one machine crashed' : ''
   return `${LOOKUP_METHOD_TITLES[design]}, ${nodes} nodes${crashNote}. Bars outside the ring show each node’s share of the queries.`
-}
-
-/** Sets the number of nodes to a power of two. */
-function NodeCountSlider({ power, onPower }: { power: number; onPower(power: number): void }) {
-  return (
-    <label className={bar.field}>
-      Nodes
-      <input
-        type="range"
-        data-own-keys
-        {...LOG2_NODE_COUNT_LIMITS}
-        value={power}
-        aria-valuetext={`${2 ** power} nodes`}
-        onChange={({ target }) => onPower(Number(target.value))}
-      />
-      <output className={styles.nodes}>{(2 ** power).toLocaleString('en')}</output>
-    </label>
-  )
 }

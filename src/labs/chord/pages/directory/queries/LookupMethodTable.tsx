@@ -6,13 +6,13 @@ import {
 import { ValueDiff } from '../../../../../ui/panes/ValueDiff.tsx'
 import { formatLookupMetric, formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodTable.module.css'
-import type { MeasurementsWithAndWithoutFault } from './useLookupMeasurements.ts'
+import type { MeasurementsByLookupMethod, MeasurementsWithAndWithoutFault } from './useLookupMeasurements.ts'
 
 export const LOOKUP_METHOD_TITLES = {
   directory: 'Central directory',
   successors: 'Successors only',
   fingers: 'Finger tables',
-} as const satisfies Record<LookupMethod, string>
+} satisfies Record<LookupMethod, string>
 
 interface Row {
   readonly id: 'entries' | 'steps' | 'load' | 'correct'
@@ -67,7 +67,7 @@ const ROWS: readonly Row[] = [
 ]
 
 interface LookupMethodTableProps {
-  pairs: Readonly<Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>>
+  pairs: MeasurementsByLookupMethod
   selected: LookupMethod
 }
 

@@ -1,3 +1,4 @@
+import { pairs, sum } from 'd3-array'
 import type { Address } from '../../../../../engine/kernel/role.ts'
 import { LOOKUP_SYSTEM_ID_BITS } from '../../../../../page-models/chord/directory/lookupSystem.ts'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
@@ -5,12 +6,13 @@ import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centra
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import {
   type BezierCurve,
+  clamp,
   formatSvgPoint,
   interpolatePoints,
   type Point,
 } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import { clockwiseAngle, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
+import { centerOfFigure, clockwiseAngle, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
 import { ringMessageCurve } from '../../../../dht/ring/ringPointers.ts'
 
 /** With more nodes than this, each bar shows the mean load of several nodes. */
@@ -28,7 +30,7 @@ export function layOutLookupFigure(measured: LookupMeasurement, size: ElementSiz
   const extent = Math.min(size.width, size.height)
   const fullBarLength = extent * 0.17
   const layout: RingLayout = {
-    centre: { x: size.width / 2, y: size.height / 2 },
+    centre: centerOfFigure(size),
     radius: Math.max(20, extent / 2 - fullBarLength * 0.75 - 8),
     size: 2 ** LOOKUP_SYSTEM_ID_BITS,
     zoom: 1,
@@ -36,7 +38,7 @@ export function layOutLookupFigure(measured: LookupMeasurement, size: ElementSiz
   const positionOf = (address: Address): Point =>
     address === CENTRAL_DIRECTORY_ADDRESS ? layout.centre : ringPointOf(layout, address as DhtId)
   const { example, crashed, nodes } = measured
-  const [first, last] = [example[0] as Address, example[example.length - 1] as Address]
+  const [first, last] = [example[0], example.at(-1)] as [DhtId, DhtId]
   const isLong = example.length > MAX_DRAWN_HOPS
   return {
     layout,
@@ -45,7 +47,7 @@ export function layOutLookupFigure(measured: LookupMeasurement, size: ElementSiz
     nodes: nodes.length > MAX_DRAWN_NODES ? [] : nodes.map(({ id }) => positionOf(id)),
     /** The hops of the example query. Empty if there are too many, in which case `pathArc` is drawn instead. */
     hops: isLong ? [] : hopCurves(example, layout),
-    pathArc: isLong ? arcInsideRing(layout, first as DhtId, last as DhtId) : undefined,
+    pathArc: isLong ? arcInsideRing(layout, first, last) : undefined,
     from: positionOf(first),
     /** The position where the query finds its key, or undefined if it fails. */
     to: example.length > 1 ? positionOf(last) : undefined,
@@ -54,7 +56,7 @@ export function layOutLookupFigure(measured: LookupMeasurement, size: ElementSiz
      * directory's own box shows that.
      */
     crashed: crashed === undefined || crashed === CENTRAL_DIRECTORY_ADDRESS ? undefined : positionOf(crashed),
-    /** The path of a query to the crashed directory. */
+    /** The path of a query that is lost because the directory has crashed. Undefined if the directory is up. */
     lost: crashed === CENTRAL_DIRECTORY_ADDRESS ? directoryHop(first, CENTRAL_DIRECTORY_ADDRESS, layout) : undefined,
   }
 }
@@ -65,17 +67,16 @@ function layOutLoadBars({ nodes }: LookupMeasurement, layout: RingLayout, fullBa
   let path = ''
   for (let i = 0; i < bars; i++) {
     const part = nodes.slice(Math.floor((i * nodes.length) / bars), Math.floor(((i + 1) * nodes.length) / bars))
-    const load = part.reduce((sum, node) => sum + node.load, 0) / part.length
+    const load = sum(part, (node) => node.load) / part.length
     const id = (part[Math.floor(part.length / 2)] as { id: DhtId }).id
     if (load * fullBarLength < 1) continue
     path += `M${formatSvgPoint(ringPointOf(layout, id, 6))}L${formatSvgPoint(ringPointOf(layout, id, 6 + load * fullBarLength))}`
   }
-  return { bars: path, barWidth: Math.max(1.5, Math.min(5, (3 * layout.radius) / bars)) }
+  return { bars: path, barWidth: clamp((3 * layout.radius) / bars, 1.5, 5) }
 }
 
 function hopCurves(example: readonly Address[], layout: RingLayout): BezierCurve[] {
-  return example.slice(1).map((to, i) => {
-    const from = example[i] as Address
+  return pairs(example).map(([from, to]) => {
     if (from === CENTRAL_DIRECTORY_ADDRESS || to === CENTRAL_DIRECTORY_ADDRESS) return directoryHop(from, to, layout)
     // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
     const depth = 0.5 * Math.min(1, clockwiseAngle(layout, from as DhtId, to as DhtId) / (Math.PI / 6))
@@ -90,7 +91,7 @@ function directoryHop(from: Address, to: Address, layout: RingLayout): BezierCur
   const { width, height } = DIRECTORY_BOX_SIZE
   const toEdge = Math.min((width / 2 + 5) / Math.abs(dx), (height / 2 + 5) / Math.abs(dy))
   const inside = interpolatePoints(layout.centre, outside, Math.min(1, toEdge))
-  const control = { x: (outside.x + inside.x) / 2, y: (outside.y + inside.y) / 2 }
+  const control = interpolatePoints(outside, inside, 0.5)
   return from === CENTRAL_DIRECTORY_ADDRESS
     ? { from: inside, control, to: outside }
     : { from: outside, control, to: inside }

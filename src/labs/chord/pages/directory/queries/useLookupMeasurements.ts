@@ -19,6 +19,8 @@ export interface MeasurementsWithAndWithoutFault {
   readonly base: LookupMeasurement
 }
 
+export type MeasurementsByLookupMethod = Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>
+
 /** The ring with successors only comes last, because its long lookups would delay the other results. */
 const MEASUREMENT_ORDER: readonly LookupMethod[] = ['directory', 'fingers', 'successors']
 
@@ -31,7 +33,7 @@ const DEBOUNCE_ms = 80
  * undefined while no measurement is running.
  */
 export function useLookupMeasurements({ power, trouble }: LookupMethodSectionState) {
-  const [pairs, setPairs] = useState<Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>>({})
+  const [pairs, setPairs] = useState<MeasurementsByLookupMethod>({})
   const [progress, setProgress] = useState<number>()
   useEffect(() => {
     const wanted = MEASUREMENT_ORDER.map((design) => systemsOf(design, 2 ** power, trouble))
@@ -64,7 +66,10 @@ export function useLookupMeasurements({ power, trouble }: LookupMethodSectionSta
   }
 }
 
-/** Returns a design with and without the fault. Wrong fingers affect only the design that has fingers. */
+/**
+ * Returns the two systems to measure for a design: with the fault and without it. The fault "wrecked" corrupts fingers,
+ * so it is ignored for a design without fingers.
+ */
 function systemsOf(
   design: LookupMethod,
   nodes: number,

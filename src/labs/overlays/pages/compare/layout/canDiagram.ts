@@ -5,7 +5,7 @@ import { curveSection, rectCenter } from '../../../../../scene/graphics/geometry
 import { createArcBetween, svgBoxPath, svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import { canPointToPixels, canZoneToPixelRect, shortestCurveOnTorus } from '../../../layout/torus.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtNodePill, getVisitedDhtNodes } from './nodeShapes.ts'
+import { getVisitedDhtNodes, labelDhtNodes } from './nodeShapes.ts'
 
 /** With more zones than this, the borders are drawn thinner, so that they do not obscure the lookup path. */
 const MAX_OUTLINED_ZONES = 64
@@ -43,9 +43,6 @@ export const layOutCanDiagram: DhtDiagramLayoutFunction = (run, step, { width, h
       )
       return { leg, curves: pieces.map(({ curve, start, end }) => curveSection(curve, start, end)) }
     }),
-    words: named.filter((id) => !visited.includes(id)).map((id) => createDhtDiagramLabel(run, id, middle(id))),
-    pills: named
-      .filter((id) => visited.includes(id))
-      .map((id) => ({ ...createDhtNodePill(id, middle(id), 19), width: Math.min(24, boxOf(id).width) })),
+    ...labelDhtNodes(run, named, visited, middle, (id) => ({ height: 19, width: Math.min(24, boxOf(id).width) })),
   }
 }

@@ -9,7 +9,7 @@ import {
 import { type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
 import { svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtNodePill, getVisitedDhtNodes, svgCirclePath, ZERO_SIZE } from './nodeShapes.ts'
+import { getVisitedDhtNodes, labelDhtNodes, svgCirclePath } from './nodeShapes.ts'
 
 /** More dots than this would merge into a second ring, so larger networks show only the nodes on the lookup path. */
 const MAX_NODE_DOTS = 64
@@ -30,7 +30,7 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
   const positions = spread(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + LABEL_OFFSET)))
   const beside = (id: DhtId) => ringPointOf(ring, positions[named.indexOf(id)] as number, LABEL_OFFSET)
   const ids = workload.nodes <= MAX_NODE_DOTS ? [...testbed.tables.keys()] : [run.from, ...queries.map(({ to }) => to)]
-  const visited = getVisitedDhtNodes(run, step)
+
   return {
     shapes: [
       { kind: 'band', path: svgCirclePath(centre, ring.radius) },
@@ -52,10 +52,12 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
         interpolatePoints(from, to, 0.5),
         Math.min(44, 12 + distance(from, to)),
       )
-      return { leg, curves: [trimCurveAtNodeEdges({ from, control, to }, ZERO_SIZE, { width: 6, height: 6 })] }
+      return {
+        leg,
+        curves: [trimCurveAtNodeEdges({ from, control, to }, { width: 0, height: 0 }, { width: 6, height: 6 })],
+      }
     }),
-    words: named.filter((id) => !visited.includes(id)).map((id) => createDhtDiagramLabel(run, id, beside(id))),
-    pills: named.filter((id) => visited.includes(id)).map((id) => createDhtNodePill(id, beside(id), 19)),
+    ...labelDhtNodes(run, named, getVisitedDhtNodes(run, step), beside, () => ({ height: 19 })),
   }
 }
 

@@ -2,6 +2,7 @@ import type { DhtLookupHop, DhtLookupRun } from '../../../../../page-models/over
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { BezierCurve, Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
+import type { CenterAndSize } from '../../../layout/overlayLayout.ts'
 
 export interface DhtDiagramShape {
   readonly kind: 'band' | 'line' | 'mesh' | 'cell' | 'chosen' | 'owned' | 'keyWay' | 'key' | 'dot' | 'vacant' | 'cross'
@@ -16,9 +17,8 @@ export interface DhtDiagramLabel {
 }
 
 /** The pill-shaped label of a node that the lookup has reached. */
-export interface DhtDiagramNodeLabel extends ElementSize {
+export interface DhtDiagramNodeLabel extends CenterAndSize {
   readonly id: DhtId
-  readonly at: Point
 }
 
 export interface DhtDiagramArrow {
@@ -27,7 +27,7 @@ export interface DhtDiagramArrow {
   readonly curves: readonly BezierCurve[]
 }
 
-/** The contents of one column's diagram, from the bottom layer to the top layer. */
+/** The contents of one column's diagram, in drawing order. */
 export interface DhtDiagramLayout {
   readonly shapes: readonly DhtDiagramShape[]
   readonly arrows: readonly DhtDiagramArrow[]
@@ -37,7 +37,7 @@ export interface DhtDiagramLayout {
 
 /** Lays out the diagram of one DHT. If `isNamed` is true, every node is labeled with its ID. */
 export type DhtDiagramLayoutFunction = (
-  trip: DhtLookupRun,
+  run: DhtLookupRun,
   step: number,
   size: ElementSize,
   isNamed: boolean,

@@ -1,10 +1,13 @@
+import { sort } from 'd3-array'
 import { getLookupHopsAtStep } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
+import { clamp } from '../../../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../../../layout/curves.ts'
 import { layOutIdTree } from '../../../layout/idTree.ts'
+import { estimateDhtTextWidth } from '../../../layout/overlayLayout.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtNodePill, estimateIdWidth } from './nodeShapes.ts'
+import { labelDhtNodes } from './nodeShapes.ts'
 
 const MIN_ROW_HEIGHT = 15
 
@@ -14,13 +17,13 @@ const MIN_ROW_HEIGHT = 15
  */
 export const layOutKademliaDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }, isNamed) => {
   const { workload, testbed, queries, from, owner } = run
-  const queried = queries.toSorted((a, b) => Math.abs(a.step - step) - Math.abs(b.step - step)).map(({ to }) => to)
+  const queried = sort(queries, (query) => Math.abs(query.step - step)).map(({ to }) => to)
   const ids = sortIdsAscending(
     isNamed
       ? testbed.tables.keys()
       : [...new Set([from, owner ?? from, ...queried])].slice(0, Math.max(2, height / MIN_ROW_HEIGHT)),
   )
-  const label = estimateIdWidth(2 ** workload.bits) + 16
+  const label = estimateDhtTextWidth(2 ** workload.bits) + 16
   const box = { x: 2, y: 4, width: 0.68 * width - label, height: height - 8 }
   const tree = layOutIdTree(ids, workload.bits, box, run.key)
   const right = box.x + box.width + label
@@ -39,11 +42,12 @@ export const layOutKademliaDiagram: DhtDiagramLayoutFunction = (run, step, { wid
         const x = right + (width - right) * (0.4 + (0.8 * Math.abs(to.y - start.y)) / height)
         return { leg, curves: [{ from: start, control: at(from, x), control2: at(leg.to, x), to }] }
       }),
-    words: ids
-      .filter((id) => !highlighted.includes(id))
-      .map((id) => createDhtDiagramLabel(run, id, at(id, right - label / 2))),
-    pills: ids
-      .filter((id) => highlighted.includes(id))
-      .map((id) => createDhtNodePill(id, at(id, right - label / 2), Math.max(14, Math.min(24, tree.pitch)))),
+    ...labelDhtNodes(
+      run,
+      ids,
+      highlighted,
+      (id) => at(id, right - label / 2),
+      () => ({ height: clamp(tree.pitch, 14, 24) }),
+    ),
   }
 }

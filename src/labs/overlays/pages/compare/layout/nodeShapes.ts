@@ -4,20 +4,16 @@ import {
   getNodesReachedByStep,
 } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
-import { estimateTextWidth } from '../../../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import type { DhtDiagramLabel, DhtDiagramNodeLabel } from './diagramLayout.ts'
+import { estimateDhtTextWidth } from '../../../layout/overlayLayout.ts'
+import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramNodeLabel } from './diagramLayout.ts'
 
-export const ZERO_SIZE: ElementSize = { width: 0, height: 0 }
-
-export const estimateIdWidth = (id: DhtId): number => estimateTextWidth(String(id), 13)
-
-export const createDhtNodePill = (id: DhtId, at: Point, height = 24): DhtDiagramNodeLabel => ({
+export const createDhtNodePill = (id: DhtId, at: Point): DhtDiagramNodeLabel => ({
   id,
   at,
-  height,
-  width: Math.max(24, estimateIdWidth(id) + 8),
+  height: 24,
+  width: Math.max(24, estimateDhtTextWidth(id) + 8),
 })
 
 export const createDhtDiagramLabel = ({ testbed }: DhtLookupRun, id: DhtId, at: Point): DhtDiagramLabel => ({
@@ -25,6 +21,22 @@ export const createDhtDiagramLabel = ({ testbed }: DhtLookupRun, id: DhtId, at: 
   text: String(id),
   at,
 })
+
+/** Labels the nodes `ids`. A highlighted node gets a pill, which `pillSize` can resize. The others get plain text. */
+export function labelDhtNodes(
+  run: DhtLookupRun,
+  ids: readonly DhtId[],
+  highlighted: readonly (DhtId | null)[],
+  positionOf: (id: DhtId) => Point,
+  pillSize: (id: DhtId) => Partial<ElementSize>,
+): Pick<DhtDiagramLayout, 'words' | 'pills'> {
+  return {
+    words: ids.filter((id) => !highlighted.includes(id)).map((id) => createDhtDiagramLabel(run, id, positionOf(id))),
+    pills: ids
+      .filter((id) => highlighted.includes(id))
+      .map((id) => ({ ...createDhtNodePill(id, positionOf(id)), ...pillSize(id) })),
+  }
+}
 
 /** Returns the nodes that the lookup has reached so far, and the nodes that it contacts in this step. */
 export function getVisitedDhtNodes(run: DhtLookupRun, step: number): DhtId[] {

@@ -8,9 +8,10 @@ import { getIdDigitCount } from '../../../../../protocols/overlays/prefix/digits
 import { crossPath, type PixelRect, type Point, rectCenter } from '../../../../../scene/graphics/geometry.ts'
 import { svgBoxPath, svgDiamondPath } from '../../../layout/curves.ts'
 import { compareIdDigits } from '../../../layout/digitBoxes.ts'
+import { estimateDhtTextWidth } from '../../../layout/overlayLayout.ts'
 import { getPrefixRoutingCandidates } from '../model/routingChoice.ts'
 import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramLayoutFunction, DhtDiagramShape } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtNodePill, estimateIdWidth, svgCirclePath } from './nodeShapes.ts'
+import { createDhtDiagramLabel, createDhtNodePill, svgCirclePath } from './nodeShapes.ts'
 
 const CELL_HEIGHT = 22
 const TOP = 44
@@ -28,7 +29,7 @@ export const layOutPrefixRoutingDiagram: DhtDiagramLayoutFunction = (run, step, 
   const first = Math.max(0, Math.min(reached + 1, path.length) - lines)
   const pitch = Math.min(LINE_SPACING.most, availableHeight / Math.max(1, lines - 1))
   const digits = Math.max(0.27 * width, 10.5 * getIdDigitCount(run.workload))
-  const pill = estimateIdWidth(2 ** run.workload.bits) + 18
+  const pill = estimateDhtTextWidth(2 ** run.workload.bits) + 18
   const x = 1 + digits + pill / 2
   const parts: Partial<DhtDiagramLayout>[] = [
     {
@@ -102,7 +103,7 @@ function layOutTableRow(
   for (const [i, id] of cells.entries()) {
     const at = rectCenter(boxAt(i))
     if (id === undefined) words.push({ kind: 'plain', text: '–', at })
-    else if (width >= estimateIdWidth(2 ** run.workload.bits) + 2) words.push(createDhtDiagramLabel(run, id, at))
+    else if (width >= estimateDhtTextWidth(2 ** run.workload.bits) + 2) words.push(createDhtDiagramLabel(run, id, at))
     else
       shapes.push(
         run.testbed.failed.has(id)

@@ -13,13 +13,12 @@ import {
 } from '../../../../../page-models/overlays/compare/lookupComparison.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
-const formatTitles = (runs: readonly DhtLookupRun[]): string =>
-  LIST.format(runs.map(({ name }) => comparedDhtTitle(name)))
 
 /** Builds a clause such as "CAN finishes" or "Chord and CAN finish". Returns no clause if the list of runs is empty. */
 function clause(runs: readonly DhtLookupRun[], singular: string, plural: string): string[] {
   if (runs.length === 0) return []
-  return [`${runs.length === 5 ? 'all five DHTs' : formatTitles(runs)} ${runs.length === 1 ? singular : plural}`]
+  const titles = LIST.format(runs.map(({ name }) => comparedDhtTitle(name)))
+  return [`${runs.length === 5 ? 'all five DHTs' : titles} ${runs.length === 1 ? singular : plural}`]
 }
 
 export function narrateDhtComparison(comparison: DhtLookupComparison, step: number): Sentence {
