@@ -22,21 +22,6 @@ interface DataTableProps {
   'data-ring-table'?: true
 }
 
-/** The head of a table, with one heading for each column. */
-export function ColumnHeadings({ titles }: { titles: readonly string[] }) {
-  return (
-    <thead>
-      <tr>
-        {titles.map((title, index) => (
-          <th key={index} scope="col">
-            {title}
-          </th>
-        ))}
-      </tr>
-    </thead>
-  )
-}
-
 /** One table of a table view. The first column holds the row headers. */
 export function DataTable({ caption, titles, rows, omitIfEmpty = false, ...data }: DataTableProps) {
   if (omitIfEmpty && rows.length === 0) return null
@@ -46,7 +31,15 @@ export function DataTable({ caption, titles, rows, omitIfEmpty = false, ...data 
   return (
     <table className={styles.table} {...data}>
       <caption>{caption}</caption>
-      <ColumnHeadings titles={columns.map(({ title }) => title)} />
+      <thead>
+        <tr>
+          {columns.map(({ index, title }) => (
+            <th key={index} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
       <tbody>
         {rows.map((row, rowIndex) => {
           const { cells, ...attributes } = 'cells' in row ? row : { cells: row }

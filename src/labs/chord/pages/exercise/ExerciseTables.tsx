@@ -2,7 +2,7 @@ import { Fragment, type ReactNode } from 'react'
 import { formatFingerHopInterval } from '../../../../protocols/chord/node/routing.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
-import { ColumnHeadings } from '../../../../ui/stage/TableView.tsx'
+import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
 import styles from './ExerciseTables.module.css'
 import { toneOfExerciseNode } from './exerciseRingLayout.ts'
 import type { ChordExerciseSolution, ChordLookupAnswer, ExerciseFinger, ExerciseNodeRow } from './solveExercise.ts'
@@ -137,7 +137,7 @@ export function LookupHopTable({ answer, firstFinger }: { answer: ChordLookupAns
   return (
     <ExerciseSection title="Lookup path" subtitle="including the last hop, to the key’s owner">
       <table className={styles.hops}>
-        <ColumnHeadings titles={['Hop', 'From', 'To', 'Reason']} />
+        <ColumnHeaderRow titles={['Hop', 'From', 'To', 'Reason']} />
         <tbody>
           {hops.map(({ from, to, fingerIndex, isSuccessorOwner }, i) => (
             <tr key={from} data-hop={`${from} ${to}`}>

@@ -1,7 +1,7 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
 import { renderValueChange } from '../../../../ui/panes/ValueDiff.tsx'
-import { ColumnHeadings } from '../../../../ui/stage/TableView.tsx'
 import styles from './HashingExercise.module.css'
 import type { HashRingServer } from './hashingInput.ts'
 import type { HashingAnswer, HashingScheme } from './solveHashing.ts'
@@ -71,7 +71,7 @@ export function HashingTables({ answer }: { answer: HashingAnswer }) {
       </ExerciseSection>
       <ExerciseSection title="Keys per server">
         <table>
-          <ColumnHeadings titles={['Server', 'Consistent hashing', 'Mod N']} />
+          <ColumnHeaderRow titles={['Server', 'Consistent hashing', 'Mod N']} />
           <tbody>
             {(change?.kind === 'add' ? serversAfter : serversBefore).map(({ name }) => (
               <tr key={name}>

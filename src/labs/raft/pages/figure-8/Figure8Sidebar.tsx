@@ -2,7 +2,7 @@ import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
 import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
-import { ColumnHeadings } from '../../../../ui/stage/TableView.tsx'
+import { ColumnHeaderRow } from '../../../../ui/page/tableRows.tsx'
 import styles from './Figure8Sidebar.module.css'
 import { findLastElection } from './panelModel.ts'
 import {
@@ -71,7 +71,7 @@ function Votes({ runs }: { runs: Figure8RunsByEnding }) {
         {candidate}.
       </p>
       <table className={styles.votes}>
-        <ColumnHeadings titles={['Last term', ...all.map(({ name }) => name), 'Votes']} />
+        <ColumnHeaderRow titles={['Last term', ...all.map(({ name }) => name), 'Votes']} />
         <tbody>
           {FIGURE8_ENDINGS.map((ending) => {
             const { wins, voters } = findLastElection(runs[ending])
