@@ -6,8 +6,9 @@ import { VitePWA } from 'vite-plugin-pwa'
 import { lectureOutlinesPlugin } from './scripts/lectureOutlinesPlugin.ts'
 import { manual } from './scripts/manual/plugin.ts'
 import { omitModalMenusPlugin } from './scripts/omitModalMenusPlugin.ts'
-import { thumbnailsPlugin } from './src/app/home/thumbnailsPlugin.ts'
-import { standalonePlayerPlugin } from './src/app/standalone/playerPlugin.ts'
+import { standalonePlayerPlugin } from './scripts/playerPlugin.ts'
+import { scenarioTextsPlugin } from './scripts/scenarioTextsPlugin.ts'
+import { thumbnailsPlugin } from './scripts/thumbnailsPlugin.ts'
 
 const LICENSES_FILE = 'licenses.txt'
 
@@ -68,6 +69,7 @@ export default defineConfig({
   plugins: [
     react(),
     strictContentSecurityPolicy(),
+    scenarioTextsPlugin(),
     thumbnailsPlugin(),
     lectureOutlinesPlugin(),
     omitModalMenusPlugin(),

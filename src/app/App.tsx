@@ -1,8 +1,8 @@
-import { lazy, Suspense } from 'react'
-import { LABS } from '../labs/registry.ts'
+import { Suspense } from 'react'
+import { findLabById, LABS } from '../labs/registry.ts'
 import { isEmbedded, isLecturePreview } from '../store/embedded.ts'
 import { useSession } from '../store/session/session.ts'
-import { type PageRoute, useView } from '../store/view.ts'
+import { useIsPresenting, useView } from '../store/view.ts'
 import styles from './App.module.css'
 import { CommandPalette } from './commands/CommandPalette.tsx'
 import { KeyboardShortcuts } from './commands/KeyboardShortcuts.tsx'
@@ -22,6 +22,7 @@ import { AppUpdatePrompt } from './shell/AppUpdatePrompt.tsx'
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
 import { LoadingIndicator } from './shell/LoadingIndicator.tsx'
 import { loadLabRunPage, useLabViews, useLabWithContents } from './shell/labLoaders.ts'
+import { lazyComponent } from './shell/lazyComponent.ts'
 import { NoticeList } from './shell/NoticeList.tsx'
 import { useApplyTheme } from './shell/useTheme.ts'
 import { TourOverlay } from './tour/TourOverlay.tsx'
@@ -40,49 +41,46 @@ export function App() {
 }
 
 // Pages are loaded lazily, because only one of them is shown at a time.
-const HomePage = lazy(async () => ({ default: (await import('./home/HomePage.tsx')).HomePage }))
-const LecturePage = lazy(async () => ({ default: (await import('./lecture/LecturePage.tsx')).LecturePage }))
-const SectionPage = lazy(async () => ({ default: (await import('./lecture/SectionTitlePage.tsx')).SectionTitlePage }))
-const EditorPage = lazy(async () => ({
-  default: (await import('./lecture/editor/components/LectureEditorPage.tsx')).LectureEditorPage,
-}))
-const PracticePage = lazy(async () => ({ default: (await import('./practice/PracticePage.tsx')).PracticePage }))
-const ChooseStepBar = lazy(async () => ({
-  default: (await import('./lecture/editor/components/ChooseStepBar.tsx')).ChooseStepBar,
-}))
-const SpeakerView = lazy(async () => ({ default: (await import('./lecture/speaker/SpeakerView.tsx')).SpeakerView }))
-const EmbeddedPage = lazy(async () => ({ default: (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage }))
-const LabPage = lazy(async () => ({ default: (await loadLabRunPage()).LabRunPage }))
-const LabExtraPage = lazy(async () => ({ default: (await import('./shell/LabExtraPage.tsx')).LabExtraPage }))
-const LectureBar = lazy(async () => ({
-  default: (await import('./lecture/LectureNavigationBar.tsx')).LectureNavigationBar,
-}))
-const LayerPage = lazy(async () => ({ default: (await import('./layer/ProtocolLayerPage.tsx')).ProtocolLayerPage }))
+const HomePage = lazyComponent(async () => (await import('./home/HomePage.tsx')).HomePage)
+const LecturePage = lazyComponent(async () => (await import('./lecture/LecturePage.tsx')).LecturePage)
+const SectionPage = lazyComponent(async () => (await import('./lecture/SectionTitlePage.tsx')).SectionTitlePage)
+const EditorPage = lazyComponent(
+  async () => (await import('./lecture/editor/components/LectureEditorPage.tsx')).LectureEditorPage,
+)
+const PracticePage = lazyComponent(async () => (await import('./practice/PracticePage.tsx')).PracticePage)
+const ChooseStepBar = lazyComponent(
+  async () => (await import('./lecture/editor/components/ChooseStepBar.tsx')).ChooseStepBar,
+)
+const SpeakerView = lazyComponent(async () => (await import('./lecture/speaker/SpeakerView.tsx')).SpeakerView)
+const EmbeddedPage = lazyComponent(async () => (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage)
+const LabPage = lazyComponent(async () => (await loadLabRunPage()).LabRunPage)
+const LabExtraPage = lazyComponent(async () => (await import('./shell/LabExtraPage.tsx')).LabExtraPage)
+const LectureBar = lazyComponent(async () => (await import('./lecture/LectureNavigationBar.tsx')).LectureNavigationBar)
+const LayerPage = lazyComponent(async () => (await import('./layer/ProtocolLayerPage.tsx')).ProtocolLayerPage)
 
-const ExportDialog = lazy(async () => ({ default: (await import('./export/ExportDialog.tsx')).ExportDialog }))
+const ExportDialog = lazyComponent(async () => (await import('./export/ExportDialog.tsx')).ExportDialog)
 
-const LectureExportDialog = lazy(async () => ({
-  default: (await import('./export/LectureExportDialog.tsx')).LectureExportDialog,
-}))
+const LectureExportDialog = lazyComponent(
+  async () => (await import('./export/LectureExportDialog.tsx')).LectureExportDialog,
+)
 
-const ProblemExportDialog = lazy(async () => ({
-  default: (await import('./practice/export/ProblemExportDialog.tsx')).ProblemExportDialog,
-}))
+const ProblemExportDialog = lazyComponent(
+  async () => (await import('./practice/export/ProblemExportDialog.tsx')).ProblemExportDialog,
+)
 
-const CommonDialogs = lazy(async () => ({ default: (await import('./dialogs/CommonDialogs.tsx')).CommonDialogs }))
+const CommonDialogs = lazyComponent(async () => (await import('./dialogs/CommonDialogs.tsx')).CommonDialogs)
 const COMMON_DIALOG_NAMES: readonly DialogName[] = ['help', 'glossary', 'run', 'qr', 'rename']
-
-const EMPTY_LEGEND = [] as const
 
 function AppShell() {
   useUrlSync(LABS, LECTURE_ROUTING)
   useSpeakerViewSync()
   useApplyTheme()
   useFullScreenSync()
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const page = useView((view) => view.page)
-  const labId = useSession((session) => session.opened?.scenario.lab)
-  const registeredLab = LABS.find(({ id }) => id === findCurrentLabId(page, labId))
+  const runLabId = useSession((session) => session.opened?.scenario.lab)
+  const labId = page === undefined ? runLabId : page.kind === 'lab' ? page.lab : undefined
+  const registeredLab = findLabById(labId)
   const lab = useLabWithContents(registeredLab)
   const views = useLabViews(page === undefined ? registeredLab : undefined)
   const layer = useCurrentProtocolLayer()
@@ -99,31 +97,14 @@ function AppShell() {
         </div>
       )}
       <NoticeList />
-      {page?.kind === 'home' && (
-        <Suspense>
-          <HomePage />
-        </Suspense>
-      )}
-      {page?.kind === 'lecture' && (
-        <Suspense>
-          <LecturePage key={page.id} page={page} />
-        </Suspense>
-      )}
-      {page?.kind === 'editor' && (
-        <Suspense>
-          <EditorPage />
-        </Suspense>
-      )}
-      {page?.kind === 'practice' && (
-        <Suspense>
-          <PracticePage rest={page.rest} />
-        </Suspense>
-      )}
-      {page?.kind === 'section' && (
-        <Suspense>
-          <SectionPage page={page} />
-        </Suspense>
-      )}
+      {/* The key unmounts the previous page at once. Without it, that page would only be hidden while the next one loads. */}
+      <Suspense key={page?.kind}>
+        {page?.kind === 'home' && <HomePage />}
+        {page?.kind === 'lecture' && <LecturePage key={page.id} page={page} />}
+        {page?.kind === 'editor' && <EditorPage />}
+        {page?.kind === 'practice' && <PracticePage rest={page.rest} />}
+        {page?.kind === 'section' && <SectionPage page={page} />}
+      </Suspense>
       {page === undefined && !(lab && views) && <LoadingIndicator />}
       {page === undefined && lab && views && (
         <Suspense fallback={<LoadingIndicator />}>
@@ -149,7 +130,7 @@ function AppShell() {
       />
       <Suspense>
         {dialog !== undefined && COMMON_DIALOG_NAMES.includes(dialog) && (
-          <CommonDialogs legend={views ? (layer?.views ?? views).legend : EMPTY_LEGEND} />
+          <CommonDialogs legend={views ? (layer?.views ?? views).legend : []} />
         )}
         {dialog === 'take-along' && <ExportDialog />}
         {dialog === 'export-lecture' && <LectureExportDialog />}
@@ -159,9 +140,4 @@ function AppShell() {
       <BlankScreen />
     </div>
   )
-}
-
-/** Returns the ID of the lab that the page belongs to. While a run is shown, returns the run's lab. */
-function findCurrentLabId(page: PageRoute | undefined, runLabId: string | undefined): string | undefined {
-  return page === undefined ? runLabId : page.kind === 'lab' ? page.lab : undefined
 }

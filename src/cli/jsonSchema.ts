@@ -13,6 +13,12 @@ const CONVERSION: ConversionConfig = {
 
 type JsonSchema = Readonly<Record<string, unknown>>
 
+/** The parser drops this field before it validates a scenario, so no lab's schema contains it. */
+const LESSON_FIELD = {
+  type: 'object',
+  description: 'The texts that the page shows with a built-in scenario. In any other file, this field is ignored.',
+}
+
 /** Returns the scenario format as one JSON Schema, which editors use for completion and validation. */
 export async function scenarioJsonSchema() {
   await loadAllProtocols()
@@ -21,7 +27,11 @@ export async function scenarioJsonSchema() {
     const { properties } = schema as { properties: Record<string, JsonSchema> }
     // The scenario field `may` also holds a list of actions. Refer to the schema of `actions` instead of repeating it.
     const may = { ...properties.may, items: { $ref: `#/oneOf/${i}/properties/actions/items` } }
-    return { title: `A scenario for the ${lab} lab`, ...schema, properties: { ...properties, may } }
+    return {
+      title: `A scenario for the ${lab} lab`,
+      ...schema,
+      properties: { ...properties, may, lesson: LESSON_FIELD },
+    }
   })
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',

@@ -1,4 +1,4 @@
-/** An "Enter your own exercise" page. Its lab lists it among its pages. */
+/** A link to an "Enter your own exercise" page. The page itself is listed in its lab's `contents.ts`. */
 export interface ExercisePageLink {
   /** The subject of the exercise, such as "Consistent hashing". */
   readonly subject: string

@@ -6,12 +6,13 @@ import type { LabExplanations } from '../features/why/labExplanations.ts'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { ProtocolLayerView } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
+import type { ElementSize } from '../ui/hooks/useElementSize.ts'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
 import type { FigureToggle } from '../ui/stage/ViewMenu.tsx'
 import type { TryItTabOptions } from '../ui/tryIt.ts'
 import type { LabLessons } from './lesson.ts'
 
-/** A built-in scenario: a file in `public/scenarios`. */
+/** A menu entry for a file in `public/scenarios`. All fields except `name` and `group` are copied from that file. */
 export interface BuiltInScenario {
   readonly name: string
   readonly title: string
@@ -52,11 +53,11 @@ export interface LabPageEntry {
    * in both scenarios are shown at the same time.
    */
   readonly runs?: readonly [string, string]
-  /** Draws a thumbnail of the page for a URL state, without text or `style` attributes. Called at build time. */
-  readonly drawThumbnail?: (
-    urlState: string,
-    size: { readonly width: number; readonly height: number },
-  ) => Promise<ReactNode>
+  /**
+   * Loads the function that draws the page's thumbnail for a URL state, without text or `style` attributes. Only the
+   * build calls it.
+   */
+  readonly loadThumbnail?: () => Promise<(urlState: string, size: ElementSize) => ReactNode | Promise<ReactNode>>
   /**
    * Offers a file that the user opened to this page. The page reads the file itself, so there is no size limit.
    * `isHere` is true if the page is already open.
@@ -91,7 +92,7 @@ export interface Lab {
 
 /** The scenarios and pages of a lab. */
 export interface LabContents {
-  readonly scenarios: readonly BuiltInScenario[]
+  readonly scenarios: readonly Pick<BuiltInScenario, 'name' | 'group'>[]
   /** The pages that are not runs, in the order of the scenario picker. */
   readonly pages: readonly LabPageEntry[]
   /** The file in `public/scenarios` that is the template for a user's new scenario. */
@@ -108,7 +109,17 @@ export interface LabContents {
   readonly readsText?: true
 }
 
-export type LabWithContents = Lab & LabContents
+/** The short form of `LabContents` that a lab's `contents.ts` exports. */
+export interface LabContentsDefinition extends Omit<LabContents, 'scenarios'> {
+  /** The scenario names under each heading of the scenario picker, in order. `''` stands for the default heading. */
+  readonly scenarioGroups: Readonly<Record<string, readonly string[]>>
+  /** The description of the lab's Experiments page in the scenario picker. Omit it if the lab has no experiments. */
+  readonly experimentsHint?: string
+}
+
+export interface LabWithContents extends Lab, LabContents {
+  readonly scenarios: readonly BuiltInScenario[]
+}
 
 /** A lab-specific command that the command palette offers while a run of the lab is open. */
 export interface LabCommand {
@@ -126,10 +137,10 @@ export interface StuckRunFix {
   run(): void
 }
 
-/** A valid scenario that is open while the user fixes the code of a refused scenario. */
+/** If a scenario cannot be opened because its code has an error, the page shows this valid scenario in its place. */
 export interface StandInForRefusedCode {
   readonly scenario: Scenario
-  /** Opens the editor with the refused code. Call it once `scenario` is open. */
+  /** Opens the editor with the code that has the error. Call it once `scenario` is open. */
   showEditor(): void
 }
 
@@ -138,15 +149,15 @@ export interface LabViews<State = unknown, Config = unknown>
   extends LabExplanations<State, Config>,
     LabQuizQuestions<Config>,
     TimelineLaneProvider<State, Config> {
-  /** The figure with its actions and layer switches, shown below the narration. */
+  /** The figure with its actions and View menu, shown below the narration. */
   readonly Stage: ComponentType
-  /** Lists the layers of the figure that a key step's `show` can switch on or off. */
+  /** Lists the toggles of the figure that a key step's `show` can switch on or off. */
   listToggles?(scenario: Scenario<Config>): readonly FigureToggle[]
   /** The content of the header's Settings menu. On a narrow screen it is a pane. */
   readonly Parameters: ComponentType
   /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */
   readonly compareView?: {
-    /** The layers whose visibility differs from the default. */
+    /** The toggles of the View menu that differ from their defaults, by name. */
     readonly toggles?: Readonly<Record<string, boolean>>
     /** Controls for the parameters that the user would otherwise set in the sidebar. */
     readonly Sliders?: ComponentType
@@ -170,14 +181,17 @@ export interface LabViews<State = unknown, Config = unknown>
     isFor(opened: LoadedRun<State, Config>): boolean
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
-  /** A code editor beside the figure. Presenter mode shows neither part. */
+  /** A code editor beside the figure. Presenter mode hides the editor and its button. */
   readonly editor?: {
     /** A child of the page's grid. While the editor is open, its style sheet arranges the other parts of the page. */
     readonly Panel: ComponentType
     /** Appears beside the topic line. */
     readonly OpenButton: ComponentType
   }
-  /** Lets a file or link open in the lab's editor if all its validation errors are in the code, at `path`. */
+  /**
+   * Lets the user fix an invalid scenario in the lab's code editor. This applies only if all validation errors are in
+   * the field `path`, which holds the code.
+   */
   readonly refusedCode?: {
     readonly path: string
     prepare(refused: Scenario<Config>): Promise<StandInForRefusedCode | undefined>
@@ -187,7 +201,10 @@ export interface LabViews<State = unknown, Config = unknown>
    * lab's figure does not make the violation visible.
    */
   readonly describeViolation?: (property: string, frame: Frame<State>) => string | undefined
-  /** Returns true while an editor shows code that has not run. The notice below the narration then gives no verdict. */
+  /**
+   * Returns true while the editor contains changes that have not been run. The notice below the narration then does not
+   * report violations, because they belong to the old code.
+   */
   readonly useHidesVerdicts?: () => boolean
   /** The sidebar's panes from top to bottom. On a narrow screen they become tabs. */
   readonly panes: readonly SidebarPane<Config>[]
@@ -217,11 +234,9 @@ export interface LegendEntry {
   readonly meaning: string
 }
 
-export interface LabThumbnailProps<State = unknown, Config = unknown> {
+export interface LabThumbnailProps<State = unknown, Config = unknown> extends ElementSize {
   readonly frame: Frame<State>
   readonly config: Config
-  readonly width: number
-  readonly height: number
 }
 
 /** A small drawing of a frame without text, for lecture pages and the scenario picker. It is rendered at build time. */

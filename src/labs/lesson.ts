@@ -28,6 +28,15 @@ export interface Lesson {
   readonly next: LessonLink
 }
 
+/** A lesson as the build copies it from a scenario file. It is plain data, so its suggestion has no `run` function. */
+export interface LessonText extends Omit<Lesson, 'suggestion'> {
+  readonly suggestion: Pick<LessonSuggestion, 'question' | 'label'> & {
+    readonly path?: string
+    /** Runs the scenario again with these `config` values. `setting` names the change in the Undo button. */
+    readonly rerun?: { readonly setting: string; readonly config: object }
+  }
+}
+
 export interface LabLessons<Run = LoadedRun> {
   /** The lessons by built-in scenario name. */
   readonly byScenario: Readonly<Record<string, Lesson>>

@@ -1,12 +1,20 @@
-import type { Lab, LabPageEntry } from './lab.ts'
+import type { Lab, LabContents, LabContentsDefinition } from './lab.ts'
 
-/** Returns the entry for a lab's Experiments page. */
-const experimentsPage = (hint: string): LabPageEntry => ({
+const EXPERIMENTS_PAGE = {
   id: 'experiments',
   title: 'Experiments',
-  hint,
   load: async () => (await import('./experiments/ExperimentsPage.tsx')).ExperimentsPage,
-})
+}
+
+function expandContents({ scenarioGroups, experimentsHint: hint, pages, ...rest }: LabContentsDefinition): LabContents {
+  return {
+    ...rest,
+    scenarios: Object.entries(scenarioGroups).flatMap(([group, names]) =>
+      names.map((name) => ({ name, group: group || undefined })),
+    ),
+    pages: hint === undefined ? pages : [...pages, { ...EXPERIMENTS_PAGE, hint }],
+  }
+}
 
 /**
  * The labs in header order. This list is part of the initial bundle, so anything that grows with a lab is loaded
@@ -17,70 +25,70 @@ export const LABS: readonly Lab[] = [
     id: 'chord',
     title: 'Chord',
     firstScenario: 'chord-join-50',
-    loadContents: async () => (await import('./chord/contents.ts')).chordContents(experimentsPage),
+    loadContents: async () => expandContents((await import('./chord/contents.ts')).chordContents),
     load: async () => (await import('./chord/views.ts')).chordViews,
   },
   {
     id: 'overlays',
     title: 'Other DHTs',
     firstScenario: 'overlays-can-lookup',
-    loadContents: async () => (await import('./overlays/contents.ts')).overlayContents(experimentsPage),
+    loadContents: async () => expandContents((await import('./overlays/contents.ts')).overlayContents),
     load: async () => (await import('./overlays/views.ts')).overlayViews,
   },
   {
     id: 'quorum',
     title: 'Quorums',
     firstScenario: 'quorum-sliders',
-    loadContents: async () => (await import('./quorum/contents.ts')).quorumContents(experimentsPage),
+    loadContents: async () => expandContents((await import('./quorum/contents.ts')).quorumContents),
     load: async () => (await import('./quorum/views.ts')).quorumViews,
   },
   {
     id: 'raft',
     title: 'Raft',
     firstScenario: 'raft-election',
-    loadContents: async () => (await import('./raft/contents.ts')).raftContents(experimentsPage),
+    loadContents: async () => expandContents((await import('./raft/contents.ts')).raftContents),
     load: async () => (await import('./raft/views.ts')).raftViews,
   },
   {
     id: 'mesos',
     title: 'Mesos',
     firstScenario: 'mesos-two-frameworks',
-    loadContents: async () => (await import('./mesos/contents.ts')).mesosContents(experimentsPage),
+    loadContents: async () => expandContents((await import('./mesos/contents.ts')).mesosContents),
     load: async () => (await import('./mesos/views.ts')).mesosViews,
   },
   {
     id: 'mapreduce',
     title: 'MapReduce',
     firstScenario: 'mapreduce-word-count',
-    loadContents: async () => (await import('./mapreduce/contents.ts')).mapReduceScenariosAndPages(experimentsPage),
+    loadContents: async () => expandContents((await import('./mapreduce/contents.ts')).mapReduceContents),
     load: async () => (await import('./mapreduce/views.ts')).mapReduceViews,
   },
   {
     id: 'spark',
     title: 'Spark',
     firstScenario: 'spark-lazy',
-    loadContents: async () => (await import('./spark/contents.ts')).sparkContents,
+    loadContents: async () => expandContents((await import('./spark/contents.ts')).sparkContents),
     load: async () => (await import('./spark/views.ts')).sparkViews,
   },
   {
     id: 'tiers',
     title: 'Cloud tiers',
     firstScenario: 'tiers-fan-out',
-    loadContents: async () => (await import('./tiers/contents.ts')).tiersContents(experimentsPage),
+    loadContents: async () => expandContents((await import('./tiers/contents.ts')).tiersContents),
     load: async () => (await import('./tiers/views.ts')).tiersViews,
   },
   {
     id: 'threads',
     title: 'Concurrency',
     firstScenario: 'threads-counter',
-    loadContents: async () => (await import('./threads/contents.ts')).threadsContents(experimentsPage),
+    loadContents: async () => expandContents((await import('./threads/contents.ts')).threadsContents),
     load: async () => (await import('./threads/views.ts')).threadsViews,
   },
   {
     id: 'stack',
     title: 'Whole stack',
     firstScenario: 'stack-word-count',
-    loadContents: async () => (await import('./stack/contents.ts')).wholeStackLabContents,
+    loadContents: async () => expandContents((await import('./stack/contents.ts')).wholeStackContents),
     load: async () => (await import('./stack/views.ts')).wholeStackViews,
     loadLenses: async () => (await import('./stack/zoom/lenses.ts')).SINGLE_LAYER_VIEWS,
   },
@@ -88,7 +96,9 @@ export const LABS: readonly Lab[] = [
     id: 'custom',
     title: 'Write a protocol',
     firstScenario: 'custom-new',
-    loadContents: async () => (await import('./custom/contents.ts')).customContents,
+    loadContents: async () => expandContents((await import('./custom/contents.ts')).customContents),
     load: async () => (await import('./custom/views.ts')).customViews,
   },
 ]
+
+export const findLabById = (id: string | undefined): Lab | undefined => LABS.find((lab) => lab.id === id)

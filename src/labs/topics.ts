@@ -23,7 +23,9 @@ const topic = (id: string, title: string, isCore = false, path = `/${id}`, lab =
   isCore,
 })
 
-/** A topic whose lessons are written as protocols of the lab `custom`. Their names begin with `custom-ID`. */
+/**
+ * Creates a topic that the lab `custom` teaches with example protocols. Its scenario names begin with `custom-<id>`.
+ */
 const exampleTopic = (id: string, title: string): Topic => topic(id, title, false, `/custom/custom-${id}`, 'custom')
 
 /** All topics, in teaching order. */
@@ -67,7 +69,8 @@ export function findTopicOfScenario(
   builtInName: string | undefined,
 ): Topic | undefined {
   const { lab, config, beats } = scenario as Scenario<{ readonly input?: unknown }>
-  // The run of a practice problem is not built in, but all its key steps show the logical time diagram.
+  // A practice problem about logical clocks has no built-in name. Recognize it by its key steps, which all show the
+  // logical time diagram.
   if (lab === 'custom' && builtInName === undefined && beats?.length && beats.every((keyStep) => keyStep.logical_time))
     return TOPICS.find(({ id }) => id === 'logical-clocks')
   const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !config.input

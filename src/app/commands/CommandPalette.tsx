@@ -21,7 +21,7 @@ interface CommandPaletteProps {
 /** The command palette. Its list and the cmdk library are loaded when it first opens. */
 export function CommandPalette({ labs, commands }: CommandPaletteProps) {
   const isOpen = useDialogs(({ open }) => open === 'palette')
-  const close = useDialogs((dialogs) => dialogs.close)
+  const { close } = useDialogs.getState()
   const [loaded, setLoaded] = useState<Loaded>()
 
   // Load the list without React.lazy. React.lazy would cache a failed load, so opening the palette again would not
@@ -41,7 +41,7 @@ export function CommandPalette({ labs, commands }: CommandPaletteProps) {
 
   if (!isOpen) return null
   return (
-    <Dialog title="Commands" titleIsHidden className={styles.dialog} onClose={close}>
+    <Dialog title="Commands" titleIsHidden className={styles.dialog}>
       {loaded !== undefined && <loaded.List labs={loaded.listed} labCommands={commands} onDone={close} />}
     </Dialog>
   )

@@ -39,7 +39,7 @@ export function PaletteList({ labs, labCommands, onDone }: PaletteListProps) {
     // Disable cmdk's filter, because it reorders DOM nodes that React manages. `searchCommands` filters instead.
     <CommandRoot label="Commands" className={styles.root} shouldFilter={false} vimBindings={false} loop>
       <div className={styles.field}>
-        <Search size={18} aria-hidden="true" />
+        <Search size={18} />
         <CommandInput
           ref={input}
           className={styles.input}

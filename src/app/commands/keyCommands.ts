@@ -110,7 +110,8 @@ export const keyboardCommands: readonly AppCommand[] = [
       keys: ['s'],
       keywords: 'presenter view second screen',
       run() {
-        // A new window ends full screen. Leave it first, so that presenter mode does not end with it.
+        // Opening a window makes the browser leave full screen, which would also end presenter mode. Calling
+        // `exitFullScreen` first keeps presenter mode on.
         exitFullScreen()
         openSpeakerView()
       },

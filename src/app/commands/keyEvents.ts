@@ -11,13 +11,17 @@ let wasPointerUsedLast = false
 
 /** Tracks whether the user navigates by pointer or by keyboard. Returns a cleanup function. */
 export function trackPointerOrKeyboardUse(): () => void {
-  const point = () => {
-    wasPointerUsedLast = true
-  }
-  const tab = ({ key }: KeyboardEvent) => {
-    if (key === 'Tab') wasPointerUsedLast = false
-  }
-  const stopListening = listenToWindow({ pointerdown: point, keydown: tab }, { capture: true })
+  const stopListening = listenToWindow(
+    {
+      pointerdown() {
+        wasPointerUsedLast = true
+      },
+      keydown({ key }) {
+        if (key === 'Tab') wasPointerUsedLast = false
+      },
+    },
+    { capture: true },
+  )
   return () => {
     stopListening()
     wasPointerUsedLast = false
@@ -84,7 +88,10 @@ function hasModifier(event: KeyboardEvent): boolean {
   return event.ctrlKey || event.altKey || event.metaKey || (event.shiftKey && !isCharacter(event.key))
 }
 
-/** Shift with an arrow key is a separate shortcut. */
+/**
+ * Returns whether an arrow key was pressed with Shift and no other modifier. These combinations have their own
+ * commands.
+ */
 function isShiftedArrow({ key, shiftKey, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean {
   return shiftKey && !ctrlKey && !altKey && !metaKey && key.startsWith('Arrow')
 }

@@ -72,7 +72,7 @@ function goToMilestone(
   return onPageOrRun(move, seek, () => find() !== undefined)
 }
 
-/** Presentation clickers send Page Down. Some also send a period for their blank-screen button. */
+/** The keys that step forward. Page Down and the period are included because presentation remotes send them. */
 const FORWARD_KEYS = ['ArrowRight', 'PageDown', '.']
 
 /** The shortcuts that move along the timeline. */

@@ -1,14 +1,13 @@
 import { ChevronDown, Maximize2, SlidersHorizontal } from 'lucide-react'
-import { DropdownMenu } from 'radix-ui'
 import { useEffect } from 'react'
 import type { ComparedRunName } from '../../store/compareSide.ts'
 import { redirectEditsToOtherRun } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { formatLink } from '../../store/url/link.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import menu from '../../ui/menus/ContextMenu.module.css'
 import parameters from '../../ui/menus/ParameterMenu.module.css'
 import { Popup } from '../../ui/menus/Popup.tsx'
+import { AppMenu } from '../shell/AppMenu.tsx'
 import styles from './CompareSide.module.css'
 import { formatComparedRunTitle } from './compareText.ts'
 import { formatLinkToRunStart } from './compareUrlState.ts'
@@ -24,33 +23,33 @@ interface Props {
   onChoose(path: string | undefined): void
 }
 
-/** The header of one side: the run's title, a menu for choosing another run, and its settings. */
+/** The header of one of the two compared runs: its title, a menu for choosing another run, and its settings. */
 export function ComparedRunHeader({ name, side, other, opened, waits, onChoose }: Props) {
   const title = formatComparedRunTitle(side, other)
   const isFinished = opened.frame.revealsFuture && opened.frame.next === undefined
   return (
     <div className={styles.head}>
-      <DropdownMenu.Root modal={false}>
-        <DropdownMenu.Trigger
-          className={styles.title}
-          title={opened.scenario.title}
-          aria-label={`${name} ${title}: choose a run`}
-        >
-          <b>{name}</b> <span>{title}</span>
-          <ChevronDown size={16} aria-hidden="true" data-aside />
-        </DropdownMenu.Trigger>
-        <DropdownMenu.Portal>
-          <DropdownMenu.Content className={menu.menu} align="start" sideOffset={6} collisionPadding={8}>
-            <RunChoiceMenuItems side={side} other={other} onChoose={onChoose} />
-          </DropdownMenu.Content>
-        </DropdownMenu.Portal>
-      </DropdownMenu.Root>
+      <AppMenu
+        trigger={
+          <button
+            type="button"
+            className={styles.title}
+            title={opened.scenario.title}
+            aria-label={`${name} ${title}: choose a run`}
+          >
+            <b>{name}</b> <span>{title}</span>
+            <ChevronDown size={16} data-aside />
+          </button>
+        }
+      >
+        <RunChoiceMenuItems side={side} other={other} onChoose={onChoose} />
+      </AppMenu>
       <span className={styles.waits}>{waits && (isFinished ? 'finished' : 'waiting')}</span>
       {opened.scenario.goal === undefined && (
         <Popup
           trigger={
             <Button aria-label={`Settings of run ${name}`} data-aside>
-              <SlidersHorizontal size={16} aria-hidden="true" />
+              <SlidersHorizontal size={16} />
               <span className={styles.word}>Settings</span>
             </Button>
           }
@@ -69,7 +68,7 @@ export function ComparedRunHeader({ name, side, other, opened, waits, onChoose }
         title={`Open run ${name} on its own at this step`}
         data-aside
       >
-        <Maximize2 size={16} aria-hidden="true" />
+        <Maximize2 size={16} />
       </a>
     </div>
   )

@@ -20,7 +20,7 @@ interface Props {
   readonly marked: readonly Address[]
 }
 
-/** The narration and figure of one side. The figure has no buttons, as in presenter mode. */
+/** The narration and figure of one of the two compared runs. The figure has no buttons, as in presenter mode. */
 export function ComparedRunStage({ name, views, opened, waits, marked }: Props) {
   const view = useMemo(() => createViewStore({ presenting: true, toggles: views.compareView?.toggles ?? {} }), [views])
   const stage = useRef<HTMLDivElement>(null)

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { COMPARED_RUN_NAMES, ComparedRunNameContext } from '../../store/compareSide.ts'
 import { createSessionStore, SessionStoreContext } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { useIsPresenting, useView } from '../../store/view.ts'
 import { ComparedRunHeader } from './ComparedRunHeader.tsx'
 import { ComparedRunStage } from './ComparedRunStage.tsx'
 import styles from './CompareRunsPage.module.css'
@@ -14,7 +14,7 @@ import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 interface Props {
   readonly sides: BothSides<LoadedComparedRun>
-  /** The position in the URL. */
+  /** The position on the shared timeline that the URL asks for, if any. */
   readonly requestedPosition: number | undefined
   onSeek(position: number): void
   onChoose(side: 0 | 1, path: string | undefined): void
@@ -23,7 +23,7 @@ interface Props {
 /** Shows two recorded runs side by side at one position of their shared timeline. */
 export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Props) {
   const revealsFuture = useView((view) => view.revealsFuture)
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const pairing = useMemo(() => alignRunPair(sides), [sides])
   const { alignment } = pairing
   const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))
@@ -41,32 +41,27 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
   const differences = useMemo(() => diffFrames(sides, [runs[0].frame, runs[1].frame]), [sides, runs])
   return (
     <div className={styles.comparison} data-position={position}>
-      {mapBothSides(sides, (side, i) => (
-        <SessionStoreContext key={i} value={sessions[i]}>
-          <section className={styles.side} aria-label={`Run ${COMPARED_RUN_NAMES[i]}`} data-step={runs[i].cursor}>
-            <ComparedRunNameContext value={COMPARED_RUN_NAMES[i]}>
-              <ComparedRunHeader
-                name={COMPARED_RUN_NAMES[i]}
-                side={side}
-                other={sides[i === 0 ? 1 : 0]}
-                opened={runs[i]}
-                waits={alignment.isWaitingAt(i, position)}
-                onChoose={(path) => {
-                  onSeek(position)
-                  onChoose(i, path)
-                }}
-              />
-              <ComparedRunStage
-                name={COMPARED_RUN_NAMES[i]}
-                views={side.views}
-                opened={runs[i]}
-                waits={alignment.isWaitingAt(i, position)}
-                marked={differences.nodes}
-              />
-            </ComparedRunNameContext>
-          </section>
-        </SessionStoreContext>
-      ))}
+      {mapBothSides(sides, (side, i) => {
+        const run = { name: COMPARED_RUN_NAMES[i], opened: runs[i], waits: alignment.isWaitingAt(i, position) }
+        return (
+          <SessionStoreContext key={i} value={sessions[i]}>
+            <section className={styles.side} aria-label={`Run ${run.name}`} data-step={run.opened.cursor}>
+              <ComparedRunNameContext value={run.name}>
+                <ComparedRunHeader
+                  {...run}
+                  side={side}
+                  other={sides[i === 0 ? 1 : 0]}
+                  onChoose={(path) => {
+                    onSeek(position)
+                    onChoose(i, path)
+                  }}
+                />
+                <ComparedRunStage {...run} views={side.views} marked={differences.nodes} />
+              </ComparedRunNameContext>
+            </section>
+          </SessionStoreContext>
+        )
+      })}
       <DifferenceTable
         differences={differences}
         summary={summarizeComparison(sides, pairing, position, differences, revealsFuture)}

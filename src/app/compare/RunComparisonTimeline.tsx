@@ -8,25 +8,13 @@ import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardS
 import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import { copyPageLink } from '../routing/links.ts'
 import styles from './RunComparisonTimeline.module.css'
-import { RunDivergenceTrack } from './RunDivergenceTrack.tsx'
-import type { AlignedRunPair } from './runPairing.ts'
+import { type ComparisonTimelineProps, RunDivergenceTrack } from './RunDivergenceTrack.tsx'
 
 /** The playback time per step, long enough to read the narration of both runs. */
 const STEP_ms = 2000
 
-interface Props {
-  readonly pairing: AlignedRunPair
-  readonly position: number
-  /**
-   * The last position that the timeline may show. Predict mode and presenter mode hide later positions, because
-   * they would give away the answer.
-   */
-  readonly revealedUntil: number
-  onSeek(position: number): void
-}
-
 /** A timeline that steps through both runs together. */
-export function RunComparisonTimeline({ pairing, position, revealedUntil, onSeek }: Props) {
+export function RunComparisonTimeline({ pairing, position, revealedUntil, onSeek }: ComparisonTimelineProps) {
   const { length } = pairing.alignment
   const [playing, setPlaying] = useAutoplay(STEP_ms, () => {
     onSeek(Math.min(length, position + 1))
@@ -67,7 +55,7 @@ export function RunComparisonTimeline({ pairing, position, revealedUntil, onSeek
           onClick={() => void copyPageLink('both runs at this step')}
           data-aside
         >
-          <Link size={18} aria-hidden="true" />
+          <Link size={18} />
         </Button>
       </div>
     </section>

@@ -9,10 +9,14 @@ const SPREAD = 7
 const HALF_THUMB_WIDTH = 2
 const LABEL_GAP = 7
 
-interface RunDivergenceTrackProps {
-  pairing: AlignedRunPair
-  position: number
-  revealedUntil: number
+export interface ComparisonTimelineProps {
+  readonly pairing: AlignedRunPair
+  readonly position: number
+  /**
+   * The last position that the timeline may show. Predict mode and presenter mode hide later positions, because they
+   * would give away the answer.
+   */
+  readonly revealedUntil: number
   onSeek(position: number): void
 }
 
@@ -20,7 +24,7 @@ interface RunDivergenceTrackProps {
  * Draws one line where both runs have the same events and two lines where they diverge. Labels below mark the actions
  * that both runs share.
  */
-export function RunDivergenceTrack({ pairing, position, revealedUntil, onSeek }: RunDivergenceTrackProps) {
+export function RunDivergenceTrack({ pairing, position, revealedUntil, onSeek }: ComparisonTimelineProps) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width ?? 0
   const { length } = pairing.alignment

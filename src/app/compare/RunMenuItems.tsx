@@ -4,6 +4,7 @@ import { mainSession } from '../../store/session/session.ts'
 import { snapshotsInUndoHistory } from '../../store/session/undoHistory.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { BranchMenuItems } from '../../ui/timeline/controls/BranchMenuItems.tsx'
+import { AppMenuItem } from '../shell/AppMenu.tsx'
 import { formatLinkToRunStart } from './compareUrlState.ts'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
@@ -13,7 +14,7 @@ interface CompareRunMenuItemsProps {
   onChoose(path: string | undefined): void
 }
 
-/** Menu items for choosing the run of one side: a branch, an earlier edit or a built-in scenario. */
+/** Menu items that replace one of the two compared runs with a branch, an earlier edit or a built-in scenario. */
 export function RunChoiceMenuItems({ side, other, onChoose }: CompareRunMenuItemsProps) {
   const undoHistory = useStore(mainSession, (session) => session.undoHistory)
   const branched = [side.opened, other.opened].find(({ tree }) => tree.branches.length > 1)
@@ -43,9 +44,9 @@ export function RunChoiceMenuItems({ side, other, onChoose }: CompareRunMenuItem
         <DropdownMenu.Group key={heading} aria-label={heading}>
           <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>
           {runs.map(({ title, path }, i) => (
-            <DropdownMenu.Item key={i} className={menu.item} onSelect={() => onChoose(path())}>
+            <AppMenuItem key={i} onSelect={() => onChoose(path())}>
               {title}
-            </DropdownMenu.Item>
+            </AppMenuItem>
           ))}
         </DropdownMenu.Group>
       ))}

@@ -33,8 +33,10 @@ export function diffFrames(runs: BothSides<ComparedRun>, frames: BothSides<Frame
   for (const node of addresses) {
     let rank = 0
     for (const value of diffNode(node, frames, isSameLab, runs[0].protocol.display?.fieldLabels)) {
-      isPartial ||= rank === MAX_VALUES_PER_NODE
-      if (rank === MAX_VALUES_PER_NODE) break
+      if (rank === MAX_VALUES_PER_NODE) {
+        isPartial = true
+        break
+      }
       found.push({ ...value, node, rank: rank++ })
     }
   }

@@ -103,8 +103,8 @@ interface ActionStart {
 }
 
 /**
- * Returns the step at which each action starts. Skips a user action that has no `mark` (a name on the timeline), so
- * that it is aligned like any other event.
+ * Returns the step at which each action starts. An action that the user added during the run is left out, unless it has
+ * a `mark` (a label on the timeline). It is then aligned like an ordinary event.
  */
 function findActionStarts(stops: readonly Step<unknown>[], actions: readonly ScenarioAction[]): ActionStart[] {
   const found = new Map<ScenarioAction, ActionStart>()

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
-import { LABS } from '../../labs/registry.ts'
+import { findLabById, LABS } from '../../labs/registry.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -53,7 +53,7 @@ async function loadSide(
   if ('title' in target) return { error: target }
   const { link, source } = target
   const protocol = getLoadedProtocol(target.scenario.lab)
-  const named = LABS.find(({ id }) => id === protocol.lab) as Lab
+  const named = findLabById(protocol.lab) as Lab
   const [lab, views, place] = await Promise.all([
     loadLabWithContents(named),
     loadLabViews(named),

@@ -1,5 +1,6 @@
 import { type RefObject, useLayoutEffect, useState } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
+import { unionOfRects } from '../shell/dom.ts'
 
 /** The bounding box of a node, in percent of the figure's container. Percentages stay correct at any page zoom. */
 type NodeBox = Readonly<Record<'node' | 'left' | 'top' | 'width' | 'height', string>>
@@ -62,8 +63,5 @@ function paintedBox(shape: SVGElement): DOMRect {
     .filter(isPainted)
     .map((part) => part.getBoundingClientRect())
     .filter(({ width }) => width > 0)
-  if (parts.length === 0) return shape.getBoundingClientRect()
-  const edges = (edge: 'left' | 'top' | 'right' | 'bottom') => parts.map((part) => part[edge])
-  const [left, top] = [Math.min(...edges('left')), Math.min(...edges('top'))]
-  return new DOMRect(left, top, Math.max(...edges('right')) - left, Math.max(...edges('bottom')) - top)
+  return parts.length === 0 ? shape.getBoundingClientRect() : unionOfRects(parts)
 }

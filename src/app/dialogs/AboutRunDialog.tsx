@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
-import { useSession } from '../../store/session/session.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import styles from './AboutRunDialog.module.css'
 import { Dialog } from './Dialog.tsx'
 
 /** Shows the results of the current run: the same values that `cli run` prints for the scenario. */
 export function AboutRunDialog() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const complete = opened?.recording.complete === true
   const result = useMemo(
     () => (opened !== undefined && complete ? opened.tree.recorder(opened.branch).result() : undefined),

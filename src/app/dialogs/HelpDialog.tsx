@@ -1,31 +1,25 @@
 import type { LegendEntry } from '../../labs/lab.ts'
-import { findTopic, findTopicOfScenario, type Topic } from '../../labs/topics.ts'
 import { usePreferences } from '../../store/preferences.ts'
-import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
 import { userManualUrl } from '../../ui/manualUrl.ts'
 import type { CommandGroup } from '../commands/commandGroups.ts'
 import { KeyCaps } from '../commands/KeyCaps.tsx'
 import { keyboardCommands } from '../commands/keyCommands.ts'
+import { useCurrentTopic } from '../header/useCurrentTopic.ts'
 import { userManualUrlForTopic } from '../topicManualUrl.ts'
 import { Dialog } from './Dialog.tsx'
 import { FigureLegend } from './FigureLegend.tsx'
 import styles from './HelpDialog.module.css'
 
-const GROUPS: readonly { readonly group: CommandGroup; readonly title: string }[] = [
-  { group: 'steps', title: 'Stepping through a run' },
-  { group: 'view', title: 'View' },
-]
+const GROUP_TITLES: Partial<Record<CommandGroup, string>> = { steps: 'Stepping through a run', view: 'View' }
 
 /** Shows the keyboard shortcuts, the legend, and help on dragging and files. */
 export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
   return (
     <Dialog title="Shortcuts and legend" className={styles.dialog}>
-      <ManualLinks className={styles.manual} />
+      <ManualLinks />
       <div className={styles.columns}>
         <div>
-          {GROUPS.map(({ group, title }) => (
+          {Object.entries(GROUP_TITLES).map(([group, title]) => (
             <section key={group} className={styles.part}>
               <h3>{title}</h3>
               <dl>
@@ -86,8 +80,7 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
 }
 
 function SingleKeyShortcutToggle() {
-  const letterKeys = usePreferences((preferences) => preferences.letterKeys)
-  const setLetterKeys = usePreferences((preferences) => preferences.setLetterKeys)
+  const { letterKeys, setLetterKeys } = usePreferences()
   return (
     <label className={styles.switch}>
       <input type="checkbox" checked={letterKeys} onChange={(event) => setLetterKeys(event.target.checked)} />
@@ -102,17 +95,8 @@ function SingleKeyShortcutToggle() {
   )
 }
 
-function useCurrentTopic(): Topic | undefined {
-  const page = useView((view) => view.page)
-  const topicOfRun = useSession(
-    ({ opened }) => opened && findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened)),
-  )
-  if (page === undefined) return topicOfRun
-  return page.kind === 'lab' ? findTopic(page.lab, page.id) : undefined
-}
-
 /** Links to the manual. They open a new tab, so that the current run stays open. */
-function ManualLinks({ className }: { className: string | undefined }) {
+function ManualLinks() {
   const topic = useCurrentTopic()
   const links = [
     { label: 'Manual', url: userManualUrl() },
@@ -120,7 +104,7 @@ function ManualLinks({ className }: { className: string | undefined }) {
     ...(topic ? [{ label: `This topic: ${topic.title}`, url: userManualUrlForTopic(topic) }] : []),
   ]
   return (
-    <nav className={className} aria-label="Manual">
+    <nav className={styles.manual} aria-label="Manual">
       {links.map(({ label, url }) => (
         <a key={url} href={url} target="_blank" rel="noopener">
           {label}

@@ -14,7 +14,7 @@ export function explainQrUnavailable(link: string | undefined): string | undefin
     : undefined
 }
 
-/** Few people would type a longer URL. */
+/** The longest URL that is shown in full beside a QR code. Few people would type a longer one. */
 const MAX_READABLE_URL_LENGTH = 100
 
 /**

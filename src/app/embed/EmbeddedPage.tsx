@@ -1,5 +1,5 @@
-import { LABS } from '../../labs/registry.ts'
-import { useSession } from '../../store/session/session.ts'
+import { findLabById, LABS } from '../../labs/registry.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { ProtocolLayerProvider } from '../layer/ProtocolLayerProvider.tsx'
 import { useCurrentProtocolLayer } from '../layer/useCurrentProtocolLayer.ts'
@@ -14,8 +14,8 @@ import { MinimalRunPage } from './MinimalRunPage.tsx'
 export function EmbeddedPage() {
   useUrlSync(LABS, LECTURE_ROUTING)
   const page = useView((view) => view.page)
-  const opened = useSession((session) => session.opened)
-  const views = useLabViews(LABS.find(({ id }) => id === opened?.scenario.lab))
+  const opened = useLoadedRun()
+  const views = useLabViews(findLabById(opened?.scenario.lab))
   const layer = useCurrentProtocolLayer()
   return (
     <ProtocolLayerProvider lens={layer?.lens}>

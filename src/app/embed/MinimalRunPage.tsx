@@ -6,7 +6,7 @@ import type { LabViews } from '../../labs/lab.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { mainView, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
@@ -24,7 +24,7 @@ import { NoticeList } from '../shell/NoticeList.tsx'
 import { useApplyTheme } from '../shell/useTheme.ts'
 import styles from './MinimalRunPage.module.css'
 
-/** The value sent to the host page when no step is left in a direction. */
+/** If a step command cannot go further, the page that embeds the player is told which end of the run was reached. */
 const BOUNDARY_BY_COMMAND: Readonly<Record<string, string>> = { forward: 'end', back: 'start' }
 
 /** Runs a step command. If no step is left, notifies the host page, which can then move on. */
@@ -76,7 +76,7 @@ export function MinimalRunPage({ views, home, children }: Props) {
   useEffect(() => {
     if (page === undefined) mainView.getState().present(true)
   }, [page])
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   return (
     <div className={styles.page}>
       <NoticeList onlyErrors />
@@ -112,7 +112,7 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
         </div>
         <footer className={styles.bar}>
           <Button aria-label="Step back" title="Step back (←)" disabled={cursor === 0} onClick={back}>
-            <ChevronLeft size={22} strokeWidth={2.4} aria-hidden="true" />
+            <ChevronLeft size={22} strokeWidth={2.4} />
           </Button>
           <Button
             weight="solid"
@@ -122,7 +122,7 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
             disabled={isAtEnd}
             onClick={forward}
           >
-            <ChevronRight size={22} strokeWidth={2.4} aria-hidden="true" />
+            <ChevronRight size={22} strokeWidth={2.4} />
           </Button>
           {keySteps.length > 0 ? (
             <KeyStepProgressTrack keySteps={keySteps} cursor={cursor} />

@@ -8,7 +8,7 @@ import { useFileExport } from './useFileExport.ts'
 export interface ExportChoice {
   readonly name: string
   readonly hint?: string
-  /** Inputs in front of the buttons. */
+  /** Input fields that appear before this row's buttons. */
   readonly options?: ReactNode
   readonly formats: readonly ExportFormat[]
 }
@@ -29,7 +29,8 @@ export function ExportChoices({ title, choices, children, isDisabled }: Props): 
   const isRunning = fraction !== undefined
   const clickedButton = useRef<HTMLElement>(undefined)
   const cancelButton = useRef<HTMLButtonElement>(null)
-  // The clicked button is disabled during the export, so a keyboard user would lose the focus.
+  // The clicked button is disabled during the export, so it loses the focus. Move the focus to Cancel, and back
+  // afterward.
   useEffect(() => {
     const button = isRunning ? cancelButton.current : clickedButton.current
     button?.focus()

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react'
-import { useSession } from '../../store/session/session.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Dialog } from '../dialogs/Dialog.tsx'
 import { PageExportChoices } from './PageExportChoices.tsx'
@@ -7,7 +7,7 @@ import { RunExportChoices } from './RunExportChoices.tsx'
 
 /** A dialog that exports the run or page that is on screen. */
 export function ExportDialog(): ReactElement {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const isPage = useView((view) => view.page !== undefined)
   return (
     <Dialog title="Export">{isPage ? <PageExportChoices /> : opened && <RunExportChoices opened={opened} />}</Dialog>

@@ -3,7 +3,10 @@ import type { CapturedScreen } from './captureScreen.ts'
 
 export type LectureScreenCapturer = (lecture: LectureDocument, screen: LectureScreen) => Promise<CapturedScreen>
 
-/** The iframe fires this event on its own element once it has started. The event's `detail` is its capture function. */
+/**
+ * The copy of the app inside the iframe fires this event on the `<iframe>` element when it is ready. The event's
+ * `detail` is the function that captures a screen.
+ */
 export const CAPTURE_READY_EVENT = 'capture-ready'
 
 const START_TIMEOUT_ms = 60_000

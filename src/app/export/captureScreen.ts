@@ -2,10 +2,11 @@ import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainView } from '../../store/view.ts'
 import { getViewportRect } from '../../ui/dom/cssZoom.ts'
+import { finishAnimations, unionOfRects } from '../shell/dom.ts'
 import { EXCLUDED_FROM_IMAGES } from './domToSvg.ts'
 import type { TextRange } from './exportedScreen.ts'
 import { findHeadlineHighlights } from './headlineHighlights.ts'
-import { captureAreaImage, finishAnimations, type SvgImage } from './stageImage.ts'
+import { captureAreaImage, type SvgImage } from './stageImage.ts'
 
 /** A projected screen, split into its headline and a picture of the rest. */
 export interface CapturedScreen {
@@ -36,7 +37,7 @@ export async function inLightPresenterMode<Result>(capture: () => Promise<Result
   root.dataset.theme = 'light'
   present(true)
   try {
-    // The figure measures its new size after the first paint, and is drawn at that size in the second.
+    // Wait twice. After the first paint the figure measures its new size, and the second paint draws it at that size.
     await waitForPaint()
     await waitForPaint()
     return await capture()
@@ -46,7 +47,10 @@ export async function inLightPresenterMode<Result>(capture: () => Promise<Result
   }
 }
 
-/** Captures the run or page that this window shows in presenter mode. Without a narration, `title` is the headline. */
+/**
+ * Captures the run or page that this window shows in presenter mode. If it has no narration, `title` becomes the
+ * headline.
+ */
 export async function captureShownScreen(title: string): Promise<CapturedScreen> {
   const main = document.querySelector('main')
   if (main === null) throw new Error('the page has not loaded yet.')
@@ -57,7 +61,11 @@ export async function captureShownScreen(title: string): Promise<CapturedScreen>
   const highlights = findHeadlineHighlights(narration, headline)
   const parts = findContentParts(main, [...main.querySelectorAll(FRAME_SELECTOR), ...(narration ? [narration] : [])])
   if (parts.length === 0) throw new Error('this page has no figure.')
-  const picture = await captureAreaImage(parts, surroundingArea(parts.map((part) => getViewportRect(part))), title)
+  const area = unionOfRects(
+    parts.map((part) => getViewportRect(part)),
+    MARGIN_px,
+  )
+  const picture = await captureAreaImage(parts, area, title)
   return { headline, highlights, picture, altText: describePicture(main, picture) }
 }
 
@@ -69,14 +77,6 @@ function findContentParts(element: Element, omitted: readonly Element[]): Elemen
   const { width, height } = element.getBoundingClientRect()
   const hasContent = element.textContent !== '' || element.matches('svg, canvas, :has(svg, canvas)')
   return width > 1 && height > 1 && hasContent ? [element] : []
-}
-
-function surroundingArea(boxes: readonly DOMRect[]): DOMRect {
-  const left = Math.min(...boxes.map((box) => box.left)) - MARGIN_px
-  const top = Math.min(...boxes.map((box) => box.top)) - MARGIN_px
-  const right = Math.max(...boxes.map((box) => box.right)) + MARGIN_px
-  const bottom = Math.max(...boxes.map((box) => box.bottom)) + MARGIN_px
-  return new DOMRect(left, top, right - left, bottom - top)
 }
 
 const FIGURE_SELECTOR = ':is(svg, [role="group"]:has(> svg, > div > table))[aria-label]:not([data-presenter-footer] *)'

@@ -1,5 +1,5 @@
 import { getCssZoom, getViewportRect } from '../../ui/dom/cssZoom.ts'
-import { cloneSvgWithStyles, createSvgElement, toRgbColor } from './standaloneSvg.ts'
+import { cloneSvgWithStyles, createSvgElement, type SvgAttributes, toRgbColor } from './standaloneSvg.ts'
 
 /** The viewport position of the image's top left corner. */
 interface Origin {
@@ -25,10 +25,11 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
   if (element instanceof SVGSVGElement) {
     const copy = cloneSvgWithStyles(element)
     if (copy === undefined) return group
-    // The copy stays an svg element, because lengths in percent refer to it. Its viewBox applies the CSS zoom.
+    // Keep the copy as a nested `<svg>` element, because percentage lengths inside it are relative to that element. The
+    // viewBox scales its content by the CSS zoom.
     const zoom = getCssZoom(element)
     const viewBox = element.getAttribute('viewBox') ?? `0 0 ${width / zoom} ${height / zoom}`
-    // The position and the group already include these styles.
+    // Do not apply these styles twice: `x` and `y` already include the transform, and `group` has the opacity.
     for (const name of ['transform', 'opacity']) copy.removeAttribute(name)
     for (const [name, value] of Object.entries({ x, y, width, height, viewBox, overflow: 'visible' }))
       copy.setAttribute(name, String(value))
@@ -56,7 +57,7 @@ function hidesContent(element: Element, style: CSSStyleDeclaration): boolean {
   return overflows && style.overflow !== 'visible'
 }
 
-/** A nested svg element clips its content. Its viewBox equals its box, so the coordinates inside stay the same. */
+/** Clips `content` by wrapping it in an `<svg>` element. The viewBox equals `box`, so coordinates do not change. */
 function clipToBox(content: SVGElement, box: Record<'x' | 'y' | 'width' | 'height', number>): SVGElement {
   return createSvgElement('svg', { ...box, viewBox: `${box.x} ${box.y} ${box.width} ${box.height}` }, content)
 }
@@ -83,48 +84,35 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin, zoom:
   const edge = isUniform ? (first?.wide ?? 0) : 0
   const corner = style.borderTopLeftRadius
   const radius = corner.endsWith('%') ? Number.POSITIVE_INFINITY : zoom * Number.parseFloat(corner) || 0
-  const drawn: SVGElement[] = []
+  const rects: SvgAttributes[] = []
   if (fill !== 'none' || edge > 0) {
-    drawn.push(
-      createSvgElement('rect', {
-        x: x + edge / 2,
-        y: y + edge / 2,
-        width: Math.max(0, width - edge),
-        height: Math.max(0, height - edge),
-        rx: Math.max(0, Math.min(radius, width / 2, height / 2) - edge / 2),
-        fill,
-        ...(edge > 0 && first ? { stroke: first.stroke, 'stroke-width': edge } : {}),
-        ...(edge > 0 && first?.isDashed ? { 'stroke-dasharray': `${3 * edge} ${2 * edge}` } : {}),
-      }),
-    )
+    rects.push({
+      x: x + edge / 2,
+      y: y + edge / 2,
+      width: Math.max(0, width - edge),
+      height: Math.max(0, height - edge),
+      rx: Math.max(0, Math.min(radius, width / 2, height / 2) - edge / 2),
+      fill,
+      ...(edge > 0 && { stroke: first?.stroke, 'stroke-width': edge }),
+      'stroke-dasharray': edge > 0 && first?.isDashed ? `${3 * edge} ${2 * edge}` : undefined,
+    })
   }
   // The underline of a changed value is a CSS inset shadow, not a border, so draw it separately.
   const [, under, thick] = style.boxShadow.match(/^(.+) 0px -([\d.]+)px 0px 0px inset$/) ?? []
   if (under !== undefined)
-    drawn.push(
-      createSvgElement('rect', {
-        x,
-        y: y + height - Number(thick),
-        width,
-        height: Number(thick),
-        fill: toRgbColor(under),
-      }),
-    )
-  if (isUniform) return drawn
+    rects.push({ x, y: y + height - Number(thick), width, height: Number(thick), fill: toRgbColor(under) })
   for (const { side, wide, stroke } of borders) {
-    if (wide === 0) continue
+    if (isUniform || wide === 0) continue
     const isVertical = side === 'left' || side === 'right'
-    drawn.push(
-      createSvgElement('rect', {
-        x: side === 'right' ? x + width - wide : x,
-        y: side === 'bottom' ? y + height - wide : y,
-        width: isVertical ? wide : width,
-        height: isVertical ? height : wide,
-        fill: stroke,
-      }),
-    )
+    rects.push({
+      x: side === 'right' ? x + width - wide : x,
+      y: side === 'bottom' ? y + height - wide : y,
+      width: isVertical ? wide : width,
+      height: isVertical ? height : wide,
+      fill: stroke,
+    })
   }
-  return drawn
+  return rects.map((rect) => createSvgElement('rect', rect))
 }
 
 /** Draws the `::before` marker of an element, such as the diamond in front of a key. */
@@ -181,6 +169,8 @@ function measureTextLines(text: Text, parent: Element): TextLine[] {
   return lines
 }
 
+const unlessDefault = (value: string) => (value === 'normal' || value === 'none' ? undefined : value)
+
 /** Draws a text node line by line, at the positions that the browser computed. */
 function drawText(text: Text, parent: Element, style: CSSStyleDeclaration, origin: Origin): SVGElement[] {
   const lines = measureTextLines(text, parent)
@@ -201,11 +191,11 @@ function drawText(text: Text, parent: Element, style: CSSStyleDeclaration, origi
         // Another SVG viewer may draw the text wider or narrower. Set the width explicitly, so that no gap appears
         // before the next piece of text. Do not set it for a single word: WebKit rounds the width up, which would hide
         // the space after the word.
-        ...(isComplete && words.includes(' ') && !/\S {2}/.test(text.data) ? { textLength: right - left } : {}),
+        textLength: isComplete && words.includes(' ') && !/\S {2}/.test(text.data) ? right - left : undefined,
         'font-weight': style.fontWeight,
-        ...(style.fontStyle === 'normal' ? {} : { 'font-style': style.fontStyle }),
-        ...(style.letterSpacing === 'normal' ? {} : { 'letter-spacing': style.letterSpacing }),
-        ...(style.textDecorationLine === 'none' ? {} : { 'text-decoration': style.textDecorationLine }),
+        'font-style': unlessDefault(style.fontStyle),
+        'letter-spacing': unlessDefault(style.letterSpacing),
+        'text-decoration': unlessDefault(style.textDecorationLine),
       },
       words,
     ),

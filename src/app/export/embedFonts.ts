@@ -1,3 +1,5 @@
+import { encodeBase64 } from '../shell/base64.ts'
+
 /** The data URL of each loaded font, keyed by the font's URL. */
 const dataUrlCache = new Map<string, string>()
 
@@ -50,17 +52,9 @@ const unquoteFamily = (family: string) => family.trim().replaceAll('"', '')
 async function fetchFontDataUrl(url: string): Promise<string | undefined> {
   const known = dataUrlCache.get(url)
   if (known !== undefined) return known
-  const blob = await fetch(url).then(
-    (response) => (response.ok ? response.blob() : undefined),
-    () => undefined,
-  )
-  if (blob === undefined) return undefined
-  const data = await new Promise<string>((done, failed) => {
-    const reader = new FileReader()
-    reader.onload = () => done((reader.result as string).replace(/^data:[^;,]*/, 'data:font/woff2'))
-    reader.onerror = () => failed(reader.error)
-    reader.readAsDataURL(blob)
-  })
+  const response = await fetch(url).catch(() => undefined)
+  if (!response?.ok) return undefined
+  const data = `data:font/woff2;base64,${encodeBase64(new Uint8Array(await response.arrayBuffer()))}`
   dataUrlCache.set(url, data)
   return data
 }

@@ -8,19 +8,19 @@ export interface ExportFormat {
   readonly label: string
   readonly extension: string
   readonly type: string
-  /** A word for the end of the file name, if another format has the same extension. */
+  /** A suffix for the file name, such as "handout". It distinguishes two formats that have the same extension. */
   readonly nameSuffix?: string
   /** Returns the file's content, or undefined if the browser's print dialog saves the file. */
   make: (progress: ProgressReporter) => Promise<readonly BlobPart[] | undefined>
 }
 
-/** The formats that include the speaker notes. */
+/** Whether the exported slides and the handout include the speaker notes. */
 export interface SpeakerNotesChoice {
   readonly inSlides: boolean
   readonly inHandout: boolean
 }
 
-/** The handout goes to students, and the notes contain the answers. */
+/** By default the handout leaves out the notes, because students receive it and the notes contain the answers. */
 export const DEFAULT_SPEAKER_NOTES_CHOICE: SpeakerNotesChoice = { inSlides: true, inHandout: false }
 
 type ScreenCapturer = (progress: ProgressReporter) => Promise<readonly ExportedScreen[]>

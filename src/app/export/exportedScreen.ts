@@ -1,9 +1,10 @@
+import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import type { PaletteImage } from './paletteImage.ts'
 
-/** A part of a text. `end` is the index after its last character. */
+/** A range of characters in a string. `end` is the index after its last character. */
 export type TextRange = readonly [start: number, end: number]
 
-/** One screen of a lecture, run or page, as every export format receives it. A section's title has no picture. */
+/** The content of one slide, which every export format receives. The title slide of a section has no `picture`. */
 export interface ExportedScreen<Picture = PaletteImage> {
   /** The line above the headline, such as "Chord · Joining the ring". */
   readonly topic: string
@@ -22,10 +23,7 @@ export interface ExportedScreen<Picture = PaletteImage> {
 export const EXPORT_CREATOR = 'Clusterscope'
 
 /** Returns the largest size that fits in the box and keeps the aspect ratio. */
-export function scaleToFit(
-  { width, height }: { readonly width: number; readonly height: number },
-  box: { readonly width: number; readonly height: number },
-): { width: number; height: number } {
+export function scaleToFit({ width, height }: ElementSize, box: ElementSize): ElementSize {
   const scale = Math.min(box.width / width, box.height / height)
   return { width: width * scale, height: height * scale }
 }

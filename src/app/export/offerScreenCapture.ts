@@ -5,10 +5,11 @@ import { showLectureScreen } from '../lecture/presentLecture.ts'
 import { CAPTURE_READY_EVENT, type LectureScreenCapturer } from './captureFrame.ts'
 import { captureShownScreen, waitForPaint } from './captureScreen.ts'
 
-/** Runs inside the iframe of `openCaptureFrame`, and gives the window around it a function that captures a screen. */
+/** Runs inside the iframe of `openCaptureFrame`, and gives the parent window a function that captures a screen. */
 export function offerScreenCapture(): void {
   document.documentElement.dataset.theme = 'light'
-  // The engine recognizes plain objects by their prototype, which differs between windows. So it needs its own copy.
+  // Clone the lecture, which comes from the parent window. Each window has its own `Object.prototype`, so the engine
+  // would not recognize the original's parts as plain objects.
   let copy: LectureDocument | undefined
   const capture: LectureScreenCapturer = async (lecture, screen) => {
     copy ??= structuredClone(lecture)

@@ -14,9 +14,14 @@ export interface PaletteImage {
 }
 
 const MAX_COLORS = 256
-/** The most frequent colors are the figure's fills. They stay exact, even if two of them are similar. */
+/**
+ * The palette always contains this many of the most frequent colors, even similar ones, because they fill the shapes.
+ */
 const EXACT_COLORS = 48
-/** Other colors must be this far apart (squared RGB distance), or the gray edges of text would fill the palette. */
+/**
+ * A rarer color is added to the palette only if its squared RGB distance from every palette color is at least this
+ * large. Otherwise the many grays of antialiased text would fill the palette.
+ */
 const MIN_COLOR_DISTANCE = 150
 
 /** Converts opaque RGBA pixels to a palette image. */

@@ -6,7 +6,9 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 /** The longest headline that the scenario format allows. */
 const MAX_CLAIM_LENGTH = 200
 
-/** The format counts UTF-16 units, so an emoji counts twice. `truncateLabel` would count it once. */
+/**
+ * Shortens a headline to the format's limit, which counts UTF-16 code units. `truncateLabel` counts characters instead.
+ */
 const truncateClaim = (claim: string): string =>
   claim.length <= MAX_CLAIM_LENGTH ? claim : `${claim.slice(0, MAX_CLAIM_LENGTH - 1)}…`
 

@@ -1,11 +1,10 @@
+import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import { type ExportedScreen, scaleToFit } from './exportedScreen.ts'
 
 /** A rectangle in points. The origin is the top left corner of the page. */
-export interface PageBox {
+export interface PageBox extends ElementSize {
   readonly x: number
   readonly y: number
-  readonly width: number
-  readonly height: number
 }
 
 /** The colors of exported pages, as hexadecimal RGB. */
@@ -35,7 +34,7 @@ export const SLIDE_BOXES = {
 } as const satisfies Record<string, PageBox>
 
 /** Centers a picture in the slide's picture area. */
-export function placeSlidePicture(picture: { readonly width: number; readonly height: number }): PageBox {
+export function placeSlidePicture(picture: ElementSize): PageBox {
   const box = SLIDE_BOXES.picture
   const size = scaleToFit(picture, box)
   return { x: box.x + (box.width - size.width) / 2, y: box.y + (box.height - size.height) / 2, ...size }

@@ -1,6 +1,7 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import PptxGenJS from 'pptxgenjs'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
+import { encodeBase64 } from '../shell/base64.ts'
 import { EXPORT_CREATOR, type ExportedScreen, formatSpeakerNotes } from './exportedScreen.ts'
 import { encodePalettePng } from './paletteImage.ts'
 import { chooseSlideFontSizes, EXPORT_COLORS, type PageBox, placeSlidePicture, SLIDE_BOXES } from './slideLayout.ts'
@@ -55,7 +56,7 @@ function addSlide(file: PptxGenJS, screen: ExportedScreen): void {
   addText(summary, SLIDE_BOXES.sectionSummary, { ...muted, fontSize: sizes.summary, valign: 'top' })
   if (picture) {
     slide.addImage({
-      data: `data:image/png;base64,${base64(encodePalettePng(picture))}`,
+      data: `data:image/png;base64,${encodeBase64(encodePalettePng(picture))}`,
       altText: stripControlCharacters(altText),
       ...toInches(placeSlidePicture(picture)),
     })
@@ -65,7 +66,8 @@ function addSlide(file: PptxGenJS, screen: ExportedScreen): void {
 }
 
 /**
- * The library always claims to be PowerPoint, and lists a slide master for every slide although the file has only one.
+ * Corrects two mistakes that PptxGenJS makes in the file. It names PowerPoint as the application that created the file,
+ * and it lists slide masters that do not exist.
  */
 function repairArchive(archive: Uint8Array): Uint8Array<ArrayBuffer> {
   const parts = Object.fromEntries(Object.entries(unzipSync(archive)).filter(([name]) => !name.endsWith('/')))
@@ -77,10 +79,4 @@ function repairArchive(archive: Uint8Array): Uint8Array<ArrayBuffer> {
     xml.replace(/<Override [^>]*PartName="\/([^"]*)"[^>]*>/g, (entry, name: string) => (name in parts ? entry : '')),
   )
   return zipSync(parts) as Uint8Array<ArrayBuffer>
-}
-
-function base64(bytes: Uint8Array): string {
-  let text = ''
-  for (let i = 0; i < bytes.length; i += 8192) text += String.fromCharCode(...bytes.subarray(i, i + 8192))
-  return btoa(text)
 }

@@ -1,4 +1,6 @@
 import { serializeSvg } from '../../ui/dom/xml.ts'
+import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
+import { finishAnimations } from '../shell/dom.ts'
 import { convertDomToSvg } from './domToSvg.ts'
 import { embedFontFaces, fontOpticalSizingCss } from './embedFonts.ts'
 import { scaleToFit } from './exportedScreen.ts'
@@ -6,10 +8,8 @@ import { createPaletteImage, type PaletteImage } from './paletteImage.ts'
 import { collectSvgDefs, createSvgElement, toRgbColor } from './standaloneSvg.ts'
 
 /** A self-contained SVG image. */
-export interface SvgImage {
+export interface SvgImage extends ElementSize {
   readonly svg: string
-  readonly width: number
-  readonly height: number
 }
 
 /** Captures the run's figure and narration as an SVG image, as they appear on screen. */
@@ -22,12 +22,6 @@ export async function captureStageImage(title: string): Promise<SvgImage> {
 export function captureElementImage(element: Element, title: string): Promise<SvgImage> {
   finishAnimations()
   return captureAreaImage([element], element.getBoundingClientRect(), title)
-}
-
-/** Jumps to the end of all color and position animations. An endless animation has no end, and would throw. */
-export function finishAnimations(): void {
-  for (const animation of document.getAnimations())
-    if (animation.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY) animation.finish()
 }
 
 /** Captures the parts of `elements` that lie in an area of the viewport. */
@@ -83,10 +77,10 @@ export async function rasterizeForSlide(picture: SvgImage): Promise<PaletteImage
   return createPaletteImage(await readSvgPixels(picture, scaleToFit(picture, SLIDE_PICTURE_px).width / picture.width))
 }
 
-/** Converts an SVG image to PNG. */
-export async function encodePng(picture: SvgImage, scale = 2): Promise<Uint8Array<ArrayBuffer>> {
-  const canvas = await rasterizeSvg(picture, scale)
+/** Converts an SVG image to a PNG image with twice the width and height. */
+export async function encodePng(picture: SvgImage): Promise<Blob> {
+  const canvas = await rasterizeSvg(picture, 2)
   const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'))
   if (blob === null) throw new Error('the image is too large for this browser.')
-  return new Uint8Array(await blob.arrayBuffer())
+  return blob
 }

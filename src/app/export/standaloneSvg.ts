@@ -1,14 +1,16 @@
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
 
-type Attributes = Readonly<Record<string, string | number>>
+/** An attribute whose value is undefined is left out. */
+export type SvgAttributes = Readonly<Record<string, string | number | undefined>>
 
 export function createSvgElement(
   name: string,
-  attributes: Attributes,
+  attributes: SvgAttributes,
   ...children: readonly (Node | string)[]
 ): SVGElement {
   const element = document.createElementNS(SVG_NAMESPACE, name)
-  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
+  for (const [key, value] of Object.entries(attributes))
+    if (value !== undefined) element.setAttribute(key, String(value))
   element.append(...children)
   return element
 }
@@ -77,7 +79,7 @@ export function cloneSvgWithStyles(element: Element, isRoot = true): Element | u
     const value = style.getPropertyValue(name)
     if (value !== '' && value !== defaultValue) copy.setAttribute(name.replace('-line', ''), toPortableValue(value))
   }
-  // WebKit's computed style does not include the `transform` attribute.
+  // Read the `transform` attribute first, because WebKit leaves it out of the computed style.
   const transform = element.getAttribute('transform') || style.transform
   if (element instanceof SVGGraphicsElement && transform !== 'none') copy.setAttribute('transform', transform)
   for (const child of element.childNodes) {

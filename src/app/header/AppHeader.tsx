@@ -1,5 +1,5 @@
 import { Download, MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -12,17 +12,18 @@ import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { openPracticePage } from '../routing/links.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { Logo } from '../shell/Logo.tsx'
+import { lazyComponent } from '../shell/lazyComponent.ts'
 import styles from './AppHeader.module.css'
 import { MainMenu, ShareMenu } from './CommandMenus.tsx'
 import { NavigationMenus } from './NavigationMenus.tsx'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
 import { useCurrentTopic } from './useCurrentTopic.ts'
 
-const EditorToolbar = lazy(async () => ({
-  default: (await import('../lecture/editor/components/EditorToolbar.tsx')).EditorToolbar,
-}))
+const EditorToolbar = lazyComponent(
+  async () => (await import('../lecture/editor/components/EditorToolbar.tsx')).EditorToolbar,
+)
 
-/** Every core topic has practice problems. These other topics have one problem type each, which Practice opens. */
+/** The problem type that the Practice button opens, by topic ID. Core topics have several types and are not listed. */
 const PROBLEM_TYPE_OF_TOPIC: Readonly<Record<string, string>> = {
   spark: 'spark-stages',
   'logical-clocks': 'clocks-timestamps',
@@ -42,7 +43,7 @@ export function AppHeader({ lab, page, views }: Props) {
   const isLabPage = page?.kind === 'lab'
   const isPractice = page?.kind === 'practice'
   const isShareable = isRun || isLabPage || isPractice
-  const topic = useCurrentTopic(lab?.id, page)
+  const topic = useCurrentTopic()
   const problemType = topic && PROBLEM_TYPE_OF_TOPIC[topic.id]
   const offersPractice = lab ? topic?.isCore || problemType !== undefined : page?.kind !== 'editor'
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
@@ -52,7 +53,7 @@ export function AppHeader({ lab, page, views }: Props) {
         <Logo />
         <span>Clusterscope</span>
       </a>
-      <NavigationMenus lab={lab?.id} page={page} />
+      <NavigationMenus page={page} />
       {lab && <ScenarioPicker lab={lab} page={page} />}
       {views && !isChallenge && <SettingsMenu views={views} />}
       <Suspense>{page?.kind === 'editor' && <EditorToolbar placement="header" />}</Suspense>
@@ -71,13 +72,13 @@ export function AppHeader({ lab, page, views }: Props) {
         {isShareable && <ShareMenu page={page} />}
         {isLabPage && (
           <Button weight="quiet" title="Export this page" onClick={createDialogOpener('take-along')}>
-            <Download size={18} aria-hidden="true" />
+            <Download size={18} />
             <span className={styles.label}>Export</span>
           </Button>
         )}
         {isShareable && (
           <Button weight="quiet" title="Presenter mode (P)" onClick={enterPresenterMode}>
-            <Monitor size={18} aria-hidden="true" />
+            <Monitor size={18} />
             <span className={styles.label}>Present</span>
           </Button>
         )}
@@ -96,7 +97,7 @@ function PredictButton() {
       title="Predict the next step before you see it (Q)"
       onClick={() => setPredicting(!predicting)}
     >
-      <MessageCircleQuestion size={18} aria-hidden="true" />
+      <MessageCircleQuestion size={18} />
       <span className={styles.label}>Predict</span>
     </Button>
   )
@@ -109,7 +110,7 @@ function SettingsMenu({ views }: { views: LabViews }) {
     <Popup
       trigger={
         <Button weight="quiet" className={styles.settings} title="Change the parameters of this scenario">
-          <Settings2 size={18} aria-hidden="true" />
+          <Settings2 size={18} />
           Settings
         </Button>
       }

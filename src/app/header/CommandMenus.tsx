@@ -4,6 +4,7 @@ import { setPredicting, useIsPredicting } from '../../features/predict/quizContr
 import type { Lab } from '../../labs/lab.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import type { PageRoute } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
 import { userManualUrl } from '../../ui/manualUrl.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
@@ -13,9 +14,9 @@ import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { copyEmbedCode, copyLinkToCurrentStep, copyPageLink } from '../routing/links.ts'
 import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
+import { AppMenu, AppMenuItem } from '../shell/AppMenu.tsx'
 import { toggleTheme } from '../shell/useTheme.ts'
 import styles from './AppHeader.module.css'
-import { HeaderMenu } from './HeaderMenu.tsx'
 
 const dialogItem = (label: string, dialog: DialogName): MenuItem => ({ label, run: createDialogOpener(dialog) })
 
@@ -53,64 +54,64 @@ const PAGE_ITEMS: readonly MenuItem[] = [
 
 const renderItems = (items: readonly MenuItem[]) =>
   items.map(({ label, run }) => (
-    <DropdownMenu.Item key={label} className={menu.item} onSelect={run}>
+    <AppMenuItem key={label} onSelect={run}>
       {label}
-    </DropdownMenu.Item>
+    </AppMenuItem>
   ))
+
+const renderSection = (items: readonly MenuItem[]) => (
+  <>
+    <DropdownMenu.Separator className={menu.separator} />
+    {renderItems(items)}
+  </>
+)
 
 export function ShareMenu({ page }: { page: PageRoute | undefined }) {
   return (
-    <HeaderMenu
-      label={
-        <>
-          <Share size={18} aria-hidden="true" />
+    <AppMenu
+      trigger={
+        <Button weight="quiet">
+          <Share size={18} />
           <span className={styles.label}>Share</span>
-        </>
+        </Button>
       }
       align="end"
     >
       {renderItems(page === undefined ? SHARE_ITEMS : page.kind === 'lab' ? SHARE_PAGE_ITEMS : SHARE_PROBLEM_ITEMS)}
-    </HeaderMenu>
+    </AppMenu>
   )
 }
 
 /**
- * The menu with help and page commands. On a page that can be shared, it also repeats the header's buttons, which do not
+ * The menu with help and page commands. On a page that can be shared, it also repeats the header's buttons, which do
+ * not
  * fit on a phone.
  */
 export function MainMenu({ lab, page }: { lab: Lab | undefined; page: PageRoute | undefined }) {
   const predicting = useIsPredicting()
   return (
-    <HeaderMenu label={<Menu size={18} aria-hidden="true" />} name="More" align="end">
+    <AppMenu
+      trigger={
+        <Button weight="quiet" aria-label="More" title="More">
+          <Menu size={18} />
+        </Button>
+      }
+      align="end"
+    >
       {renderItems(PAGE_ITEMS)}
-      {page?.kind === 'practice' && (
-        <>
-          <DropdownMenu.Separator className={menu.separator} />
-          {renderItems([PRESENT_ITEM, ...SHARE_PROBLEM_ITEMS])}
-        </>
-      )}
-      {page?.kind === 'lab' && (
-        <>
-          <DropdownMenu.Separator className={menu.separator} />
-          {renderItems([PRESENT_ITEM, ...SHARE_PAGE_ITEMS, dialogItem('Export…', 'take-along')])}
-        </>
-      )}
-      {lab && (
-        <>
-          <DropdownMenu.Separator className={menu.separator} />
-          {renderItems([
-            dialogItem('About this run', 'run'),
-            PRESENT_ITEM,
-            {
-              label: predicting ? 'Stop predicting (Q)' : 'Predict the next step (Q)',
-              run: () => setPredicting(!predicting),
-            },
-            { label: 'Compare with another run (D)', run: () => openComparisonPage(lab.id) },
-          ])}
-          <DropdownMenu.Separator className={menu.separator} />
-          {renderItems(SHARE_ITEMS)}
-        </>
-      )}
-    </HeaderMenu>
+      {page?.kind === 'practice' && renderSection([PRESENT_ITEM, ...SHARE_PROBLEM_ITEMS])}
+      {page?.kind === 'lab' && renderSection([PRESENT_ITEM, ...SHARE_PAGE_ITEMS, dialogItem('Export…', 'take-along')])}
+      {lab &&
+        renderSection([
+          dialogItem('About this run', 'run'),
+          PRESENT_ITEM,
+          {
+            label: predicting ? 'Stop predicting (Q)' : 'Predict the next step (Q)',
+            run: () => setPredicting(!predicting),
+          },
+          { label: 'Compare with another run (D)', run: () => openComparisonPage(lab.id) },
+        ])}
+      {lab && renderSection(SHARE_ITEMS)}
+    </AppMenu>
   )
 }

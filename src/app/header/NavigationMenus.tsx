@@ -2,21 +2,27 @@ import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { TOPICS } from '../../labs/topics.ts'
 import type { PageRoute } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { listEditorCommands } from '../lecture/editor/editorCommands.ts'
 import { useLecture } from '../lecture/lectureStore.ts'
 import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
+import { AppMenu } from '../shell/AppMenu.tsx'
 import styles from './AppHeader.module.css'
-import { HeaderMenu } from './HeaderMenu.tsx'
 import { useCurrentTopic } from './useCurrentTopic.ts'
 
-const CHEVRON = <ChevronDown size={15} aria-hidden="true" />
+const menuButton = (label: string, className?: string) => (
+  <Button weight="quiet" className={className}>
+    {label}
+    <ChevronDown size={15} />
+  </Button>
+)
 
 /** The Lectures and Topics menus. A narrow screen lists the lectures in the Topics menu. */
-export function NavigationMenus({ lab, page }: { lab: string | undefined; page: PageRoute | undefined }) {
+export function NavigationMenus({ page }: { page: PageRoute | undefined }) {
   const followedLecture = useLecture(({ id, isActive }) => (isActive ? id : undefined))
   const currentLecture = page?.kind === 'lecture' ? page.id : followedLecture
-  const currentTopic = useCurrentTopic(lab, page)
+  const currentTopic = useCurrentTopic()
   const lectureLinks = (className?: string) =>
     [LECTURE_1, LECTURE_2].map(({ id, title, about }) => (
       <MenuLink
@@ -34,12 +40,12 @@ export function NavigationMenus({ lab, page }: { lab: string | undefined; page: 
     ))
   return (
     <nav className={styles.navigation} aria-label="Lectures and topics">
-      <HeaderMenu label={<>Lectures{CHEVRON}</>} align="start" className={styles.onlyWide}>
+      <AppMenu trigger={menuButton('Lectures', styles.onlyWide)}>
         {lectureLinks()}
         <DropdownMenu.Separator className={menu.separator} />
         <EditorMenuItems />
-      </HeaderMenu>
-      <HeaderMenu label={<>Topics{CHEVRON}</>} align="start">
+      </AppMenu>
+      <AppMenu trigger={menuButton('Topics')}>
         {lectureLinks(styles.onlyNarrow)}
         <DropdownMenu.Label className={menu.title}>Core topics</DropdownMenu.Label>
         {topicLinks(true)}
@@ -51,7 +57,7 @@ export function NavigationMenus({ lab, page }: { lab: string | undefined; page: 
           Your lectures
         </DropdownMenu.Label>
         <EditorMenuItems className={styles.onlyNarrow} />
-      </HeaderMenu>
+      </AppMenu>
     </nav>
   )
 }

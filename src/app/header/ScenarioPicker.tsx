@@ -43,7 +43,7 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
         <Button className={styles.picker} title="Scenarios" data-scenario-picker>
           <span className={styles.title}>{title ?? 'Scenarios'}</span>
           {isEdited && <small>edited</small>}
-          <ChevronDown size={16} aria-hidden="true" />
+          <ChevronDown size={16} />
         </Button>
       </DropdownMenu.Trigger>
       {isOpen && Menu && <Menu lab={lab} topic={topic} current={source} isRun={entry === undefined} />}

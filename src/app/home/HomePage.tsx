@@ -34,7 +34,7 @@ export function HomePage() {
           </h1>
           <div className={styles.startRow}>
             <a className={styles.start} href={START_URL}>
-              <Play size={16} fill="currentColor" aria-hidden="true" />
+              <Play size={16} fill="currentColor" />
               <span>
                 Start with <code>join(50)</code>
               </span>

@@ -15,21 +15,21 @@ export function HomePageActivityItems() {
     <>
       <li>
         <a href="#/practice" data-activity="practice">
-          <ListChecks size={20} aria-hidden="true" />
+          <ListChecks size={20} />
           <b>Practice</b>
           <small>Solve exam-style problems.</small>
         </a>
       </li>
       <li>
         <button type="button" onClick={startPredicting} data-activity="predict">
-          <Pencil size={20} aria-hidden="true" />
+          <Pencil size={20} />
           <b>Predict</b>
           <small>Guess the next step.</small>
         </button>
       </li>
       <li>
         <a href="#/quorum/quorum-challenge-stale" data-activity="challenge">
-          <Target size={20} aria-hidden="true" />
+          <Target size={20} />
           <b>Solve a challenge</b>
           <small>Cause a stale read yourself.</small>
         </a>
@@ -40,14 +40,14 @@ export function HomePageActivityItems() {
           onClick={() => void openNewScenario({ blankScenario: 'chord-new' })}
           data-activity="build"
         >
-          <Table2 size={20} aria-hidden="true" />
+          <Table2 size={20} />
           <b>Build your own ring</b>
           <small>Choose the nodes and keys.</small>
         </button>
       </li>
       <li>
         <button type="button" onClick={openFilePicker} data-activity="open">
-          <FolderOpen size={20} aria-hidden="true" />
+          <FolderOpen size={20} />
           <b>Open a file</b>
           <small>Run a scenario or count words.</small>
         </button>

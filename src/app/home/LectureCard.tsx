@@ -5,7 +5,7 @@ import type { LectureOutline } from './thumbnailData.ts'
 /** The card lists only a few sections, so that their titles fit in one row. */
 const MAX_LISTED_SECTIONS = 4
 
-/** Prefers the sections that the lecture's summary names, and then those with the most stops. */
+/** Chooses the section titles for the card. Sections named in the lecture's summary are preferred, then the longest. */
 function listMainSections({ sections, summary = '' }: LectureOutline): string[] {
   const isNamed = (title: string) => Number(summary.includes(title))
   const listed = sections
@@ -26,7 +26,7 @@ export function LectureCard({ lecture }: { lecture: LectureOutline }) {
       </ol>
       <b>
         Open the lecture
-        <ArrowRight size={18} aria-hidden="true" />
+        <ArrowRight size={18} />
       </b>
     </a>
   )

@@ -1,5 +1,6 @@
 import type { Topic } from '../../labs/topics.ts'
 import type { TopicCardText } from './homeContent.ts'
+import { PrerenderedSvg } from './PrerenderedSvg.tsx'
 import styles from './TopicCard.module.css'
 import { TOPIC_THUMBNAIL_SIZE } from './thumbnailData.ts'
 
@@ -8,13 +9,7 @@ export function TopicCard({ topic, text, cover }: { topic: Topic; text: TopicCar
   return (
     <li className={styles.card}>
       <a className={styles.main} href={`#${topic.path}`} data-topic={topic.id}>
-        <svg
-          {...TOPIC_THUMBNAIL_SIZE}
-          viewBox={`0 0 ${TOPIC_THUMBNAIL_SIZE.width} ${TOPIC_THUMBNAIL_SIZE.height}`}
-          aria-hidden="true"
-          // biome-ignore lint/security/noDangerouslySetInnerHtml: the build draws it, and it contains no user input
-          dangerouslySetInnerHTML={{ __html: cover }}
-        />
+        <PrerenderedSvg {...TOPIC_THUMBNAIL_SIZE} size={TOPIC_THUMBNAIL_SIZE} markup={cover} />
         <h3>{topic.title}</h3>
         <p>{text.description}</p>
       </a>

@@ -8,6 +8,7 @@ import { readScenario } from '../../loading/readScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { locateKeySteps } from '../../scene/keyStepClaims.ts'
 import { buildScenarioPickerSections, MAX_THUMBNAILS } from '../header/pickerSections.ts'
+import { loadLabsWithContents } from '../shell/labLoaders.ts'
 import { chordTopicThumbnail } from './covers/chordCover.tsx'
 import { hdfsTopicThumbnail } from './covers/hdfsCover.tsx'
 import { mapReduceTopicThumbnail } from './covers/mapReduceCover.tsx'
@@ -19,7 +20,7 @@ import {
   formatPageThumbnailPath,
   type HomeThumbnails,
   LECTURE_ITEM_THUMBNAIL_SIZE,
-  type LectureItemThumbnail,
+  type ThumbnailsByPath,
 } from './thumbnailData.ts'
 
 /** The picture on the home page card of each core topic, by topic ID. */
@@ -47,15 +48,15 @@ const scenarioLoaders = import.meta.glob<string>('/public/scenarios/*.json', { q
  * Renders a thumbnail for each run or page in the lectures, and for the first lessons of each topic. The result is
  * keyed by URL path. The thumbnail of a run shows its middle key step.
  */
-export async function renderLectureItemThumbnails(): Promise<Record<string, LectureItemThumbnail>> {
-  const labs = await Promise.all(LABS.map(async (lab) => ({ ...lab, ...(await lab.loadContents()) })))
+export async function renderLectureItemThumbnails(): Promise<ThumbnailsByPath> {
+  const labs = await loadLabsWithContents(LABS)
   const stopPaths = listStopPaths(labs)
   const lessonPaths = listFirstLessonPaths(labs).filter(
     (path) => !stopPaths.some((stop) => stop.startsWith(`${path}/`)),
   )
   const drawn = [...new Set([...stopPaths, ...lessonPaths])].map(async (path) => {
     const svg = await renderThumbnail(path, labs)
-    return svg === undefined ? [] : [[path, { svg: assertNoInlineStyles(svg, path) }] as const]
+    return svg === undefined ? [] : [[path, assertNoInlineStyles(svg, path)] as const]
   })
   return Object.fromEntries((await Promise.all(drawn)).flat())
 }
@@ -85,7 +86,8 @@ async function renderThumbnail(path: string, labs: readonly LabWithContents[]): 
   // A comparison of two runs uses the thumbnail of the first run.
   if (page?.runs !== undefined) return renderThumbnail(page.runs[0], labs)
   if (page !== undefined) {
-    const drawing = await page.drawThumbnail?.(urlState.join('/'), LECTURE_ITEM_THUMBNAIL_SIZE)
+    const draw = await page.loadThumbnail?.()
+    const drawing = await draw?.(urlState.join('/'), LECTURE_ITEM_THUMBNAIL_SIZE)
     return drawing === undefined ? undefined : renderToStaticMarkup(drawing)
   }
   const thumbnail = thumbnails.find((candidate) => candidate.lab === lab)

@@ -1,6 +1,8 @@
 import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
 
-/** A built-in lecture without its key steps, which the build reads from the lecture's file. */
+/**
+ * The sections and stops of a built-in lecture, without the key steps. The build copies them from the lecture's file.
+ */
 export type LectureOutline = LectureFile & { readonly id: string }
 
 /** The data that the build computes for the home page. */
@@ -13,13 +15,10 @@ export interface HomeThumbnails {
 
 export const TOPIC_THUMBNAIL_SIZE = { width: 210, height: 128 } as const
 
-/** The thumbnail of one run or page, drawn at build time. */
-export interface LectureItemThumbnail {
-  /** The inner markup of the SVG element. */
-  readonly svg: string
-}
+/** The SVG markup of the thumbnails of runs and pages, keyed by URL path. The build draws them. */
+export type ThumbnailsByPath = Readonly<Record<string, string>>
 
-/** Returns the URL path that the thumbnail of a lecture stop on a page shows: the page at the middle key step. */
+/** For a lecture stop that shows a lab page, returns the URL path of its thumbnail: the page at its middle key step. */
 export function formatPageThumbnailPath(page: string, keySteps: readonly { readonly at: string }[] = []): string {
   return `/${page}/${keySteps[keySteps.length >> 1]?.at ?? ''}`
 }

@@ -4,7 +4,7 @@ declare module 'virtual:home-pictures' {
 }
 
 declare module 'virtual:lecture-pictures' {
-  const pictures: Readonly<Record<string, import('./thumbnailData.ts').LectureItemThumbnail>>
+  const pictures: import('./thumbnailData.ts').ThumbnailsByPath
   export default pictures
 }
 

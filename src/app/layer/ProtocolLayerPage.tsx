@@ -4,7 +4,7 @@ import type { Lab, LabViews } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
 import type { ProtocolLayerView } from '../../store/layerLens.ts'
-import { useView } from '../../store/view.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { LabRunPage } from '../run-page/LabRunPage.tsx'
 import { loadLabViews } from '../shell/labLoaders.ts'
 import { createProtocolLayerViews } from './createLayerViews.tsx'
@@ -50,7 +50,7 @@ function focusIfLost(selector: string): void {
  * A navigation bar that shows the current layer and links to the whole run and to the other layers at the same step.
  */
 function LayerBar({ lens, whole }: { lens: ProtocolLayerView; whole: string }) {
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   // Preload the labs of the other layers. Otherwise the view of all layers would appear briefly when the user switches
   // layers. A load error is ignored here and reported when the user opens that layer.
   useEffect(() => {
@@ -64,7 +64,7 @@ function LayerBar({ lens, whole }: { lens: ProtocolLayerView; whole: string }) {
         title="Return to the view of all layers at this step (Esc)"
         onClick={() => setActiveProtocolLayer(undefined)}
       >
-        <ArrowLeft size="1.15em" aria-hidden="true" />
+        <ArrowLeft size="1.15em" />
         Back to the {whole.toLowerCase()}
       </button>
       {lens.all().map((item) => (

@@ -3,7 +3,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { ProtocolLayerView } from '../../store/layerLens.ts'
 import { deriveRunStore } from '../../store/runStore.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
+import { mainSession, SessionStoreContext, useLoadedRun } from '../../store/session/session.ts'
 import { WholeStackLayerContext } from '../../ui/stage/stackLayerContext.ts'
 
 interface ProtocolLayerProviderProps {
@@ -23,7 +23,7 @@ export function ProtocolLayerProvider({ lens, children }: ProtocolLayerProviderP
         : mainSession,
     [lens],
   )
-  const wholeRun = useSession((session) => session.opened)
+  const wholeRun = useLoadedRun()
   const layerContext = useMemo(
     () =>
       lens &&

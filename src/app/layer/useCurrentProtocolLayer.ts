@@ -1,5 +1,5 @@
 import type { LabViews } from '../../labs/lab.ts'
-import { LABS } from '../../labs/registry.ts'
+import { findLabById } from '../../labs/registry.ts'
 import type { ProtocolLayerView } from '../../store/layerLens.ts'
 import { useView } from '../../store/view.ts'
 import { useLabViews } from '../shell/labLoaders.ts'
@@ -13,6 +13,6 @@ export interface CurrentProtocolLayer {
 /** Returns the layer that the user has opened, once its lab is loaded. */
 export function useCurrentProtocolLayer(): CurrentProtocolLayer | undefined {
   const lens = useView((view) => view.lens)
-  const views = useLabViews(LABS.find(({ id }) => id === lens?.lab))
+  const views = useLabViews(findLabById(lens?.lab))
   return lens && views && { lens, views }
 }

@@ -1,15 +1,15 @@
 import { usePresentedStop } from '../../store/presentedStop.ts'
-import { useView } from '../../store/view.ts'
+import { useIsPresenting, useView } from '../../store/view.ts'
 import { KeyStepDotsTrack } from '../../ui/timeline/scrubber/KeyStepDotsTrack.tsx'
 import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
 
 /** The footer of a lab page in presenter mode or during a lecture. In a lecture, it shows the page's key steps. */
 export function LectureNavigationBar() {
   const page = usePresentedStop((stop) => stop.page)
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const settings = useView(({ page }) => (page?.kind === 'lab' ? page.rest : undefined))
   if (page === undefined && !presenting) return null
-  // A key step's question was written for its own settings of the page.
+  // The key step's question is shown only while the page has the settings that the question was written for.
   const keyStep = page?.keySteps[page.currentIndex]
   return (
     <PresenterFooter

@@ -42,7 +42,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
         </div>
         <div className={styles.actions}>
           <Button weight="solid" onClick={() => presentLecture(lecture)}>
-            <Play size={16} fill="currentColor" aria-hidden="true" />
+            <Play size={16} fill="currentColor" />
             Present
           </Button>
           {isStarted && (
@@ -51,15 +51,15 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
             </Button>
           )}
           <Button onClick={() => editLecture(lecture)}>
-            <Pencil size={16} aria-hidden="true" />
+            <Pencil size={16} />
             Edit
           </Button>
           <Button title="Copy a link to this lecture" onClick={() => copyLectureLink(lecture)}>
-            <Link size={16} aria-hidden="true" />
+            <Link size={16} />
             Share
           </Button>
           <Button onClick={() => openLectureExport(lecture)}>
-            <Download size={16} aria-hidden="true" />
+            <Download size={16} />
             Export…
           </Button>
         </div>
@@ -79,7 +79,10 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
   )
 }
 
-/** → opens the screen that was shown last. The P key also calls this, after it has switched on presenter mode. */
+/**
+ * Opens the screen that was shown last, or else the first screen. The → and P keys call this. If the lecture has no
+ * screens, it ends the presenter mode that P has just started.
+ */
 function continueLecture(lecture: LectureDocument, screen = listLectureScreens(lecture)[0]): void {
   if (screen === undefined) mainView.getState().present(false)
   else openLectureAt(lecture, screen)

@@ -1,6 +1,7 @@
 import type { PageRoute } from '../../store/view.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
-import { PresenterFrame } from '../presenter/PresenterFrame.tsx'
+import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
+import frame from '../presenter/PresenterFrame.module.css'
 import { stepThroughLecture } from './lectureStore.ts'
 import styles from './SectionTitlePage.module.css'
 
@@ -19,25 +20,27 @@ export function SectionTitlePage({ page }: { page: Extract<PageRoute, { kind: 's
   if (section === undefined) return null
   const stops = section.stops.filter(({ optional }) => !optional)
   return (
-    <PresenterFrame
-      topic={[lecture.title, lecture.summary].filter(Boolean).join(' · ')}
-      data-projected
-      data-section={page.section}
-    >
-      <div className={styles.page}>
-        <div>
-          <p className={styles.number}>
-            Section {presented.indexOf(section) + 1} of {presented.length}
-          </p>
-          <h1>{section.title}</h1>
-          {section.summary && <p className={styles.summary}>{section.summary}</p>}
+    <main className={frame.frame} tabIndex={-1} data-ready="true" data-projected data-section={page.section}>
+      <p className={frame.topic} data-topic-line>
+        {[lecture.title, lecture.summary].filter(Boolean).join(' · ')}
+      </p>
+      <div className={frame.content}>
+        <div className={styles.page}>
+          <div>
+            <p className={styles.number}>
+              Section {presented.indexOf(section) + 1} of {presented.length}
+            </p>
+            <h1>{section.title}</h1>
+            {section.summary && <p className={styles.summary}>{section.summary}</p>}
+          </div>
+          <ol aria-label="Topics of this section" data-long={stops.length > MAX_STOPS_IN_ONE_COLUMN}>
+            {stops.map(({ title }, i) => (
+              <li key={i}>{title}</li>
+            ))}
+          </ol>
         </div>
-        <ol aria-label="Topics of this section" data-long={stops.length > MAX_STOPS_IN_ONE_COLUMN}>
-          {stops.map(({ title }, i) => (
-            <li key={i}>{title}</li>
-          ))}
-        </ol>
       </div>
-    </PresenterFrame>
+      <PresenterFooter />
+    </main>
   )
 }

@@ -1,21 +1,13 @@
 import pictures from 'virtual:lecture-pictures'
 import type { ReactNode } from 'react'
 import type { LectureStop } from '../../engine/lecture/lecture.ts'
-import { formatPageThumbnailPath, LECTURE_ITEM_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
+import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
+import { formatPageThumbnailPath } from '../home/thumbnailData.ts'
 
 /** A small picture of a stop's run or page, or `fallback` if there is none. */
 export function StopThumbnail({ stop, fallback }: { stop: LectureStop; fallback: ReactNode }) {
   const svg = findThumbnailOfStop(stop)
-  if (svg === undefined) return fallback
-  const { width, height } = LECTURE_ITEM_THUMBNAIL_SIZE
-  return (
-    <svg
-      viewBox={`0 0 ${width} ${height}`}
-      aria-hidden="true"
-      // biome-ignore lint/security/noDangerouslySetInnerHtml: the build generates this markup, and it contains no user input
-      dangerouslySetInnerHTML={{ __html: svg }}
-    />
-  )
+  return svg === undefined ? fallback : <PrerenderedSvg markup={svg} />
 }
 
 /**
@@ -33,5 +25,5 @@ function findThumbnailOfStop({ scenario, page, beats }: LectureStop): string | u
         ? findRun(scenario)
         : (paths.find((candidate) => candidate === formatPageThumbnailPath(page, beats)) ??
           paths.find((candidate) => candidate.startsWith(`/${page}/`)))
-  return path === undefined ? undefined : pictures[path]?.svg
+  return path === undefined ? undefined : pictures[path]
 }

@@ -10,7 +10,10 @@ import { isLectureScreenShown, leaveLecture, setLectureStepper, stopOfScreen, us
 import { showScreen } from './showScreen.ts'
 import { stepToAdjacentScreen } from './stepToScreen.ts'
 
-/** Makes the app follow the lecture, and the lecture follow the user. Further calls have no effect. */
+/**
+ * Keeps the lecture store and the page in sync. The page shows the lecture's current screen, and the lecture's position
+ * changes when the user navigates. Calling this again has no effect.
+ */
 export function connectLecture(): void {
   setLectureStepper(stepToAdjacentScreen)
   useLecture.subscribe(publishScreen)
@@ -59,14 +62,14 @@ function onSessionChange({ opened }: SessionState, { opened: before }: SessionSt
   else if (opened?.cursor !== before?.cursor) followCursor()
 }
 
-/** Moves the lecture to the last key step that the user has reached in another way, such as with the timeline. */
+/** Updates the lecture's current key step when the user moves through the run directly, such as with the timeline. */
 function followCursor(): void {
   const { opened } = mainSession.getState()
   const { screen, isLoading } = useLecture.getState()
   const keySteps = opened && lectureKeyStepsOf(opened)
   if (opened === undefined || keySteps === undefined || screen?.stop === undefined) return
   const { targetKeyStep = opened.cursor } = usePlayer.getState()
-  // An animation passes through other steps before it reaches a key step.
+  // Ignore the steps that an animation passes through on its way to a key step.
   if (isLoading || opened.branch > 0 || targetKeyStep !== opened.cursor) return
   const { beats } = keySteps.stop
   const located = keyStepsOfRun(opened)

@@ -15,14 +15,16 @@ function compareScreens(a: LectureScreen, b: LectureScreen): number {
   return a.section - b.section || (a.stop ?? -1) - (b.stop ?? -1) || (a.keyStep ?? 0) - (b.keyStep ?? 0)
 }
 
-/** Returns the number of default screens before a screen, which may belong to an optional stop. */
+/**
+ * Counts the screens that are presented before `screen`. Optional stops are not counted, but `screen` may be in one.
+ */
 export function countScreensBefore(lecture: LectureDocument, screen: LectureScreen): number {
   return listLectureScreens(lecture).filter((other) => compareScreens(other, screen) < 0).length
 }
 
 /**
  * Returns the screen after (1) or before (-1) a screen. An optional stop is shown to its end once it is open, and the
- * lecture then continues with its default screens.
+ * lecture then continues with the stops that are not optional.
  */
 export function findAdjacentScreen(
   lecture: LectureDocument,
@@ -33,7 +35,7 @@ export function findAdjacentScreen(
   return inStop && hasScreen(lecture, inStop) ? inStop : findScreenBeyondStop(lecture, screen, direction)
 }
 
-/** Returns the nearest default screen after (1) or before (-1) the whole stop that a screen belongs to. */
+/** Returns the nearest screen after (1) or before (-1) the stop that contains `screen`. Optional stops are skipped. */
 export function findScreenBeyondStop(
   lecture: LectureDocument,
   screen: LectureScreen,

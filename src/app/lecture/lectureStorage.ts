@@ -8,7 +8,10 @@ import { hasScreen } from './lectureScreens.ts'
 import { LECTURE_POSITION_KEY, type LectureProgress, useLecture } from './lectureStore.ts'
 import { findBuiltInLectureId, loadBuiltInLecture, readLectureText } from './loadLecture.ts'
 
-/** The lecture has its own key, because it is large and changes rarely. An unchanged built-in lecture is not stored. */
+/**
+ * The `sessionStorage` key of the open lecture. It is stored separately from the position, because it is large and
+ * changes rarely. An unchanged built-in lecture is not stored.
+ */
 const LECTURE_FILE_KEY = 'clusterscope.lecture.file'
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0))
@@ -21,7 +24,10 @@ const positionSchema = v.object({
   presenting: v.boolean(),
 })
 
-/** A preview shares its storage with the window around it, so it must not read or write the position. */
+/**
+ * A copy of the app in an iframe shares `sessionStorage` with its parent window, so it must not use the stored
+ * position.
+ */
 const canUseStorage = () => !isEmbedded && !/[?&](?:follow|preview)\b/.test(location.search)
 
 let savedLecture: LectureDocument | undefined

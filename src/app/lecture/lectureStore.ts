@@ -57,7 +57,7 @@ export function isLectureScreenShown(): boolean {
   if (!isActive || lecture === undefined || screen === undefined) return false
   const { page } = mainView.getState()
   const stop = stopOfScreen(lecture, screen)
-  // The title screen also stands in for a stop that cannot be shown.
+  // A section's title screen always counts, because the app also shows it in place of a stop that failed to load.
   if (page?.kind === 'section' || stop === undefined) return page?.kind === 'section'
   if (page !== undefined) return page.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
   const { opened } = mainSession.getState()
@@ -67,7 +67,7 @@ export function isLectureScreenShown(): boolean {
     : opened.source.builtIn === undefined && opened.scenario.lab === stop.scenario.lab
 }
 
-/** Whether the user steps through the run by the lecture's key steps, and has neither edited it nor acted in it. */
+/** Whether the run is in Key steps mode with the lecture's key steps, and the user has not changed the run. */
 export function followsLectureKeySteps(run: LoadedRun): boolean {
   return usePlayer.getState().steppingMode === 'keySteps' && run.branch === 0 && lectureKeyStepsOf(run) !== undefined
 }
@@ -92,7 +92,7 @@ export function isLectureStep(direction: -1 | 1): boolean {
 
 let stepper: ((direction: -1 | 1) => void) | undefined
 
-/** Registers the code behind `stepThroughLecture`, which is loaded together with the first lecture. */
+/** Registers the implementation of `stepThroughLecture`. It is loaded only when the first lecture is opened. */
 export function setLectureStepper(step: (direction: -1 | 1) => void): void {
   stepper = step
 }

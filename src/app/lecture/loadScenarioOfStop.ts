@@ -3,7 +3,9 @@ import { getLoadedProtocol } from '../../narration/registry.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
 
-/** A preview starts without a click and shares the page's thread, so creating more nodes would interrupt typing. */
+/**
+ * The editor's preview runs automatically on the main thread, so a larger scenario would freeze the page during typing.
+ */
 const MAX_PREVIEW_NODES = 10_000
 
 /** Loads a stop's scenario and the files that it refers to. Throws an error with a message for the user. */

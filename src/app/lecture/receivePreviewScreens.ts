@@ -10,12 +10,10 @@ export interface LecturePreviewMessage {
 }
 
 /**
- * Runs inside the iframe of `LectureScreenPreview`, and shows each screen that the window around it sends. Returns a
+ * Runs inside the iframe of `LectureScreenPreview`, and shows each screen that the parent window sends. Returns a
  * cleanup function.
  */
 export function receivePreviewScreens(): () => void {
-  // A new page normally takes the focus, which would interrupt typing in the editor.
-  document.body.inert = true
   const stop = listenToWindow({
     message: ({ data, origin, source }: MessageEvent<LecturePreviewMessage | undefined>) => {
       if (source !== window.parent || origin !== location.origin || data?.kind !== 'lecture-preview') return

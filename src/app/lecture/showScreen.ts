@@ -1,7 +1,7 @@
 import type { LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { LABS } from '../../labs/registry.ts'
+import { findLabById } from '../../labs/registry.ts'
 import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
 import { isCaptureFrame, isLecturePreview } from '../../store/embedded.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, useNotices } from '../../store/notices.ts'
@@ -61,7 +61,7 @@ export async function showScreen(screen: LectureScreen): Promise<string | undefi
 }
 
 function findLab(id: string | undefined) {
-  const lab = LABS.find((candidate) => candidate.id === id)
+  const lab = findLabById(id)
   if (lab === undefined) throw new Error(`There is no lab named “${id}”.`)
   return lab
 }
@@ -93,6 +93,6 @@ async function openRunOfStop({ scenario }: LectureStop, isCurrent: () => boolean
   const lab = findLab(loaded.lab)
   await Promise.all([loadLabWithContents(lab), loadLabViews(lab)])
   if (!isCurrent()) return
-  const source = typeof scenario === 'string' ? { builtIn: scenario } : { builtIn: undefined }
+  const source = { builtIn: typeof scenario === 'string' ? scenario : undefined }
   await openScenario(loaded, source, undefined, undefined, { throwsErrors: true })
 }

@@ -9,7 +9,7 @@ import { findAdjacentScreen, findScreenBeyondStop, keyStepOfScreen } from './lec
 import { followsLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
 import { findStepOfKeyStep, showScreen } from './showScreen.ts'
 
-/** Does the work of `stepThroughLecture`. */
+/** Goes to the next (1) or previous (-1) screen of the lecture. This implements `stepThroughLecture`. */
 export function stepToAdjacentScreen(direction: -1 | 1): void {
   // Finish the animation to the current screen first, so that every key press moves by one screen.
   usePlayer.getState().pause()

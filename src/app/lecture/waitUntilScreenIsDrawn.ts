@@ -1,8 +1,12 @@
 import { PAGE_FACT_LOADERS } from '../../page-models/pageFacts.ts'
 import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
 import { mainView } from '../../store/view.ts'
+import { finishAnimations } from '../shell/dom.ts'
 
-/** A screen counts as drawn once its elements have not changed for this long. Pages compute in several rounds. */
+/**
+ * A screen counts as drawn once its elements have not changed for this long. A lab page needs a longer wait than a run,
+ * because it pauses between parts of its computation.
+ */
 const QUIET_ms = { run: 60, page: 300 } as const
 /** A page that never stops changing must not block an export. */
 const MAX_WAIT_ms = 30_000
@@ -23,7 +27,7 @@ export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<v
   let lastMarkup: string | undefined
   while (isWanted() && performance.now() - start_ms < MAX_WAIT_ms) {
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_ms))
-    finishCssAnimations()
+    finishAnimations()
     const markup = [...document.querySelectorAll('main[data-ready]')].find((main) => main.checkVisibility())?.outerHTML
     if (markup === undefined || markup !== lastMarkup || isComputing()) lastChange_ms = performance.now()
     else if (performance.now() - lastChange_ms >= quiet_ms) return
@@ -34,10 +38,4 @@ export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<v
 function isComputing(): boolean {
   const progressBars = [...document.querySelectorAll<HTMLProgressElement>('main progress:not([data-running])')]
   return document.querySelector(BUSY_SELECTOR) !== null || progressBars.some(({ position }) => position < 1)
-}
-
-function finishCssAnimations(): void {
-  for (const animation of document.getAnimations()) {
-    if (Number.isFinite(animation.effect?.getComputedTiming().endTime)) animation.finish()
-  }
 }

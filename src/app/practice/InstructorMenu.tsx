@@ -1,8 +1,7 @@
 import { ChevronDown } from 'lucide-react'
-import { DropdownMenu } from 'radix-ui'
 import type { ProblemType } from '../../problems/problem.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import menu from '../../ui/menus/ContextMenu.module.css'
+import { AppMenu, AppMenuItem } from '../shell/AppMenu.tsx'
 import { openProblemExport } from './export/openProblemExport.ts'
 
 const EXPORTS = [
@@ -14,23 +13,20 @@ const EXPORTS = [
 /** The menu that exports many problems of one type. */
 export function InstructorMenu({ type }: { type: ProblemType }) {
   return (
-    <DropdownMenu.Root modal={false}>
-      <DropdownMenu.Trigger asChild>
+    <AppMenu
+      trigger={
         <Button>
           For instructors
-          <ChevronDown size={16} aria-hidden="true" />
+          <ChevronDown size={16} />
         </Button>
-      </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content className={menu.menu} side="top" align="start" sideOffset={6} collisionPadding={8}>
-          {EXPORTS.map(({ format, label, hint }) => (
-            <DropdownMenu.Item key={format} className={menu.item} onSelect={() => openProblemExport(type.id, format)}>
-              {label}
-              <span className={menu.hint}>{hint}</span>
-            </DropdownMenu.Item>
-          ))}
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
-    </DropdownMenu.Root>
+      }
+      side="top"
+    >
+      {EXPORTS.map(({ format, label, hint }) => (
+        <AppMenuItem key={format} hint={hint} onSelect={() => openProblemExport(type.id, format)}>
+          {label}
+        </AppMenuItem>
+      ))}
+    </AppMenu>
   )
 }

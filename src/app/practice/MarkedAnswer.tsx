@@ -22,7 +22,8 @@ interface Props {
 export function MarkedAnswer({ problem, values }: Props) {
   const marks = markProblem(problem, values)
   const [focusTarget] = useState(() => findRequestedAnswerFocus(problem))
-  // After Back, the button that the student left must be there again, even if it belongs to a correct part.
+  // When the student returns from "Show me", that button gets the focus again. If it belongs to a correct entry, it
+  // exists only while all explanations are shown.
   const [explainsAll, setExplainsAll] = useState(
     typeof focusTarget === 'number' && marks.parts[focusTarget]?.isCorrect === true,
   )
@@ -118,7 +119,7 @@ function MarkedPart({ index, part, value, mark: { isCorrect, diagnosis }, explai
         {value === undefined ? '' : formatPartValue(value)}
       </p>
       <p className={styles.result}>
-        <Icon size={17} strokeWidth={2.4} aria-hidden="true" />
+        <Icon size={17} strokeWidth={2.4} />
         <span>{isCorrect ? 'Correct' : 'Incorrect'}</span>
       </p>
       {(!isCorrect || explainsAll) && (
@@ -136,7 +137,7 @@ function MarkedPart({ index, part, value, mark: { isCorrect, diagnosis }, explai
           </p>
           <Button aria-describedby={id} data-focus-target={index} onClick={onShow}>
             Show me
-            <ArrowRight size={17} aria-hidden="true" />
+            <ArrowRight size={17} />
           </Button>
         </div>
       )}

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { PracticeProblem, ProblemType } from '../../problems/problem.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
-import { mainView, useView } from '../../store/view.ts'
+import { mainView, useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import styles from './PracticePage.module.css'
@@ -25,7 +25,7 @@ export function PracticePage({ rest }: { rest: string }) {
   const route = useMemo(() => parsePracticeRoute(rest, PROBLEM_TYPES), [rest])
   const seed = route.ok ? route.seed : undefined
   const loaded = useLoadedProblem(route.type, seed)
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   useEffect(followPracticeInOtherTabs, [])
   useEffect(() => {
     if (route.ok && route.seed === undefined) continuePractice(route.type)
@@ -44,7 +44,7 @@ export function PracticePage({ rest }: { rest: string }) {
           aria-label="Exit presenter mode"
           onClick={() => mainView.getState().present(false)}
         >
-          <X aria-hidden="true" />
+          <X />
         </Button>
       )}
       <div className={styles.content} inert={!isReady}>
@@ -72,7 +72,7 @@ function continuePractice(named: ProblemType | undefined): void {
   location.replace(`#${formatProblemPath(type.id, seed)}`)
 }
 
-/** Returns the previous problem until the requested one is loaded, so that the page does not flicker. */
+/** Loads a problem. Until it is loaded, returns the previous problem, so that the page does not flicker. */
 function useLoadedProblem(type: ProblemType | undefined, seed: number | undefined): LoadedProblem | undefined {
   const [loaded, setLoaded] = useState<LoadedProblem>()
   useEffect(() => {

@@ -4,7 +4,7 @@ import styles from './ProblemSetScore.module.css'
 import { countCorrectResults, findPracticeAnswer, findSetOfProblem, PROBLEMS_PER_SET } from './practiceProgress.ts'
 import { usePracticeProgress } from './practiceStore.ts'
 
-/** The position of a problem in its set of five, and the results of that set. */
+/** Students practice in sets of five problems. This shows the problem's position in its set, and the results so far. */
 export function ProblemSetScore({ problem }: { problem: PracticeProblem }) {
   const progress = usePracticeProgress()
   const results = findSetOfProblem(progress, problem)
@@ -25,7 +25,7 @@ export function ProblemSetScore({ problem }: { problem: PracticeProblem }) {
           const Icon = result?.isCorrect ? Check : X
           return (
             <li key={index} data-status={status} aria-current={index === current ? 'step' : undefined}>
-              {result && <Icon size={15} strokeWidth={2.6} aria-hidden="true" />}
+              {result && <Icon size={15} strokeWidth={2.6} />}
               <span className="visually-hidden">
                 Problem {index + 1}: {status}
               </span>

@@ -21,7 +21,8 @@ export function ProblemSheet({ type, problem }: { type: ProblemType; problem: Pr
   const taskId = useId()
   useEffect(() => {
     updatePracticeProgress((progress) => withOpenProblem(progress, problem))
-    // Focusing a field instead would open a phone's keyboard over the task. A marked answer may have taken the focus.
+    // Focus the heading, unless the result of an answer already has the focus. Focusing an input field instead would
+    // open a phone's keyboard, which covers the task.
     if (!document.activeElement?.closest('[data-marked-answer]')) heading.current?.focus()
   }, [problem])
   // No-break spaces keep "m = 6" on one line.

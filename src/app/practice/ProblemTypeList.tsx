@@ -17,7 +17,7 @@ export function ProblemTypeList({ current }: { current: ProblemType | undefined 
     <nav className={styles.side} aria-label="Problem types">
       <Button className={styles.toggle} aria-expanded={isOpen} aria-controls={listId} onClick={() => setOpen(!isOpen)}>
         {current ? `Problem type: ${current.title}` : 'Choose a problem type'}
-        <ChevronDown size={16} aria-hidden="true" />
+        <ChevronDown size={16} />
       </Button>
       <div id={listId} className={styles.list} data-open={isOpen}>
         {topics.map((topic, index) => (

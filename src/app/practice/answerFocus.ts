@@ -5,7 +5,10 @@ type FocusTarget = 'result' | number
 
 let requested: { readonly type: string; readonly seed: number; readonly target: FocusTarget } | undefined
 
-/** Says where the focus goes when the marked answer to this problem appears next: after marking, or after Back. */
+/**
+ * Chooses the element that gets the focus the next time this problem's result is shown. That happens after the student
+ * submits an answer or returns from "Show me".
+ */
 export function requestAnswerFocus({ type, seed }: PracticeProblem, target: FocusTarget): void {
   requested = { type, seed, target }
 }

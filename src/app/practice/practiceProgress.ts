@@ -19,7 +19,7 @@ const typeProgressSchema = v.object({
   type: v.string(),
   /** The seed of the problem that was open last. */
   seed: seedSchema,
-  /** The marked problems of the latest set. */
+  /** The results of the problems that the student has submitted in the latest set. */
   results: v.pipe(v.array(v.object({ seed: seedSchema, isCorrect: v.boolean() })), v.maxLength(PROBLEMS_PER_SET)),
 })
 
@@ -85,7 +85,7 @@ export function withDraftAnswer(
   return withAnswer(progress, { type, seed, entries, isSubmitted: false })
 }
 
-/** Stores a marked answer. A problem counts only once, because the marks reveal its solution. */
+/** Stores a submitted answer. Only the first attempt at a problem counts, because its feedback reveals the solution. */
 export function withSubmittedAnswer(
   progress: PracticeProgress,
   { type, seed }: ProblemId,

@@ -9,7 +9,7 @@ import {
 } from './practiceProgress.ts'
 import { chooseUnusedSeed } from './practiceRoute.ts'
 
-/** Holds one value, whose id is ''. */
+/** The progress in the browser's storage. It is a single value, stored under the id `''`. */
 const storedProgress = new DraftStore('practice', parsePracticeProgress)
 
 const readProgress = (): PracticeProgress => storedProgress.read('') ?? NO_PRACTICE_PROGRESS

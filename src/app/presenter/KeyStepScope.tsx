@@ -7,11 +7,11 @@ import {
 } from '../../store/player/keyStepDisplay.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { deriveRunStore } from '../../store/runStore.ts'
-import { SessionStoreContext, useSession, useSessionStore } from '../../store/session/session.ts'
+import { SessionStoreContext, useLoadedRun, useSessionStore } from '../../store/session/session.ts'
 import { useViewStore, ViewStoreContext } from '../../store/view.ts'
 
 function useDisplayedKeyStep(): LocatedKeyStep | undefined {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const steppingMode = usePlayer((player) => player.steppingMode)
   const targetKeyStep = usePlayer((player) => player.targetKeyStep)
   return opened && findDisplayedKeyStep(opened, { steppingMode, targetKeyStep })

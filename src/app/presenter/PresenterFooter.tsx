@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
-import { mainView, useView } from '../../store/view.ts'
+import { mainView, useIsPresenting } from '../../store/view.ts'
 import { stepCommands } from '../commands/stepCommands.ts'
 import styles from './PresenterFooter.module.css'
 
@@ -27,7 +27,7 @@ export function PresenterFooter({
   canGoForward = true,
   ...attributes
 }: PresenterFooterProps) {
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   return (
     <section
       className={isCompact ? styles.compact : styles.footer}
@@ -53,7 +53,7 @@ export function PresenterFooter({
         disabled={!canGoBack}
         onClick={() => runStepKey('ArrowLeft')}
       >
-        <ChevronLeft aria-hidden="true" />
+        <ChevronLeft />
       </button>
       <button
         type="button"
@@ -63,7 +63,7 @@ export function PresenterFooter({
         disabled={!canGoForward}
         onClick={() => runStepKey('ArrowRight')}
       >
-        <ChevronRight aria-hidden="true" />
+        <ChevronRight />
       </button>
       {presenting && (
         <button
@@ -72,7 +72,7 @@ export function PresenterFooter({
           aria-label="Exit presenter mode"
           onClick={() => mainView.getState().present(false)}
         >
-          <X aria-hidden="true" />
+          <X />
         </button>
       )}
     </section>

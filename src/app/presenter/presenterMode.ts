@@ -10,10 +10,13 @@ export const useBlankScreen = create(() => ({ isBlank: false }))
 
 export const setScreenBlank = (isBlank: boolean): void => useBlankScreen.setState({ isBlank })
 
-/** Whether presenter mode asked for the current full screen. Any other full screen is left alone. */
+/**
+ * Whether presenter mode switched the window to full screen. If the user did so instead, the app never switches it
+ * back.
+ */
 let hasRequestedFullScreen = false
 
-/** Whether the speaker view has left this window in presenter mode without full screen. */
+/** Whether the speaker view started presenter mode in this window, and the window is not yet in full screen. */
 let isFullScreenPostponed = false
 
 /** Starts presenter mode without full screen, so that the lecturer can first move the window to the projector. */
@@ -22,7 +25,7 @@ export function presentInWindow(): void {
   isFullScreenPostponed = document.fullscreenEnabled && !hasRequestedFullScreen
 }
 
-/** Starts or ends presenter mode. After `presentInWindow`, it first switches to full screen. */
+/** Starts or ends presenter mode. If `presentInWindow` started presenter mode, switches to full screen instead. */
 export function togglePresenterMode(): void {
   const { presenting, present } = mainView.getState()
   if (presenting && !isFullScreenPostponed) present(false)

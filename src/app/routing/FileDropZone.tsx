@@ -28,7 +28,7 @@ export function FileDropZone() {
       {isOver && (
         <div className={styles.target}>
           <div className={styles.frame}>
-            <FileJson size={32} aria-hidden="true" />
+            <FileJson size={32} />
             <p>Drop a scenario or lecture file, a protocol (.js), a history to check, or a text file for word count</p>
           </div>
         </div>

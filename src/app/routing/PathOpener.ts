@@ -19,7 +19,9 @@ const findEditorForRefusedCode = async (document: unknown) =>
     ? undefined
     : import('./refusedCode.ts').then((loaded) => loaded.findEditorForRefusedCode(document)).catch(() => undefined)
 
-/** The part of routing that lectures supply. They change the URL themselves, so this file cannot import them. */
+/**
+ * The functions that open lecture URLs. They are passed in, because importing the lecture code would create a cycle.
+ */
 export interface LectureRouting {
   isLecturePath(path: string): boolean
   loadPage(path: string): Promise<PageRoute | LinkOpeningError>

@@ -7,15 +7,15 @@ import { entryToUndo, type UndoEntry } from '../../store/session/undoHistory.ts'
 import { formatLink } from '../../store/url/link.ts'
 import { mainView } from '../../store/view.ts'
 import { UNLINKED_HISTORY_STATE } from './linkTarget.ts'
+import { formatPagePath } from './pagePath.ts'
 
-/** Browsers limit URL updates to about 100 in 10 to 30 seconds. */
+/** The minimum time between two URL updates. Browsers allow only about 100 updates in 10 to 30 seconds. */
 const URL_WRITE_INTERVAL_ms = 300
 
 export const HOME_PATH = '/'
 
 export function getPathFromUrl(): string {
-  const path = location.hash.slice(1)
-  return path === '' ? HOME_PATH : path
+  return location.hash.slice(1) || HOME_PATH
 }
 
 /** Writes the open run or page to the URL and to the browser's history. */
@@ -71,9 +71,9 @@ export class UrlWriter {
     const { page } = mainView.getState()
     if (page?.kind !== 'lab' || page.lab !== lab || page.id !== id || page.rest === rest) return
     if (this.#hasUrlChanged()) return
-    const path = `/${lab}/${id}${rest === '' ? '' : `/${rest}`}`
-    mainView.getState().showPage({ ...page, rest })
-    this.replace(path)
+    const changed = { ...page, rest }
+    mainView.getState().showPage(changed)
+    this.replace(formatPagePath(changed))
   }
 
   /** Whether `path` is the placeholder that the URL shows for this scenario, because it is too large for a link. */

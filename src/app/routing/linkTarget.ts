@@ -30,7 +30,7 @@ export interface LinkOpeningError {
   readonly lines: readonly string[]
   /** True after a network failure, when a retry may succeed. */
   readonly canRetry?: boolean
-  /** The scenario in the link, if that is what was refused. */
+  /** The unvalidated scenario from the link. Present only if the link failed because this scenario is invalid. */
   readonly document?: unknown
 }
 
@@ -103,7 +103,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
   return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file?.name } }
 }
 
-/** `clusterscope streaming --open` serves the user's own job next to the built-in scenarios, under such a name. */
+/** Matches the scenario name under which the command `clusterscope streaming --open` serves the user's own job. */
 const RECORDED_JOB_NAME = /^recorded-[0-9a-f]{16}$/
 const RECORDED_JOB_HINT = 'This link works only while “clusterscope streaming --open” is running.'
 

@@ -19,7 +19,8 @@ let sync: UrlSync | undefined
 /** Opens the current URL and then keeps the URL in sync with the page. Call it once, in the top-level component. */
 export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): void {
   useEffect(() => {
-    // A preview shares the browser's history with the window around it, so it has no URL of its own.
+    // A lecture preview runs in an iframe, which shares the browser history with its parent. So it must not change
+    // URLs.
     if (isLecturePreview) return
     const started = new UrlSync(labs, lectures)
     sync = started
@@ -35,13 +36,13 @@ export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): voi
 
 export const openBuiltInScenario = (lab: string, name: string): void => navigateToPath(`/${lab}/${name}`)
 
-/** Without a problem type, the Practice page continues with the type that was open last. */
+/** Opens the Practice page. Without `problemType`, it continues with the type that was open last. */
 export const openPracticePage = (problemType?: string): void =>
   navigateToPath(problemType === undefined ? '/practice' : `/practice/${problemType}`)
 
 /** Opens a page of a lab. `rest` is the state that the page keeps in the URL. */
 export const openLabPage = (lab: string, id: string, rest = ''): void =>
-  navigateToPath(`/${lab}/${id}${rest === '' ? '' : `/${rest}`}`)
+  navigateToPath(formatPagePath({ kind: 'lab', lab, id, rest }))
 
 /** Lets `show` open another run or page without a new history entry. `isCurrent` turns false at the next navigation. */
 export const replaceView = (show: (isCurrent: () => boolean) => Promise<void>): Promise<void> =>

@@ -98,7 +98,7 @@ function replaceInput(scenario: Scenario): boolean {
   return edit(() => scenario, 0, 'text').length === 0
 }
 
-/** Rejects if the text is not JSON. */
+/** Calls `findEditorForRefusedCode` with the text of a scenario file. Rejects if the text is not JSON. */
 async function findEditorForRefusedText(text: string) {
   if (text.length > MAX_SCENARIO_CHARACTERS) return undefined
   const document: unknown = JSON.parse(text)

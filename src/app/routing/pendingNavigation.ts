@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useRef } from 'react'
 import { create } from 'zustand'
 
 /** Whether a navigation is still loading the content that will replace the run on screen. */
-const usePendingNavigation = create<{ readonly awaited: boolean }>(() => ({ awaited: false }))
+const usePendingNavigation = create<boolean>(() => false)
 
 let latestRequestId = 0
 
@@ -16,7 +16,7 @@ let latestRequestId = 0
 export async function startNavigation(open: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
   const requestId = ++latestRequestId
   const isCurrent = () => requestId === latestRequestId
-  usePendingNavigation.setState({ awaited: true })
+  usePendingNavigation.setState(true)
   try {
     await open(isCurrent)
   } finally {
@@ -26,11 +26,11 @@ export async function startNavigation(open: (isCurrent: () => boolean) => Promis
 
 /** Marks the pending navigation as finished. */
 export function finishNavigation(): void {
-  usePendingNavigation.setState({ awaited: false })
+  usePendingNavigation.setState(false)
 }
 
 export function isNavigationPending(): boolean {
-  return usePendingNavigation.getState().awaited
+  return usePendingNavigation.getState()
 }
 
 /**
@@ -41,11 +41,12 @@ export function useInertWhileNavigating<Part extends HTMLElement>(): RefObject<P
   const elementRef = useRef<Part>(null)
   useEffect(() => {
     let focused: Element | null = null
-    return usePendingNavigation.subscribe(({ awaited }) => {
-      if (elementRef.current === null || elementRef.current.inert === awaited) return
-      if (awaited) focused = elementRef.current.contains(document.activeElement) ? document.activeElement : null
-      elementRef.current.inert = awaited
-      if (!awaited && document.activeElement === document.body && focused instanceof HTMLElement) focused.focus()
+    return usePendingNavigation.subscribe((isPending) => {
+      const element = elementRef.current
+      if (element === null || element.inert === isPending) return
+      if (isPending) focused = element.contains(document.activeElement) ? document.activeElement : null
+      element.inert = isPending
+      if (!isPending && document.activeElement === document.body && focused instanceof HTMLElement) focused.focus()
     })
   }, [])
   return elementRef

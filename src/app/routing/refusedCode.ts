@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import { LABS } from '../../labs/registry.ts'
+import { findLabById } from '../../labs/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
@@ -11,20 +11,22 @@ import { loadLabViews } from '../shell/labLoaders.ts'
 import { openScenario } from './openScenario.ts'
 
 /**
- * If a scenario is refused only because of its code, returns a function that opens the code in the lab's editor. A
- * stored file or link may hold code that an earlier release accepted. The lab's protocol must be loaded.
+ * If a scenario cannot be opened only because its JavaScript has an error, returns a function that opens that code in
+ * the lab's editor, so that the user can fix it. The lab's protocol must be loaded.
  *
  * @param document a scenario that is invalid, or whose code threw an error before its run could open.
  */
 export async function findEditorForRefusedCode(document: unknown): Promise<(() => Promise<void>) | undefined> {
-  const lab = LABS.find(({ id }) => id === Object(document).lab)
+  const lab = findLabById(Object(document).lab)
   const checked = validateScenario(document, scenarioFormats)
   if (lab === undefined || isEmbedded) return undefined
   const errors = checked.ok ? [] : checked.errors
   const { refusedCode } = await loadLabViews(lab)
   const schema = scenarioFormats[lab.id]?.schema
   if (!schema || !refusedCode || errors.some(({ path }) => path !== refusedCode.path)) return undefined
-  const parsed = v.safeParse(schema, document)
+  // Like `validateScenario`, ignore the lesson in a copy of a built-in file.
+  const { lesson: _lesson, ...fields } = Object(document)
+  const parsed = v.safeParse(schema, fields)
   const standIn = parsed.success ? await refusedCode.prepare(parsed.output as Scenario) : undefined
   if (standIn === undefined) return undefined
   return async () => {

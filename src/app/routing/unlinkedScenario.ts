@@ -5,14 +5,17 @@ import { DraftStore } from '../../store/drafts/DraftStore.ts'
 import { isEmbedded, isLecturePreview } from '../../store/embedded.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 
-/** The latest scenario of this tab that was too large for a link. Its id is ''. */
+/**
+ * This tab's latest scenario that was too large for a link. It is stored under the id `''`, so that it survives a
+ * reload.
+ */
 const stored = new DraftStore<Record<string, unknown>>('unlinkedScenario', Object, () => sessionStorage)
 
 /** Stores the scenario for a reload. Tells the user if `isNew` is true or the scenario cannot be stored. */
 export function keepUnlinkedScenario(scenario: Scenario, isNew: boolean): void {
-  // A frame shares the storage of the page around it.
+  // In an iframe, do not store anything, because the storage is shared with the parent page.
   const canStore = !isEmbedded && !isLecturePreview
-  // An older scenario must not return after a reload if this scenario does not fit.
+  // Delete the older scenario first. Otherwise a reload would show it if the new scenario is too large to store.
   if (canStore) stored.delete('')
   const isStored = canStore && stored.write('', { ...toScenarioDocument(scenario) })
   if (isStored && !isNew) return
@@ -21,7 +24,7 @@ export function keepUnlinkedScenario(scenario: Scenario, isNew: boolean): void {
   ])
 }
 
-/** The lab's protocol must be loaded. */
+/** Returns the stored scenario if it is valid and belongs to `lab`. That lab's protocol must be loaded. */
 export function readUnlinkedScenario(lab: string): Scenario | undefined {
   const document = stored.read('')
   const read = document?.lab === lab ? validateScenario(document, scenarioFormats) : undefined

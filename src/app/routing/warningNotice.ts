@@ -4,7 +4,7 @@ import { showInfoNotice } from '../../store/notices.ts'
 import type { BranchTree } from '../../store/session/branchTree.ts'
 import { mainSession } from '../../store/session/session.ts'
 
-/** Shows the warnings of the current branch, unless the user has left `tree` while this module was loading. */
+/** Shows the warnings of the current branch, unless the user has opened a run other than `tree` in the meantime. */
 export function showWarningNotice(tree: BranchTree | undefined, source?: string): void {
   const { opened } = mainSession.getState()
   if (opened === undefined || opened.tree !== tree) return

@@ -2,12 +2,12 @@ import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMe
 import { createPortal } from 'react-dom'
 import { LogicalTimeSwitch } from '../../features/logical-time/logicalTimeFeature.tsx'
 import { useChangedDiagramHeadline, useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
-import type { Lab, LabContents, LabViews } from '../../labs/lab.ts'
+import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
-import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
+import { useIsPresenting, useView } from '../../store/view.ts'
 import { HoverHighlight } from '../../ui/highlight/HoverHighlight.tsx'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
@@ -44,7 +44,7 @@ const FULL_WIDTH_ZOOM = 1.433
 const ZOOM_BESIDE_PANEL = 1.29
 
 interface Props {
-  readonly lab: Pick<Lab, 'id' | 'title'> & Partial<Pick<LabContents, 'scenarios'>>
+  readonly lab: Pick<Lab, 'id' | 'title'> & Partial<Pick<LabWithContents, 'scenarios'>>
   readonly views: LabViews
   /**
    * Set when the page shows only one layer of a run. The open panel, such as "What if?", is wrapped in this component
@@ -65,8 +65,8 @@ export function LabRunPage(props: Props) {
 }
 
 function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props) {
-  const opened = useSession((session) => session.opened)
-  const presenting = useView((view) => view.presenting)
+  const opened = useLoadedRun()
+  const presenting = useIsPresenting()
   const said = useView((view) => view.narrationOverride)
   const pane = useView((view) => view.pane)
   // When presenting in Key steps mode, only the key step's headline is shown, so `StuckRunNotice` is hidden.

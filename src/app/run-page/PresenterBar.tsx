@@ -6,7 +6,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import { nextPlaybackStop } from '../../store/player/stops.ts'
 import { usePresentedStop } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { useRunSummaryAvailability } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
 import { useElementSize } from '../../ui/hooks/useElementSize.ts'
@@ -24,7 +24,7 @@ const NONE: readonly never[] = []
 
 /** The footer of a run in presenter mode: the question to the class, and the progress of the run. */
 export function PresenterBar() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const mode = usePlayer((player) => player.steppingMode)
   const isInLecture = usePresentedStop((stop) => stop.topic !== undefined)
   const isSummaryAvailable = useRunSummaryAvailability(({ isAvailable }) => isAvailable)

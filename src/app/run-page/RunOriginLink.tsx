@@ -2,22 +2,24 @@ import { ArrowLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import { findRunOrigin } from '../../store/url/runOrigin.ts'
-import { useView } from '../../store/view.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { navigateToPath } from '../routing/openPath.ts'
 import styles from './TopicBreadcrumb.module.css'
 
 const LABELS = { problem: 'Back to the problem', exercise: 'Back to the exercise' }
 
-/** Puts a button before the topic line. It returns to the page whose "Show me" or "Step through it" opened this run. */
+/**
+ * If a practice problem or an exercise page opened this run, adds a button before `children` that returns to that page.
+ */
 export function RunOriginLink({ opened, children }: { opened: LoadedRun; children: ReactNode }) {
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const origin = builtInScenarioNameOf(opened) === undefined ? findRunOrigin(opened.scenario) : undefined
   if (origin === undefined || presenting) return children
   return (
     <div className={styles.withBackButton} data-run-origin>
       <Button onClick={() => navigateToPath(origin.hash.slice(1))}>
-        <ArrowLeft size={16} aria-hidden="true" />
+        <ArrowLeft size={16} />
         {LABELS[origin.kind]}
       </Button>
       {children}

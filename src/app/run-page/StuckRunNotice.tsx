@@ -22,7 +22,8 @@ interface StuckRunNoticeProps {
  * nothing if there is no such problem. If code written by the user failed, shows that error at every step.
  */
 export function StuckRunNotice(props: StuckRunNoticeProps) {
-  // A component must call the same hooks in every render.
+  // Only some labs have the hook `useHidesVerdicts`. The key remounts the component when the hook changes, because
+  // React requires the same hooks in every render.
   return <NoticeOfLab key={props.views.useHidesVerdicts?.name} {...props} />
 }
 

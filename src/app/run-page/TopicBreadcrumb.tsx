@@ -28,7 +28,7 @@ export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lesson
   )
 }
 
-/** Returns the built-in scenario whose topic and subject describe the run. The user's own code has none. */
+/** Returns the name of the built-in scenario that the run is based on, unless the user has edited its code. */
 function findLessonName(opened: LoadedRun): string | undefined {
   const name = builtInScenarioNameOf(opened)
   const original = getCachedBuiltInScenario(name)

@@ -1,4 +1,5 @@
 import { type RefObject, useEffect } from 'react'
+import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 
 /**
  * The size in pixels that the figure may use when printed. It fits both A4 and Letter paper, and leaves space for the
@@ -21,7 +22,6 @@ export function usePrintScaling(figure: RefObject<HTMLElement | null>): void {
       for (const [orientation, area] of Object.entries(PRINT_AREA))
         box.style.setProperty(`--${orientation}`, String(Math.min(1, area.width / width, area.height / height)))
     }
-    addEventListener('beforeprint', measure)
-    return () => removeEventListener('beforeprint', measure)
+    return listenToWindow({ beforeprint: measure })
   }, [figure])
 }

@@ -15,7 +15,8 @@ export function useUnreachedKeyStepWarning(opened: LoadedRun | undefined): void 
   const protocol = opened?.protocol
   useEffect(() => {
     if (recording === undefined || scenario?.beats === undefined || hasKeyStepsOfOriginal(scenario)) return
-    // The page stores `at_event` with a user's action, so this also recognizes a changed run in a link.
+    // Skip a run that the user has changed. In a link, such a run has actions with `at_event`, which only the app
+    // writes.
     if (scenario.changed_at_step !== undefined || scenario.actions.some(({ at_event }) => at_event)) return
     if (protocol?.progress?.userCodeFailure?.(recording.frame(recording.length)) !== undefined) return
     const lines = unreachedKeyStepWarnings(recording, scenario.beats)

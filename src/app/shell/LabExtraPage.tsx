@@ -7,7 +7,7 @@ import { findTopic } from '../../labs/topics.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { usePresentedStop } from '../../store/presentedStop.ts'
-import { type PageRoute, useView } from '../../store/view.ts'
+import { type PageRoute, useIsPresenting } from '../../store/view.ts'
 import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { TopicLine } from '../presenter/TopicLine.tsx'
@@ -37,7 +37,7 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: LabPag
   }, [entry])
   const claim = useKeyStepHeadline(page)
   const isKeyStep = usePresentedStop((stop) => stop.page !== undefined)
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   return (
     <main
       className={styles.page}

@@ -46,13 +46,10 @@ function NoticeCard({ notice }: { notice: Notice }) {
   const card = useAutoDismiss(kind === 'info' && action === undefined && !isPersistent, () => dismiss(id))
   const more = lines.length - MAX_LINES
   const isList = lines.length > 3
+  const Icon = kind === 'error' ? CircleX : Info
   return (
     <article ref={card} className={styles.card} data-kind={kind} data-beside-topic-line={notice.isBesideTopicLine}>
-      {kind === 'error' ? (
-        <CircleX className={styles.icon} size={24} aria-hidden="true" />
-      ) : (
-        <Info className={styles.icon} size={24} aria-hidden="true" />
-      )}
+      <Icon className={styles.icon} size={24} />
       <div className={styles.text}>
         <h2>
           {kind === 'error' && <span className="visually-hidden">Error: </span>}
@@ -80,7 +77,7 @@ function NoticeCard({ notice }: { notice: Notice }) {
         )}
       </div>
       <Button weight="quiet" className={styles.dismiss} aria-label={`Dismiss: ${title}`} onClick={() => dismiss(id)}>
-        <X size={18} aria-hidden="true" />
+        <X size={18} />
       </Button>
     </article>
   )

@@ -6,28 +6,24 @@ import { showLoadErrorNotice } from '../../store/notices.ts'
 /** Loads the run page that all labs share. */
 export const loadLabRunPage = () => import('../run-page/LabRunPage.tsx')
 
-/** A per-lab resource that is loaded on first use and then cached. */
-class LazyLabResource<Part> {
-  readonly #loaded = new Map<Lab, Part>()
-  readonly #fetch: (lab: Lab) => Promise<Part>
-
-  constructor(fetch: (lab: Lab) => Promise<Part>) {
-    this.#fetch = fetch
-  }
-
+/** A part of each lab that is loaded on first use and then cached. */
+interface LazyLabResource<Part> {
+  readonly loaded: ReadonlyMap<Lab, Part>
   /** Rejects if loading fails. The next call tries again. */
-  async load(lab: Lab): Promise<Part> {
-    const part = this.#loaded.get(lab) ?? (await this.#fetch(lab))
-    this.#loaded.set(lab, part)
-    return part
-  }
-
-  loaded(lab: Lab): Part | undefined {
-    return this.#loaded.get(lab)
-  }
+  readonly load: (lab: Lab) => Promise<Part>
 }
 
-const viewsResource = new LazyLabResource<LabViews>(async (lab) => {
+function createLabResource<Part>(fetchPart: (lab: Lab) => Promise<Part>): LazyLabResource<Part> {
+  const loaded = new Map<Lab, Part>()
+  const load = async (lab: Lab) => {
+    const part = loaded.get(lab) ?? (await fetchPart(lab))
+    loaded.set(lab, part)
+    return part
+  }
+  return { loaded, load }
+}
+
+const viewsResource = createLabResource<LabViews>(async (lab) => {
   const [loaded, { RUN_PAGE_FEATURES }] = await Promise.all([lab.load(), loadLabRunPage()])
   return { ...loaded, panes: [...RUN_PAGE_FEATURES.flatMap(({ pane }) => pane ?? []), ...loaded.panes] }
 })
@@ -36,15 +32,16 @@ const COMPARE_PAGE_ENTRY = {
   title: 'Compare two runs',
   hint: 'Any two scenarios, branches or settings, side by side',
 }
-const contentsResource = new LazyLabResource<LabWithContents>(async (lab) => {
-  const contents = await lab.loadContents()
-  return { ...lab, ...contents, pages: [...contents.pages, COMPARE_PAGE_ENTRY] }
+const contentsResource = createLabResource<LabWithContents>(async (lab) => {
+  const [contents, { default: titles }] = await Promise.all([lab.loadContents(), import('virtual:scenario-titles')])
+  const scenarios = contents.scenarios.map((entry) => ({ title: entry.name, ...titles[entry.name], ...entry }))
+  return { ...lab, ...contents, scenarios, pages: [...contents.pages, COMPARE_PAGE_ENTRY] }
 })
 
-export const loadLabViews = (lab: Lab): Promise<LabViews> => viewsResource.load(lab)
+export const loadLabViews = viewsResource.load
 
 /** Loads a lab together with its list of scenarios and pages. */
-export const loadLabWithContents = (lab: Lab): Promise<LabWithContents> => contentsResource.load(lab)
+export const loadLabWithContents = contentsResource.load
 
 export const loadLabsWithContents = (labs: readonly Lab[]): Promise<LabWithContents[]> =>
   Promise.all(labs.map(loadLabWithContents))
@@ -64,7 +61,7 @@ export const useLabWithContents = (lab: Lab | undefined): LabWithContents | unde
 
 function useLabResource<Part>(resource: LazyLabResource<Part>, lab: Lab | undefined): Part | undefined {
   const [, setLoaded] = useState(false)
-  const part = lab && resource.loaded(lab)
+  const part = lab && resource.loaded.get(lab)
   useEffect(() => {
     // Opening a URL normally loads the resource in advance. Load it here if the scenario was opened in another way, for
     // example from a dropped file.

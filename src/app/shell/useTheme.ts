@@ -1,20 +1,15 @@
-import { useEffect, useSyncExternalStore } from 'react'
+import { useEffect } from 'react'
 import { usePreferences } from '../../store/preferences.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
-import { useView } from '../../store/view.ts'
+import { useIsPresenting } from '../../store/view.ts'
+import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 
 const DARK_MEDIA_QUERY = '(prefers-color-scheme: dark)'
-
-const subscribe = (onChange: () => void) => {
-  const query = matchMedia(DARK_MEDIA_QUERY)
-  query.addEventListener('change', onChange)
-  return () => query.removeEventListener('change', onChange)
-}
 
 /** Returns the user's preferred theme, or the system theme if the user has no preference. */
 function useEffectiveTheme(): 'light' | 'dark' {
   const theme = usePreferences((preferences) => preferences.theme)
-  const systemIsDark = useSyncExternalStore(subscribe, () => matchMedia(DARK_MEDIA_QUERY).matches)
+  const systemIsDark = useMediaQuery(DARK_MEDIA_QUERY)
   if (theme !== 'system') return theme
   return systemIsDark ? 'dark' : 'light'
 }
@@ -25,7 +20,7 @@ function useEffectiveTheme(): 'light' | 'dark' {
  */
 export function useApplyTheme(): void {
   const theme = useEffectiveTheme()
-  const presenting = useView((view) => view.presenting)
+  const presenting = useIsPresenting()
   const zoom = usePresenterZoom()
   useEffect(() => {
     document.documentElement.dataset.theme = theme

@@ -1,5 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { EXPORT_CREATOR, type ExportedScreen } from '../export/exportedScreen.ts'
+import { encodeBase64 } from '../shell/base64.ts'
 import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
 import viewerCss from './lectureViewer.css?raw'
 import { runLectureViewer } from './lectureViewer.ts'
@@ -43,7 +44,7 @@ export class LectureHtmlBuilder {
 
   /** Returns a page that presents the screens and makes no request. Their pictures come from `extractStyles`. */
   build(title: string, screens: readonly ExportedScreen<string>[]): string {
-    // The browser hashes the text after it has converted the line endings.
+    // Remove carriage returns. The browser removes them before it checks the hashes in the policy below.
     const style = (viewerCss + [...this.#pictureRules].join('')).replaceAll('\r', '')
     const script = `(${runLectureViewer.toString()})()`.replaceAll('\r', '')
     const policy = [
@@ -78,6 +79,8 @@ ${VIEWER_MARKUP}
   }
 }
 
-/** `crypto.subtle` is not an option here, because it is missing on a site without HTTPS. */
-const cspHashOf = (text: string): string =>
-  `sha256-${btoa(String.fromCharCode(...sha256(new TextEncoder().encode(text))))}`
+/**
+ * Returns the hash that allows an inline script or style in a Content Security Policy. It does not use `crypto.subtle`,
+ * which is missing on a site without HTTPS.
+ */
+const cspHashOf = (text: string): string => `sha256-${encodeBase64(sha256(new TextEncoder().encode(text)))}`

@@ -2,7 +2,7 @@ import { createRoot } from 'react-dom/client'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { withScenarioFiles } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import { LABS } from '../../labs/registry.ts'
+import { findLabById } from '../../labs/registry.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { prepareScenario } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol, loadProtocol, scenarioFormats } from '../../narration/registry.ts'
@@ -35,7 +35,7 @@ async function start(): Promise<void> {
   const scenario = withScenarioFiles(checked.scenario, run.files)
   assertScenarioFitsInBrowser(getLoadedProtocol(lab), scenario)
   await prepareScenario(scenario, { now: () => performance.now() })
-  const views = await LABS.find(({ id }) => id === lab)?.load()
+  const views = await findLabById(lab)?.load()
   root.render(<MinimalRunPage views={views} home={PRODUCT_NAME} />)
   usePlayer.getState().setSteppingMode(run.pace)
   await openScenario(scenario, { builtIn: undefined }, { cursor: run.step })

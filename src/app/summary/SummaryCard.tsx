@@ -4,7 +4,7 @@ import type { LabViews } from '../../labs/lab.ts'
 import type { Lesson, LessonLink, LessonSuggestion } from '../../labs/lesson.ts'
 import { summarizeRun } from '../../scene/runSummary.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { isInLecture, stepThroughLecture, useLecture } from '../lecture/lectureStore.ts'
 import { navigateToPath } from '../routing/openPath.ts'
@@ -14,7 +14,7 @@ import { getSummaryContent } from './summaryContent.ts'
 
 /** The card at the end of a run: its main idea or outcome, one thing to try, and the next topic. */
 export function SummaryCard() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLoadedRun()
   const views = use(LabContext)?.views
   if (opened === undefined || views === undefined) return null
   const { summary, suggestion, next }: Partial<Lesson> = views.lessons ? getSummaryContent(opened, views.lessons) : {}
@@ -58,7 +58,7 @@ function NextButton({ next }: { next: LessonLink }) {
       data-next-topic
     >
       {continuesLecture ? 'Continue the lecture' : `Next: ${next.title}`}
-      <ArrowRight size={16} aria-hidden="true" />
+      <ArrowRight size={16} />
     </Button>
   )
 }

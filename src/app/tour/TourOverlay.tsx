@@ -8,7 +8,7 @@ import type { IntroTourItem } from './tourParts.ts'
 import { INTRO_TOUR_ITEMS } from './tourParts.ts'
 import { endTour, syncTourWithSession, useTour } from './tourStore.ts'
 
-/** The layout that shows the panes as tabs. tour.css has the same query. */
+/** The media query for screens that show the sidebar's panes as tabs. tour.css uses the same query. */
 const TABBED_LAYOUT = '(max-width: 899px) and (min-height: 600px)'
 const EDGES = ['top', 'right', 'bottom', 'left'] as const
 

@@ -25,7 +25,7 @@ function TryItPane() {
           entry && (
             <li key={id}>
               <button type="button" aria-disabled={entry.start === undefined} onClick={entry.start} data-try={id}>
-                <Icon size={19} aria-hidden="true" />
+                <Icon size={19} />
                 <b>{title}</b> <span>{entry.description}</span>
               </button>
             </li>

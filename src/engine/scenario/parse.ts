@@ -126,7 +126,8 @@ export function validateScenario(
       validationError('', 'a scenario object with the fields schema, lab, title, config and actions', document),
     )
   }
-  const fields = document
+  // Only the build reads `lesson`, and only from built-in scenarios. Dropping it keeps it out of links and exports.
+  const { lesson: _lesson, ...fields } = document
   if (fields.schema === undefined && fields.lab === undefined) {
     return failWith({
       path: '',
@@ -138,7 +139,7 @@ export function validateScenario(
   const labs = Object.keys(formats)
   const format = typeof fields.lab === 'string' && Object.hasOwn(formats, fields.lab) ? formats[fields.lab] : undefined
   if (format === undefined) return failWith(validationError('lab', `one of ${labs.join(', ')}`, fields.lab, labs))
-  const resolved = format.resolve?.(fields) ?? { document, errors: [] }
+  const resolved = format.resolve?.(fields) ?? { document: fields, errors: [] }
   const checked = checkFields(resolved.document, format)
   if (checked.ok && resolved.errors.length === 0) return checked
   // Where `resolve` reported an error, omit the schema's errors for the same field. They would describe values that

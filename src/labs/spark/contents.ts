@@ -1,37 +1,11 @@
-import type { LabContents } from '../lab.ts'
+import type { LabContentsDefinition } from '../lab.ts'
 
-const BASICS = 'Jobs and stages'
-const SHUFFLE = 'The cost of a shuffle'
-const CACHE = 'Cache and recovery'
-
-export const sparkContents: LabContents = {
-  scenarios: [
-    {
-      name: 'spark-lazy',
-      title: 'Nothing runs until an action',
-      group: BASICS,
-      keywords: 'RDD lazy evaluation transformation',
-      opensInKeySteps: true,
-    },
-    {
-      name: 'spark-dependencies',
-      title: 'Narrow and wide dependencies',
-      group: BASICS,
-      keywords: 'RDD stage join partitioner DAG',
-      opensInKeySteps: true,
-    },
-    {
-      name: 'spark-reduce-by-key',
-      title: 'Word count with reduceByKey',
-      group: SHUFFLE,
-      keywords: 'combiner',
-      opensInKeySteps: true,
-    },
-    { name: 'spark-group-by-key', title: 'Word count with groupByKey', group: SHUFFLE, opensInKeySteps: true },
-    { name: 'spark-pagerank', title: 'PageRank with cache', group: CACHE, keywords: 'iterative persist memory' },
-    { name: 'spark-pagerank-no-cache', title: 'PageRank without cache', group: CACHE, keywords: 'iterative' },
-    { name: 'spark-recovery', title: 'An executor crashes', group: CACHE, keywords: 'lineage recovery recompute' },
-  ],
+export const sparkContents: LabContentsDefinition = {
+  scenarioGroups: {
+    'Jobs and stages': ['spark-lazy', 'spark-dependencies'],
+    'The cost of a shuffle': ['spark-reduce-by-key', 'spark-group-by-key'],
+    'Cache and recovery': ['spark-pagerank', 'spark-pagerank-no-cache', 'spark-recovery'],
+  },
   pages: [],
   blankScenario: 'spark-new',
 }

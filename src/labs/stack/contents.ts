@@ -1,19 +1,9 @@
-import type { LabContents } from '../lab.ts'
+import type { LabContentsDefinition } from '../lab.ts'
 
-export const wholeStackLabContents: LabContents = {
-  scenarios: [
-    { name: 'stack-word-count', title: 'Word count through all layers', keywords: 'together hadoop rose' },
-    {
-      name: 'stack-machine-dies',
-      title: 'A machine crashes during the job',
-      keywords: 'failure detection repair dies',
-    },
-    {
-      name: 'stack-replica-dies',
-      title: 'A machine crashes after the job',
-      keywords: 'failure replica owner dies results',
-    },
-  ],
+export const wholeStackContents: LabContentsDefinition = {
+  scenarioGroups: {
+    '': ['stack-word-count', 'stack-machine-dies', 'stack-replica-dies'],
+  },
   pages: [],
   blankScenario: 'stack-new',
 }

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
-import { mapReduceScenariosAndPages } from '../../../src/labs/mapreduce/contents.ts'
+import { mapReduceContents } from '../../../src/labs/mapreduce/contents.ts'
+import { publicText } from '../../support/scenarios.ts'
 import { common } from '../locators/common.ts'
 import { job } from '../locators/mapreduce.ts'
 import { expect } from './fixtures.ts'
@@ -22,8 +23,7 @@ export const stepOnLine = (model: RunModel, line: string, node?: string) =>
 
 /** Opens a scenario or page of the lab through the scenario picker, and returns its title. */
 export async function openFromPicker(page: Page, name: string): Promise<string> {
-  const { scenarios, pages } = mapReduceScenariosAndPages(() => ({ id: 'experiments' }))
-  const { title } = [...scenarios, ...pages].find((item) => (item.name ?? item.id) === name)
+  const { title } = mapReduceContents.pages.find(({ id }) => id === name) ?? JSON.parse(publicText(name))
   await job.scenarioPicker(page).click()
   await job.scenarioItem(page, title).click()
   return title

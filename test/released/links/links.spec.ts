@@ -4,6 +4,7 @@ import { LABS } from '../../../src/labs/registry.ts'
 import { common } from '../../e2e/locators/common.ts'
 import { expect, test, waitUntilReady } from '../../e2e/support/fixtures.ts'
 import { expectNarration, modelOf } from '../../e2e/support/model.ts'
+import { publicText } from '../../support/scenarios.ts'
 
 interface ReleasedLink {
   readonly kind: string
@@ -31,9 +32,10 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 async function openLink(page: Page, hash: string, releasedTitle = '') {
   const [, labId, name] = hash.split('/')
   const lab = LABS.find(({ id }) => id === labId)
-  const { scenarios, pages } = await lab.loadContents()
-  const listed = scenarios.find((scenario) => scenario.name === name) ?? pages.find(({ id }) => id === name)
-  const title = name.startsWith('~') ? releasedTitle.split(' · ')[0] : listed.title
+  const { pages } = await lab.loadContents()
+  const title = name.startsWith('~')
+    ? releasedTitle.split(' · ')[0]
+    : (pages.find(({ id }) => id === name) ?? JSON.parse(publicText(name))).title
   await page.goto(`./${hash}`)
   await expect.poll(() => page.title()).toContain(`${title} · ${lab.title}`)
   await waitUntilReady(page)

@@ -125,6 +125,11 @@ describe('valid scenarios are parsed', () => {
     expect(read(chordDocument([], { network: { latency_ms } })).network.latency_ms).toEqual(latency_ms)
   })
 
+  test('"lesson" is dropped, so a file cannot supply its own lesson', () => {
+    const lesson = { subject: '<img src=x>', next: { title: 'Next', path: 'javascript:alert(1)' } }
+    expect(read({ ...chordDocument([]), lesson })).toStrictEqual(read(chordDocument([])))
+  })
+
   test('"$schema" is kept, and a byte order mark is ignored', () => {
     const document = { $schema: '../scenario.schema.json', ...chordDocument([]) }
     expect(validationErrors(`\uFEFF${JSON.stringify(document)}`)).toEqual([])

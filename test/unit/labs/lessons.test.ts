@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import type { Lesson } from '../../../src/labs/lesson.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { publicScenario } from '../../support/scenarios.ts'
+import { publicScenario, publicText, validationErrors } from '../../support/scenarios.ts'
 
 const MAX_SUMMARY_LENGTH = 200
 const MAX_QUESTION_LENGTH = 110
@@ -40,6 +40,19 @@ describe.each(loaded)('$id', ({ scenarios, blankScenario, views }) => {
 
   test('each suggestion and next topic leads to a scenario or page that exists', () => {
     expect([...lessons, fallback].flatMap(pathsOf).filter((path) => !resolves(path))).toEqual([])
+  })
+
+  test('each suggestion either opens a path or runs code', () => {
+    const isComplete = ({ suggestion }: Lesson) => 'path' in suggestion !== (suggestion.run !== undefined)
+    expect(Object.keys(byScenario).filter((name) => !isComplete(byScenario[name]))).toEqual([])
+  })
+
+  test('each suggested rerun is a valid scenario', () => {
+    const errors = scenarios.flatMap(({ name }) => {
+      const file = JSON.parse(publicText(name))
+      return validationErrors({ ...file, config: { ...file.config, ...file.lesson?.suggestion?.rerun?.config } })
+    })
+    expect(errors).toEqual([])
   })
 
   test('the next topic is never the same scenario', () => {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { VARIANTS_PRESETS } from '../../../src/labs/chord/pages/variants/presets.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
@@ -10,7 +11,7 @@ function titleInFile(name: string): string {
   return (JSON.parse(text) as { title: string }).title
 }
 
-const contents = await Promise.all(LABS.map((lab) => lab.loadContents()))
+const contents = await loadLabsWithContents(LABS)
 const listed = contents.flatMap(({ scenarios }) => scenarios)
 
 describe('a scenario has the same title everywhere', () => {

@@ -13,6 +13,7 @@ import {
   StandardFonts,
 } from 'pdf-lib'
 import { stripControlCharacters } from '../../../ui/dom/xml.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { EXPORT_CREATOR } from '../exportedScreen.ts'
 import type { PaletteImage } from '../paletteImage.ts'
 import { EXPORT_COLORS, type PageBox } from '../slideLayout.ts'
@@ -55,7 +56,7 @@ export class PdfWriter {
     }
   }
 
-  addPage({ width, height }: { readonly width: number; readonly height: number }): PDFPage {
+  addPage({ width, height }: ElementSize): PDFPage {
     return this.#file.addPage([width, height])
   }
 
@@ -70,7 +71,8 @@ export class PdfWriter {
     const font = this.#fonts[style.font]
     const known = new Set(font.getCharacterSet())
     const hasGlyph = (letter: string) => letter === '\n' || known.has(letter.codePointAt(0) ?? 0)
-    // Measure each letter alone. For a whole text, the library subtracts kerning, which it does not draw.
+    // Add up the widths of single letters. pdf-lib applies kerning when it measures a string but not when it draws one,
+    // so its width for a whole string would be too small.
     const measureInFont = (part: string) =>
       Array.from(part).reduce((sum, letter) => sum + font.widthOfTextAtSize(letter, size), 0)
     const { lines, image, measure } = Array.from(text).every(hasGlyph)
@@ -104,7 +106,7 @@ export class PdfWriter {
     return { height, draw: (page, x, y) => this.#structure.addElement(page, tag, () => drawLines(page, x, y)) }
   }
 
-  picture(image: PaletteImage, size: Pick<PageBox, 'width' | 'height'>, altText: string): PdfBlock {
+  picture(image: PaletteImage, size: ElementSize, altText: string): PdfBlock {
     const draw: PdfBlock['draw'] = (page, x, y) => {
       const drawImage = () => this.#drawImage(page, image, { ...size, x, y })
       this.#structure.addElement(page, 'Figure', drawImage, stripControlCharacters(altText))
@@ -121,7 +123,8 @@ export class PdfWriter {
   addNotes(page: PDFPage, notes: string): void {
     const { context } = this.#file
     const [right, top] = [page.getWidth() - 6, page.getHeight() - 6]
-    // Our own icon is a small gray square. A viewer's default icon is large and yellow, and would distract the audience.
+    // Our own icon is a small gray square. A viewer's default icon is large and yellow, and would distract the
+    // audience.
     const icon = context.stream('0.8 g 3 3 6 6 re f', { Type: 'XObject', Subtype: 'Form', BBox: [0, 0, 12, 12] })
     const comment = context.obj({
       Type: 'Annot',
@@ -139,7 +142,9 @@ export class PdfWriter {
     return (await this.#file.save()) as Uint8Array<ArrayBuffer>
   }
 
-  /** The library would expand a PNG to full color, so the compressed rows go into the file directly. */
+  /**
+   * Writes the compressed pixels directly. pdf-lib's own PNG support would convert them to full color, which is larger.
+   */
   #drawImage(page: PDFPage, { width, height, palette, compressedRows }: PaletteImage, box: PageBox): void {
     const { context } = this.#file
     const colors = PDFHexString.of(Array.from(palette, (byte) => byte.toString(16).padStart(2, '0')).join(''))
@@ -165,7 +170,10 @@ export class PdfWriter {
 
 const normalizeText = (text: string): string => stripControlCharacters(text).replace(/[^\S\n]+/g, ' ')
 
-/** The line stays visible in a grayscale print. Multiplying the colors keeps rasterized text below the tint readable. */
+/**
+ * Highlights text with a tint and an underline, which is still visible in a grayscale print. The tint uses the multiply
+ * blend mode, so that it does not cover text that was drawn as an image.
+ */
 function drawHighlight(page: PDFPage, { x, y, width, height }: PageBox): void {
   const box = { x, y: page.getHeight() - y - height, width }
   page.drawRectangle({ ...box, height, color: toPdfColor(EXPORT_COLORS.highlight), blendMode: BlendMode.Multiply })

@@ -49,7 +49,9 @@ export async function createHandoutPdf(
   return writer.save()
 }
 
-/** Creates one entry for each key step. A title joins the entry after it, so that it never ends a page. */
+/**
+ * Creates one entry for each key step. A section title is part of the next entry, so that no page ends with a title.
+ */
 function createEntries(writer: PdfWriter, title: string, screens: readonly ExportedScreen[]): HandoutEntry[] {
   const write = (text: string | undefined, style: PdfTextStyle, tag?: 'H1' | 'H2') =>
     text ? [writer.text(text, style, WIDTH, tag)] : []

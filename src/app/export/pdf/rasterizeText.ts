@@ -22,7 +22,7 @@ export const rasterizeText: TextRasterizer = (text, { font, size, color }, width
   context.font = cssFont
   const measure = (part: string) => context.measureText(part).width
   const lines = wrapTextToWidth(text, width, measure)
-  // Resizing a canvas resets its font.
+  // Resizing a canvas resets its font, so the font is set again below.
   canvas.width = PIXELS_PER_POINT * width
   canvas.height = Math.ceil(PIXELS_PER_POINT * PDF_LINE_HEIGHT * size * lines.length)
   context.fillStyle = '#fff'

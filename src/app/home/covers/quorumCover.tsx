@@ -16,7 +16,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
     return state.role === 'replica' ? [{ name: String(address), value: state.copies[key]?.value }] : []
   })
   const pitch = WIDTH / replicas.length
-  /** Assumes that the members of the quorum are adjacent. */
+  /** Returns the horizontal extent of a quorum. Its replicas must be next to each other in the row. */
   const spanOf = (members: readonly string[]) => ({
     x: MARGIN + pitch * replicas.findIndex(({ name }) => members.includes(name)),
     width: pitch * members.length,

@@ -47,7 +47,7 @@ export async function addCurrentStep(): Promise<void> {
   showInfoNotice(`Added this step to “${title}”`, [], { ...SHOW_UNTIL_NAVIGATION, action })
 }
 
-/** Passes the stop through the reader of lecture files, so that the saved lecture will open again. */
+/** Checks a stop by writing it to a lecture file and reading that file again. Throws if the file would be invalid. */
 async function validateStop(stop: LectureStop): Promise<LectureStop> {
   const read = await readLectureText(serializeLecture({ ...EMPTY_LECTURE, sections: [{ title: '', stops: [stop] }] }))
   if (!read.ok) throw new Error(formatErrorLines(read.errors).join(' '))
@@ -74,11 +74,11 @@ async function captureRun(): Promise<LectureStop> {
   const hasOwnDiagram = logicalTime !== undefined && logicalTime !== LOGICAL_TIME_CLOSED
   const shownKeyStep = hasOwnDiagram ? { ...keyStep, logical_time: parseLogicalTimeSettings(logicalTime) } : keyStep
   const basedOn = builtInScenarioNameOf(opened)
-  // The title was written for the original run, so it may be false for this run.
+  // Mark the title of a changed run, because that title describes the original run.
   const suffix = builtIn === undefined && (branch !== 0 || basedOn !== undefined) ? ' (edited)' : ''
   return {
     title: scenario.title.slice(0, LECTURE_LIMITS.title - suffix.length) + suffix,
-    // The stop has its own key steps.
+    // Leave out the scenario's key steps, because the stop has its own.
     scenario: builtIn ?? toScenarioDocument({ ...scenario, basedOn, beats: undefined }),
     beats: [Object.keys(show).length === 0 ? shownKeyStep : { ...shownKeyStep, show }],
   }

@@ -6,7 +6,7 @@ import { propertySuiteOf } from '../../../engine/run/protocol.ts'
 import { remapUserActionsByEventName } from '../../../engine/run/realignActions.ts'
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import type { ExpectedResultValue, Scenario } from '../../../engine/scenario/scenario.ts'
-import { LABS } from '../../../labs/registry.ts'
+import { findLabById } from '../../../labs/registry.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { PAGE_FACT_LOADERS } from '../../../page-models/pageFacts.ts'
 import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
@@ -26,14 +26,14 @@ interface KeyStepAnalysis {
 
 /** The facts about a stop's run or page that the editor's form needs. */
 export interface StopAnalysis {
-  /** By the key step's `at`. A key step that the run never reaches has no entry. */
+  /** The analysis of each key step, keyed by its `at` field. A key step that the run never reaches has no entry. */
   readonly keySteps: ReadonlyMap<string, KeyStepAnalysis>
   readonly toggles: readonly FigureToggle[]
   readonly invariantLabels: ReadonlyMap<string, string>
 }
 
 export async function listTogglesOfScenario(scenario: Scenario): Promise<readonly FigureToggle[]> {
-  const lab = LABS.find(({ id }) => id === scenario.lab)
+  const lab = findLabById(scenario.lab)
   return (lab && (await loadLabViews(lab)).listToggles?.(scenario)) ?? []
 }
 

@@ -14,7 +14,7 @@ export interface BuiltInStopChoice {
   readonly id: string
   readonly title: string
   readonly topic: string
-  /** In lowercase. */
+  /** The text that the search field is matched against, in lowercase. */
   readonly searchText: string
   load(): Promise<LectureStop>
 }
@@ -36,14 +36,17 @@ export async function listBuiltInStops(): Promise<BuiltInStopChoice[]> {
   })
 }
 
-/** Uses the scenario's own key steps, or else its first step. */
+/** Creates a stop with the scenario's key steps. If it has none, the stop shows only the start of the run. */
 async function loadScenarioStop(name: string, title: string): Promise<LectureStop> {
   const scenario = await loadScenarioOfStop(name)
   const start = { at: 'start', claim: narrationToHeadline([captionBeforeFirstStep(scenario)]), check: [] }
   return { title, scenario: name, beats: scenario.beats?.length ? scenario.beats : [start] }
 }
 
-/** A page has no key steps of its own. Uses those of a built-in lecture, or else the page's default settings. */
+/**
+ * Creates a stop for a lab page. If a built-in lecture shows this page, the stop copies its key steps. Otherwise the
+ * stop shows the page with its default settings.
+ */
 async function loadPageStop(page: string, title: string): Promise<LectureStop> {
   const lectures = await Promise.all([LECTURE_1, LECTURE_2].map(({ id }) => loadBuiltInLecture(id)))
   const stops = lectures.flatMap(({ sections }) => sections).flatMap((section) => section.stops)

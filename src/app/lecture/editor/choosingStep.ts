@@ -1,4 +1,4 @@
 import { create } from 'zustand'
 
-/** True from the editor's button "Add the current step of any run" until the user returns to the editor. */
+/** Whether the user has left the lecture editor to look for a step to add to the lecture. */
 export const useIsChoosingStep = create<boolean>()(() => false)

@@ -12,16 +12,16 @@ interface DraftListEntry {
 
 /** The parts of a stored draft. They are not validated yet. */
 interface StoredLectureDraft {
-  /** A valid lecture file, in which texts that are too long are cut. */
+  /** The draft as a valid lecture file. Fields that exceed their length limit are truncated. */
   readonly file?: unknown
   readonly originalClaims?: unknown
-  /** The whole text of each field that is cut in `file`. */
+  /** The full text of each field that is truncated in `file`. */
   readonly longTexts?: unknown
 }
 
 export const lectureDrafts = new DraftStore<StoredLectureDraft>('draft.', Object)
 
-/** Holds one value, whose id is ''. */
+/** The stored list of drafts. The whole list is a single value, stored under the id `''`. */
 export const lectureDraftList = new DraftStore('drafts', (list) =>
   (list as DraftListEntry[]).filter(({ id, title }) => typeof id === 'string' && typeof title === 'string'),
 )

@@ -62,7 +62,7 @@ function describeRemovedItem(draft: LectureDraft, id: DraftItemId): string {
   return describePosition(draft, id)
 }
 
-export function removeItem(id: DraftItemId): void {
+export function removeDraftItemWithUndo(id: DraftItemId): void {
   const { draft } = useLectureEditor.getState()
   if (draft === undefined) return
   if (!editDraft(() => removeDraftItem(draft, id), { select: findItemAfterRemoval(draft, id) })) return

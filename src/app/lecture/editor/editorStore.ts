@@ -58,7 +58,7 @@ export function showDraft(draftId: string, draft: LectureDraft, isStored: boolea
   useLectureEditor.setState({ ...CLOSED, draftId, draft, selected, isStored })
 }
 
-/** Opens a new draft. Every draft that the user has changed stays in the list of drafts. */
+/** Opens a new draft, and deletes the stored drafts that the user has never edited. */
 export function startDraft(draft: LectureDraft): void {
   for (const { id, isEdited } of listLectureDrafts()) if (isEdited === false) deleteStoredDraft(id)
   const draftId = createDraftId()

@@ -14,7 +14,7 @@ import { showDraft, startDraft, useLectureEditor } from './editorStore.ts'
 import { createLectureDraft, EMPTY_LECTURE } from './model/lectureDraft.ts'
 import { restoreLongTexts } from './model/longTexts.ts'
 
-/** UTF-8 needs up to 3 bytes for each character that the limit counts. */
+/** The size limit of a lecture is in characters, and one character takes up to 3 bytes in UTF-8. */
 const MAX_FILE_BYTES = 3 * LECTURE_LIMITS.characters
 
 /** Loads a stored draft into the editor. If the draft is invalid, it stays in the storage and the result is false. */
@@ -63,7 +63,7 @@ export function editLecture(lecture: LectureDocument): void {
   if (earlier === undefined || lecture === EMPTY_LECTURE) return
   const copyId = useLectureEditor.getState().draftId
   const continueEarlierDraft = async () => {
-    // The copy is unchanged, because any edit dismisses the notice.
+    // Deleting the new copy loses nothing, because any edit would have dismissed the notice with this button.
     if (await loadStoredDraft(earlier.id)) deleteStoredDraft(copyId)
   }
   showDraftNotice(

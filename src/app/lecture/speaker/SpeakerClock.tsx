@@ -9,6 +9,7 @@ import {
   formatElapsedTime,
   formatTimeAheadOfSchedule,
   formatTimeOfDay,
+  MINUTE_ms,
   type ScreenProgress,
 } from './schedule.ts'
 
@@ -17,7 +18,6 @@ const usePlannedDuration = create<{ readonly minutes: number }>()(
   persist(() => ({ minutes: 90 }), { name: 'clusterscope.planned', storage: createJSONStorage(() => sessionStorage) }),
 )
 
-const MINUTE_ms = 60_000
 const MAX_PLANNED_MINUTES = 600
 
 /** Shows the elapsed time, the time of day, and whether the lecture is on schedule. */

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StaticNarration } from '../../../ui/narration/Narration.tsx'
 import { KeyCaps } from '../../commands/KeyCaps.tsx'
@@ -112,18 +113,13 @@ const SHORTCUT_HINTS = [
 /** Forwards the shortcuts for stepping, the QR code and the blank screen to the presentation window. */
 function useForwardedKeys(run: PresentationConnection['run']): void {
   useEffect(() => {
-    const unwatch = trackPointerOrKeyboardUse()
     const press = (event: KeyboardEvent) => {
       const command = findCommandForKeyEvent(event)
       if (command === undefined || (command.group !== 'steps' && !['qr', 'blank'].includes(command.id))) return
       event.preventDefault()
       run(command.id)
     }
-    window.addEventListener('keydown', press)
-    return () => {
-      unwatch()
-      window.removeEventListener('keydown', press)
-    }
+    return combineCleanups(trackPointerOrKeyboardUse(), listenToWindow({ keydown: press }))
   }, [run])
 }
 
@@ -176,11 +172,6 @@ function NoPresentationMessage({ shown }: { shown: PresentationState | undefined
 
 const plainTone = () => 'plain' as const
 
-/** The headline of an upcoming key step. */
-function Headline({ words }: { words: string }) {
-  return <StaticNarration sentence={parseKeyStepHeadline(words)} toneOf={plainTone} />
-}
-
 function Notes({ shown, lecture }: ShownLectureProps) {
   const screen = shown.position?.screen
   const summary = screen && screen.stop === undefined ? lecture?.sections[screen.section]?.summary : undefined
@@ -216,7 +207,7 @@ function NextPreview({ shown, lecture, name }: ShownLectureProps & { name: strin
       <h2>{shown.position ? 'Next screen' : 'Next key step'}</h2>
       <div className={styles.coming}>
         {words !== undefined ? (
-          <Headline words={words} />
+          <StaticNarration sentence={parseKeyStepHeadline(words)} toneOf={plainTone} />
         ) : (
           <p>{shown.position ? LECTURE_END_TITLE : 'There are no more key steps.'}</p>
         )}

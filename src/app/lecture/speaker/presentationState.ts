@@ -18,7 +18,7 @@ export interface PresentationState {
   readonly title: string | undefined
   /** The absolute URL of the current step, or undefined if the scenario is too large for a link. */
   readonly link: string | undefined
-  /** The absolute URL of the run's next key step, if the next screen is not one of the lecture's own screens. */
+  /** The absolute URL of the run's next key step. Undefined while a lecture decides which screen comes next. */
   readonly ahead: string | undefined
   /** Whether the QR code covers the slide. */
   readonly isQrFullScreen: boolean
@@ -30,7 +30,7 @@ export interface PresentationState {
   readonly keySteps: readonly SpeakerKeyStep[]
   /** The headline of the key step at the cursor. Undefined between key steps, or if an edit made the headline false. */
   readonly claim: Sentence | undefined
-  /** Whether the lecturer's change affects the screen, so that the written question and notes may be false. */
+  /** Whether the lecturer has changed the run or page on screen. The prepared question and notes may then be wrong. */
   readonly isChanged: boolean
   /** The position in the lecture, if the window shows one of its screens. The lecture itself is sent separately. */
   readonly position: LecturePosition | undefined

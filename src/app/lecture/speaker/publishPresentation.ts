@@ -18,7 +18,8 @@ import { findAdjacentScreen, findScreenBeyondStop, formatTopicLine } from '../le
 import { isInLecture, stopOfScreen, useLecture } from '../lectureStore.ts'
 import { BROWSER_WINDOW_ID } from './openSpeakerView.ts'
 import type { PresentationState } from './presentationState.ts'
-import type { MirroredViewState, SpeakerViewChannel, SpeakerViewRequest } from './speakerChannel.ts'
+import type { SpeakerViewChannel, SpeakerViewRequest } from './speakerChannel.ts'
+import { MIRRORED_VIEW_FIELDS } from './speakerChannel.ts'
 
 export interface PresentationPublisher {
   onRequest(request: SpeakerViewRequest): void
@@ -43,7 +44,7 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
       kind: 'shown',
       from: BROWSER_WINDOW_ID,
       shown: getPresentationState(),
-      look: getMirroredViewState(),
+      look: Object.fromEntries(MIRRORED_VIEW_FIELDS.map((field) => [field, mainView.getState()[field]])),
     })
   }
   const onRequest = (request: SpeakerViewRequest) => {
@@ -122,20 +123,4 @@ function getPresentationState(): PresentationState {
 function findPathOfNextKeyStep(run: LoadedRun): string | undefined {
   const next = keyStepsOfRun(run).find(({ step }) => step > run.cursor)
   return next && formatLink({ ...run, cursor: next.step }, undefined, usePlayer.getState().steppingMode)
-}
-
-function getMirroredViewState(): MirroredViewState {
-  const view = mainView.getState()
-  const { selected, presenting, revealsFuture, posedQuestion, narrationOverride, followedWord, logicalTime } = view
-  const switches = { pane: view.pane, toggles: view.toggles, switchesChangedAtStep: view.switchesChangedAtStep }
-  return {
-    selected,
-    presenting,
-    revealsFuture,
-    posedQuestion,
-    narrationOverride,
-    followedWord,
-    logicalTime,
-    ...switches,
-  }
 }

@@ -7,7 +7,7 @@ import {
 import { formatCount } from '../../../engine/text/plural.ts'
 import { countScreensBefore } from '../lectureScreens.ts'
 
-const MINUTE_ms = 60_000
+export const MINUTE_ms = 60_000
 
 /** At this pace, a lecture of 80 screens leaves 10 minutes of a 90-minute class for questions. */
 export const MINUTES_PER_SCREEN = 1

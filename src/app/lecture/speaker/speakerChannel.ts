@@ -2,20 +2,19 @@ import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { ViewState } from '../../../store/view.ts'
 import type { PresentationState } from './presentationState.ts'
 
-/** The view state that the speaker view's previews copy from the presentation window. */
-export type MirroredViewState = Pick<
-  ViewState,
-  | 'selected'
-  | 'presenting'
-  | 'revealsFuture'
-  | 'posedQuestion'
-  | 'pane'
-  | 'narrationOverride'
-  | 'followedWord'
-  | 'toggles'
-  | 'logicalTime'
-  | 'switchesChangedAtStep'
->
+/** The fields of the view state that the speaker view's previews copy from the presentation window. */
+export const MIRRORED_VIEW_FIELDS = [
+  'selected',
+  'presenting',
+  'revealsFuture',
+  'posedQuestion',
+  'pane',
+  'narrationOverride',
+  'followedWord',
+  'toggles',
+  'logicalTime',
+  'switchesChangedAtStep',
+] as const satisfies (keyof ViewState)[]
 
 /**
  * A message between the speaker view and a presentation window. Several presentation windows may be open, so `from` and
@@ -31,7 +30,7 @@ export type SpeakerViewMessage =
       readonly kind: 'shown'
       readonly from: string
       readonly shown: PresentationState
-      readonly look: MirroredViewState
+      readonly look: Partial<ViewState>
     }
   | { readonly kind: 'lecture'; readonly from: string; readonly lecture: LectureDocument }
   /** An empty `to` addresses all windows. */

@@ -4,7 +4,7 @@ import { listenToSpeakerView } from './listenToSpeakerView.ts'
 
 /**
  * Connects the page to other windows. With `?follow` in its URL, the page is an iframe in the speaker view and copies a
- * presentation window. With `?preview`, it shows the lecture screens that the window around it sends. Otherwise the
+ * presentation window. With `?preview`, it shows the lecture screens that its parent window sends. Otherwise the
  * page is the presentation window. Call it once per page.
  */
 export function useSpeakerViewSync(): void {
@@ -12,7 +12,7 @@ export function useSpeakerViewSync(): void {
     const searchParams = new URLSearchParams(location.search)
     const followed = searchParams.get('follow')
     if (followed === null && !isLecturePreview) return listenToSpeakerView()
-    // An iframe must never take the focus. Otherwise the window around it would stop receiving key presses.
+    // An iframe must never take the focus. Otherwise its parent window would stop receiving key presses.
     document.body.inert = true
     if (isCaptureFrame)
       return void import('../../export/offerScreenCapture.ts').then((loaded) => loaded.offerScreenCapture())

@@ -2,7 +2,9 @@ import type { ProblemVariants } from '../../../problems/export/variants.ts'
 import { formatWorksheetHtml } from '../../../problems/export/worksheet.ts'
 import { WORKSHEET_CSS } from '../../../problems/export/worksheetStyles.ts'
 
-/** Some browsers return from `print()` before they have read the page, so a frame stays until the next printing. */
+/**
+ * The iframe that was printed last. It is kept until the next print, because `print()` may return before printing ends.
+ */
 let previousFrame: HTMLIFrameElement | undefined
 
 /** Opens the browser's print dialog for a worksheet, which it loads into an invisible frame. */
@@ -18,7 +20,7 @@ export async function printWorksheet(groups: readonly ProblemVariants[]): Promis
     document.body.append(frame)
   })
   const frameWindow = frame.contentWindow as Window & typeof globalThis
-  // The frame inherits the Content Security Policy, which allows a style sheet that a script has constructed.
+  // Add the styles from a script. The iframe inherits the page's Content Security Policy, which forbids `<style>` tags.
   const styles = new frameWindow.CSSStyleSheet()
   styles.replaceSync(WORKSHEET_CSS)
   frameWindow.document.adoptedStyleSheets = [styles]

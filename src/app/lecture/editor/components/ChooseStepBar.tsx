@@ -10,7 +10,7 @@ import styles from './ChooseStepBar.module.css'
 export function ChooseStepBar() {
   const page = useView((view) => view.page?.kind)
   const bar = useRef<HTMLElement>(null)
-  // The editor's button is gone. The focus makes a screen reader read the instruction.
+  // The button that the user clicked was unmounted. Focus this bar, so that a screen reader reads its instruction.
   useEffect(() => bar.current?.focus(), [])
   const hasStep = page === undefined || page === 'lab'
   const instruction =
@@ -24,7 +24,7 @@ export function ChooseStepBar() {
       <p role="status">{instruction}</p>
       {hasStep && (
         <Button weight="solid" onClick={ADD_STEP_COMMAND.run}>
-          <Plus size={18} aria-hidden="true" />
+          <Plus size={18} />
           Add this step
         </Button>
       )}

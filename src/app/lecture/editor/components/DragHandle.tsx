@@ -7,7 +7,7 @@ import type { DraftDropTarget } from '../model/draftEdits.ts'
 import type { DraftItemId } from '../model/lectureDraft.ts'
 import styles from './DragHandle.module.css'
 
-/** A shorter pointer movement is a click. */
+/** The pointer must move this far to start a drag. A shorter movement counts as a click. */
 const MIN_DRAG_PX = 5
 /** Dragging this close to the edge of a list scrolls the list. */
 const SCROLL_MARGIN_PX = 40
@@ -69,7 +69,7 @@ export function DragHandle({ id, name, dropSelector, tabIndex }: Props) {
     const direction = ARROW_DIRECTIONS[event.key]
     if (direction === undefined) return
     event.preventDefault()
-    // Moving a row in the DOM removes its focus.
+    // A row loses the focus when it moves in the DOM. So render the move at once, and then focus the handle again.
     flushSync(() => moveItemBy(id, direction))
     document.querySelector<HTMLElement>(`[data-handle="${id}"]`)?.focus()
   }
@@ -89,7 +89,7 @@ export function DragHandle({ id, name, dropSelector, tabIndex }: Props) {
       onPointerUp={() => end(true)}
       onPointerCancel={() => end(false)}
     >
-      <GripVertical size={18} aria-hidden="true" />
+      <GripVertical size={18} />
     </button>
   )
 }
@@ -112,12 +112,21 @@ function scrollNearEdge(list: Element | null, y: number): void {
   else if (y > bottom - SCROLL_MARGIN_PX) list.scrollTop += SCROLL_STEP_PX
 }
 
-/** Handles the up and down arrow keys on a row's main button: selects the adjacent row and moves the focus there. */
-export function selectAdjacentRow(event: KeyboardEvent, ids: readonly DraftItemId[], id: DraftItemId): void {
-  const direction = ARROW_DIRECTIONS[event.key]
-  const next = direction && ids[ids.indexOf(id) + direction]
-  if (next === undefined) return
-  event.preventDefault()
-  selectDraftItem(next)
-  document.querySelector<HTMLElement>(`[data-select="${next}"]`)?.focus()
+/** Returns the props of the button that selects a row. The up and down arrow keys select its neighbors in `ids`. */
+export function selectableRowProps(ids: readonly DraftItemId[], id: DraftItemId, selected: DraftItemId | undefined) {
+  return {
+    'data-select': id,
+    'aria-current': id === selected,
+    'aria-describedby': 'outline-keys',
+    tabIndex: id === selected ? 0 : -1,
+    onClick: () => selectDraftItem(id),
+    onKeyDown(event: KeyboardEvent) {
+      const direction = ARROW_DIRECTIONS[event.key]
+      const next = direction && ids[ids.indexOf(id) + direction]
+      if (next === undefined) return
+      event.preventDefault()
+      selectDraftItem(next)
+      document.querySelector<HTMLElement>(`[data-select="${next}"]`)?.focus()
+    },
+  }
 }

@@ -1,15 +1,14 @@
 import { ChevronDown, Plus } from 'lucide-react'
-import { DropdownMenu } from 'radix-ui'
 import { type ComponentProps, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { countIncludedStops, listLectureScreens } from '../../../../engine/lecture/lecture.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import menu from '../../../../ui/menus/ContextMenu.module.css'
+import { AppMenu, AppMenuItem } from '../../../shell/AppMenu.tsx'
 import { StopThumbnail } from '../../StopThumbnail.tsx'
 import { estimateLectureMinutes, MINUTES_PER_SCREEN } from '../../speaker/schedule.ts'
 import { formatLectureItemTitle } from '../draftList.ts'
-import { editDraft, selectDraftItem } from '../editorStore.ts'
+import { editDraft } from '../editorStore.ts'
 import { NEW_SECTION } from '../model/addStop.ts'
 import { insertDraftSection, listOutlineItems, setDraftSectionIncluded, updateDraftStop } from '../model/draftEdits.ts'
 import {
@@ -22,7 +21,7 @@ import {
 } from '../model/lectureDraft.ts'
 import { LECTURE_TEXT_LIMITS } from '../model/longTexts.ts'
 import { AddStopDialog } from './AddStopDialog.tsx'
-import { DragHandle, selectAdjacentRow } from './DragHandle.tsx'
+import { DragHandle, selectableRowProps } from './DragHandle.tsx'
 import styles from './EditorOutline.module.css'
 import { DraftTextField } from './FormControls.tsx'
 
@@ -35,16 +34,10 @@ export function EditorOutline({ draft, selected }: { draft: LectureDraft; select
     const row = list.current?.querySelector(`[data-select="${selected}"]`)
     row?.scrollIntoView({ block: 'nearest' })
   }, [selected])
-  const selectButtonProps = (id: DraftItemId) =>
-    ({
-      className: styles.select,
-      'data-select': id,
-      'aria-current': id === selected,
-      'aria-describedby': 'outline-keys',
-      tabIndex: id === selected ? 0 : -1,
-      onClick: () => selectDraftItem(id),
-      onKeyDown: (event) => selectAdjacentRow(event, ids, id),
-    }) satisfies ComponentProps<'button'> & { 'data-select': number }
+  const selectButtonProps = (id: DraftItemId) => ({
+    className: styles.select,
+    ...selectableRowProps(ids, id, selected),
+  })
   return (
     <section className={styles.outline} aria-label="Sections and stops">
       <div className={styles.summary}>
@@ -170,27 +163,23 @@ function AddMenu({ selected }: { selected: DraftItemId | undefined }) {
   }
   return (
     <>
-      <DropdownMenu.Root modal={false}>
-        <DropdownMenu.Trigger ref={trigger} asChild>
-          <Button>
-            <Plus size={18} aria-hidden="true" />
+      <AppMenu
+        trigger={
+          <Button ref={trigger}>
+            <Plus size={18} />
             Add
-            <ChevronDown size={15} aria-hidden="true" />
+            <ChevronDown size={15} />
           </Button>
-        </DropdownMenu.Trigger>
-        <DropdownMenu.Portal>
-          <DropdownMenu.Content className={menu.menu} sideOffset={6} align="end" collisionPadding={8}>
-            <DropdownMenu.Item className={menu.item} onSelect={() => setIsAddingStop(true)}>
-              Stop…
-              <span className={menu.hint}>A built-in scenario or page</span>
-            </DropdownMenu.Item>
-            <DropdownMenu.Item className={menu.item} onSelect={addSection}>
-              Section
-              <span className={menu.hint}>A group of stops with a title screen</span>
-            </DropdownMenu.Item>
-          </DropdownMenu.Content>
-        </DropdownMenu.Portal>
-      </DropdownMenu.Root>
+        }
+        align="end"
+      >
+        <AppMenuItem hint="A built-in scenario or page" onSelect={() => setIsAddingStop(true)}>
+          Stop…
+        </AppMenuItem>
+        <AppMenuItem hint="A group of stops with a title screen" onSelect={addSection}>
+          Section
+        </AppMenuItem>
+      </AppMenu>
       {isAddingStop && <AddStopDialog onClose={closeDialog} />}
     </>
   )

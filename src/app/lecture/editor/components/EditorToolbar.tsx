@@ -22,7 +22,7 @@ export function EditorToolbar({ placement }: { placement: 'header' | 'page' }) {
           aria-invalid={draft.title.length > LECTURE_LIMITS.title}
           onChange={({ target }) => editDraft((old) => ({ ...old, title: target.value }), { typedField: 'title' })}
         />
-        <Pencil size={15} aria-hidden="true" />
+        <Pencil size={15} />
       </label>
       <TooLongNote text={draft.title} maxLength={LECTURE_LIMITS.title} />
       <Tool Icon={Undo2} label="Undo" weight="quiet" aria-disabled={undoStack.length === 0} onClick={undoDraftEdit} />
@@ -38,7 +38,7 @@ export function EditorToolbar({ placement }: { placement: 'header' | 'page' }) {
 function Tool({ Icon, label, ...button }: ComponentProps<typeof Button> & { Icon: LucideIcon; label: string }) {
   return (
     <Button title={label} data-is-quiet={button.weight === 'quiet'} {...button}>
-      <Icon size={18} aria-hidden="true" />
+      <Icon size={18} />
       <span>{label}</span>
     </Button>
   )

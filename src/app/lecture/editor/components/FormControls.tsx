@@ -3,7 +3,7 @@ import { type ChangeEvent, type MouseEvent, useId } from 'react'
 import { flushSync } from 'react-dom'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TooLongNote } from '../../../../ui/controls/TooLongNote.tsx'
-import { moveItemBy, removeItem } from '../editorActions.ts'
+import { moveItemBy, removeDraftItemWithUndo } from '../editorActions.ts'
 import { editDraft, useLectureEditor } from '../editorStore.ts'
 import { findAdjacentDropTarget } from '../model/draftEdits.ts'
 import type { DraftItemId, LectureDraft } from '../model/lectureDraft.ts'
@@ -64,13 +64,13 @@ export function ItemButtons({ id, noun, showsNoun }: { id: DraftItemId; noun: st
         aria-disabled={draft === undefined || findAdjacentDropTarget(draft, id, direction) === undefined}
         onClick={() => moveItemBy(id, direction)}
       >
-        <Arrow size={16} aria-hidden="true" />
+        <Arrow size={16} />
       </Button>
     )
   }
   const remove = ({ currentTarget: button }: MouseEvent) => {
-    flushSync(() => removeItem(id))
-    // The form of the removed item is gone, so continue in the outline.
+    flushSync(() => removeDraftItemWithUndo(id))
+    // If this button was unmounted together with the item, move the focus to the selected row of the outline.
     if (!button.isConnected) document.querySelector<HTMLElement>('[data-select][aria-current="true"]')?.focus()
   }
   return (

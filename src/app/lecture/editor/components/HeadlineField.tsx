@@ -9,7 +9,9 @@ import { MAX_HEADLINE_LENGTH, toggleHeadlineHighlight } from '../model/headlineM
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
 import styles from './EditorForm.module.css'
 
-/** A text area cannot color its text, so a copy of the text behind it draws the highlights. */
+/**
+ * The field for a key step's headline. A text area cannot highlight words, so a copy of the text behind it does that.
+ */
 export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
   const id = useId()
   const input = useRef<HTMLTextAreaElement>(null)
@@ -40,7 +42,7 @@ export function HeadlineField({ keyStep }: { keyStep: DraftKeyStep }) {
         />
         <div className={styles.headlineButtons}>
           <Button weight="quiet" title="Add or remove the highlight of the selected words" onClick={toggleHighlight}>
-            <Highlighter size={15} aria-hidden="true" />
+            <Highlighter size={15} />
             Highlight
           </Button>
           <Button

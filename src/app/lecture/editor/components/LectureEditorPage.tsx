@@ -45,7 +45,10 @@ export function LectureEditorPage() {
   )
 }
 
-/** The editor's history also covers its text fields, so it replaces the browser's undo there. */
+/**
+ * Handles the shortcuts for Undo and Redo. It also does so in text fields, because the editor's history includes
+ * typing.
+ */
 function handleUndoKeys(event: KeyboardEvent): void {
   const key = event.key?.toLowerCase()
   if (!(event.ctrlKey || event.metaKey) || event.altKey || (key !== 'z' && key !== 'y')) return
@@ -100,7 +103,7 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
         </div>
         <div className={styles.add}>
           <Button onClick={() => void chooseStepToAdd(stop, keyStep?.at)}>
-            <Plus size={18} aria-hidden="true" />
+            <Plus size={18} />
             Add the current step of any run
           </Button>
           <p>Choose a run and go to any step. That step is inserted after the selection.</p>

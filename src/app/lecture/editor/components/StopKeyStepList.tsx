@@ -2,9 +2,8 @@ import { TriangleAlert } from 'lucide-react'
 import { doAllResultChecksPass } from '../../../../engine/run/runFacts.ts'
 import { stripHeadlineMarkup } from '../../../../scene/keyStepClaims.ts'
 import type { StopAnalysis } from '../analyzeStop.ts'
-import { selectDraftItem } from '../editorStore.ts'
 import type { DraftItemId, DraftKeyStep, DraftStop } from '../model/lectureDraft.ts'
-import { DragHandle, selectAdjacentRow } from './DragHandle.tsx'
+import { DragHandle, selectableRowProps } from './DragHandle.tsx'
 import { ItemButtons } from './FormControls.tsx'
 import styles from './StopKeyStepList.module.css'
 
@@ -22,32 +21,28 @@ export function StopKeyStepList({ stop, selected, analysis }: Props) {
         <h2>Key steps of this stop</h2>
         <ItemButtons id={stop.id} noun="stop" showsNoun />
       </div>
-      <ol className={styles.list} aria-label="Key steps of this stop">
+      <ol aria-label="Key steps of this stop">
         {stop.beats.map((keyStep, i) => {
           const { id } = keyStep
-          const tabIndex = id === selected ? 0 : -1
+          const button = selectableRowProps(ids, id, selected)
           const problem = analysis && describeProblem(keyStep, analysis)
           return (
             <li key={id} className={styles.row} data-item={id} data-key-step-row>
-              <button
-                type="button"
-                className={styles.select}
-                data-select={id}
-                aria-current={id === selected}
-                aria-describedby="outline-keys"
-                tabIndex={tabIndex}
-                onClick={() => selectDraftItem(id)}
-                onKeyDown={(event) => selectAdjacentRow(event, ids, id)}
-              >
+              <button type="button" className={styles.select} {...button}>
                 <b>{i + 1}</b> <span>{stripHeadlineMarkup(keyStep.claim)}</span>{' '}
                 {problem && (
                   <small>
-                    <TriangleAlert size={15} aria-hidden="true" />
+                    <TriangleAlert size={15} />
                     {problem}
                   </small>
                 )}
               </button>
-              <DragHandle id={id} name={`key step ${i + 1}`} dropSelector="[data-key-step-row]" tabIndex={tabIndex} />
+              <DragHandle
+                id={id}
+                name={`key step ${i + 1}`}
+                dropSelector="[data-key-step-row]"
+                tabIndex={button.tabIndex}
+              />
             </li>
           )
         })}

@@ -117,7 +117,7 @@ export function moveDraftItem(draft: LectureDraft, id: DraftItemId, target: Draf
     return mapSections(rest, (other) => ({ ...other, stops: insertBeside(other.stops, stop, target) }))
   }
   if (to.stop !== undefined) return draft
-  // The place before a section's title is the end of the previous section.
+  // A stop that is dropped just above a section's title goes to the end of the previous section.
   const previous = target.side === 'before' ? draft.sections[to.screen.section - 1] : undefined
   if (previous !== undefined) return insertDraftStop(rest, stop, previous.id)
   return mapSections(rest, (other) => (other.id === target.id ? { ...other, stops: [stop, ...other.stops] } : other))
@@ -134,7 +134,8 @@ export function findAdjacentDropTarget(
   direction: -1 | 1,
 ): DraftDropTarget | undefined {
   const { stop } = locateDraftItem(draft, id) ?? {}
-  // A stop can pass any section title except the first.
+  // A stop can move past a section title into another section. Leave out the first title, because no section is above
+  // it.
   const items: readonly Item[] =
     stop === undefined ? draft.sections : stop.id === id ? listOutlineItems(draft).slice(1) : stop.beats
   const neighbor = items[items.findIndex((item) => item.id === id) + direction]

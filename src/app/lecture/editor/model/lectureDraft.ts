@@ -7,7 +7,7 @@ import {
 } from '../../../../engine/lecture/lecture.ts'
 import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 
-/** Identifies a section, stop or key step while it moves around. Files do not contain these ids. */
+/** Identifies a section, stop or key step in the editor, even after reordering. These ids are not saved in files. */
 export type DraftItemId = number
 
 export interface DraftKeyStep extends ScenarioKeyStep {
@@ -31,7 +31,7 @@ export interface LectureDraft extends LectureDocument {
   readonly sections: readonly DraftSection[]
 }
 
-/** An item with the items that contain it. For a stop, `keyStep` is its first key step. */
+/** Where a section, stop or key step is in the draft. For a stop, `keyStep` is the stop's first key step. */
 interface DraftLocation {
   readonly section: DraftSection
   readonly stop?: DraftStop

@@ -17,7 +17,7 @@ interface TextField {
   /** The position among all text fields of the lecture, including the empty fields. */
   readonly index: number
   readonly maxLength: number
-  /** The field's name and place, for the user. */
+  /** Names the field in an error message, such as "Section 2, stop 1, title". */
   readonly label: string
 }
 
@@ -46,7 +46,10 @@ function mapTexts(lecture: LectureDocument, change: (text: string, field: TextFi
   }
 }
 
-/** Returns a lecture whose texts fit into a file, the whole texts that were cut, and a sentence about each of them. */
+/**
+ * Truncates every field that exceeds the length limit of lecture files. Also returns the full text of each such field,
+ * and an error message for it.
+ */
 export function cutLongTexts(whole: LectureDocument): {
   lecture: LectureDocument
   longTexts: Record<number, string>

@@ -6,15 +6,15 @@ const MAX_PROPOSED_CHECKS = 4
 const MAX_FALLBACK_CHECKS = 2
 /** A longer value or path would be unreadable in the editor. */
 const MAX_TEXT_LENGTH = 120
-/** Limits the search in the result of a very large cluster. */
+/** Only this many items of a list are searched for changes, so that a very large cluster stays fast. */
 const MAX_LIST_ITEMS = 2_000
 
-/** The clock changes in almost every step, so it says nothing about the step. */
+/** Times are never proposed as checks, because they change in almost every step. */
 const isClockField = (name: string) => name.endsWith('_us')
 
 const isScalar = (value: unknown) => value === null || ['string', 'number', 'boolean'].includes(typeof value)
 
-/** Whether a check can expect this value. */
+/** Whether a value is simple and short enough to be the expected value of a key step's check. */
 function isCheckableValue(value: unknown): boolean {
   return (Array.isArray(value) ? value : [value]).every(isScalar) && JSON.stringify(value).length <= MAX_TEXT_LENGTH
 }
@@ -69,13 +69,15 @@ function* listChangedValues(value: unknown, before: unknown, path: readonly stri
   }
 }
 
-/** Names the items of a list as a check's path does: by id, by name, or else by index. */
+/** Returns the entries of an object or array. As in a check's path, an array item is keyed by its id, name or index. */
 function listFields(value: unknown): [string, unknown][] {
   if (!Array.isArray(value)) return Object.entries(Object(value))
   return value.slice(0, MAX_LIST_ITEMS).map((item, i) => [String(Object(item).id ?? Object(item).name ?? i), item])
 }
 
-/** A check compares only the decimal places that it has, and three are enough to read. */
+/**
+ * Rounds a number to three decimal places. The check still passes, because it compares only the digits that it lists.
+ */
 export function roundForCheck(value: unknown): unknown {
   return typeof value === 'number' ? Number(value.toFixed(3)) : value
 }

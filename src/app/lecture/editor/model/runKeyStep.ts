@@ -21,7 +21,9 @@ export const resultAtStep = ({ protocol, recording }: RecordedScenarioRun, step:
 export const proposeChecksAtStep = (run: RecordedScenarioRun, step: number): ExpectedResultValue[] =>
   proposeChecks(resultAtStep(run, step), step === 0 ? undefined : resultAtStep(run, step - 1))
 
-/** Creates a key step whose headline is the step's narration. Returns undefined if no name identifies the step. */
+/**
+ * Creates a key step whose headline is the step's narration. Returns undefined if no `at` value can refer to this step.
+ */
 export function createKeyStepOfRun(run: RecordedScenarioRun, step: number): ScenarioKeyStep | undefined {
   const { scenario, protocol, recording } = run
   const claim = narrationToHeadline(captionForFrame(recording.frame(step), protocol, captionBeforeFirstStep(scenario)))

@@ -1,4 +1,5 @@
 import { createServer, type Plugin, type ViteDevServer } from 'vite'
+import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
 
 /** Maps each virtual module to its key in the result of `renderModules`. */
 const MODULES = { 'virtual:home-pictures': 'drawPictures', 'virtual:lecture-pictures': 'drawStops' } as const
@@ -27,16 +28,17 @@ export function thumbnailsPlugin(): Plugin {
  * slow part.
  */
 async function renderModules(): Promise<Record<'drawPictures' | 'drawStops', string>> {
-  // This server only transforms modules. It opens no port and uses none of the site's plugins.
+  // This server only transforms modules. It opens no port and does not read the site's configuration.
   const server = await createServer({
     configFile: false,
+    plugins: [scenarioTextsPlugin()],
     appType: 'custom',
     logLevel: 'error',
     server: { middlewareMode: true, hmr: false, ws: false, watch: null },
     optimizeDeps: { noDiscovery: true },
   })
   try {
-    const drawing = (await server.ssrLoadModule(RENDERER_PATH)) as typeof import('./renderThumbnails.tsx')
+    const drawing = (await server.ssrLoadModule(RENDERER_PATH)) as typeof import('../src/app/home/renderThumbnails.tsx')
     const drawPictures = generateModuleCode(await drawing.renderHomeThumbnails(), [])
     return {
       drawPictures,
