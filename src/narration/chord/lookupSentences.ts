@@ -37,7 +37,7 @@ export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
   hopChosen({ query, hop, isAsking }, self) {
     const { key, next, owner, isRetry } = hop
     const procedure = query.do === 'join' ? 'find' : 'lookup'
-    // After a timeout, the effective successor is the first one that has not failed.
+    // After a timeout, the node tests the key against its first live successor, not against the dead one.
     const successor = owner && isRetry ? next : hop.successor
     const test = { line: `${procedure}.if`, value: `${key} ∈ (${self}, ${successor}]`, outcome: owner }
     const isInternal = query.do === 'finger' || query.do === 'join'
@@ -49,7 +49,7 @@ export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
     const forwarding = {
       line: owner ? 'lookup.last' : `${procedure}.forward`,
       value: owner ? `${next}` : `${next}.${procedure === 'find' ? 'find_successor' : procedure}(${key})`,
-      // At the first node of a finger lookup, the sentence about fix_fingers already gives the reason.
+      // The node that starts a finger lookup needs no reason here, because the sentence about fix_fingers gives one.
       says: query.do === 'finger' && query.origin === self ? undefined : reason,
       sends: isAsking
         ? say`asks ${node(next)} for the next hop`
@@ -135,7 +135,7 @@ export const chordLookupSentences: FactSentences<ChordLookupFact, DhtId> = {
   lateReplyIgnored: ({ from }, self) => ({ says: describeIgnoredDhtReply(self, from, 'the reply arrived too late') }),
 }
 
-/** Says why a query for `sought`, a key or an identifier, goes to this hop. */
+/** Says why a node chose this next hop. `sought` names the key or identifier that the query looks for. */
 function describeHopChoice(sought: SentenceSegment, hop: TracedChordHop): Sentence {
   if (hop.tested === undefined)
     return say`${sought} lies ${hop.owner ? 'between itself and' : 'beyond'} its successor, ${node(hop.next)}`

@@ -35,7 +35,7 @@ export const predecessorChangedMilestone = (node: number, predecessor: number): 
   label: `${node}.pred = ${predecessor}`,
 })
 
-/** All successors and predecessors are correct again, and the cause of the change was not a crash. */
+/** All successors and predecessors are correct again, after a change that was neither a crash nor a join. */
 export const RING_STABILIZED_MILESTONE: Milestone = { ...chordMilestones.ringRepaired(), label: 'Ring stabilized' }
 
 /** All successors and predecessors are correct again after a join. */

@@ -2,15 +2,18 @@ import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import type { ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
-import { type ChordSettings, phasesOfMaintenanceRound } from '../../protocols/chord/settings.ts'
+import type { ChordConfig } from '../../protocols/chord/config.ts'
+import { phasesOfMaintenanceRound } from '../../protocols/chord/settings.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
-type Remedy = NonNullable<StuckWork['remedy']>
+/** Actions that repair a ring, with the label of the button that runs them. */
+export type ChordRingRemedy = NonNullable<StuckWork['remedy']>
 
 /** If more nodes than this have wrong pointers, maintenance runs on the whole ring. */
 const MAX_NODES_FOR_LOCAL_REPAIR = 16
 /**
- * The numbers of maintenance rounds to try in a local repair. One round is often enough. A node that must first drop a
+ * The numbers of maintenance rounds to try on the nodes near a wrong pointer. One round is often enough. A node that
+ * must first drop a
  * dead successor needs up to three.
  */
 const ROUNDS = [1, 3] as const
@@ -27,9 +30,9 @@ const ROUNDS = [1, 3] as const
 export function findRepairForLargeRing(
   label: string,
   actions: readonly ScenarioAction[],
-  settings: Pick<ChordSettings, 'variant' | 'successors'>,
+  settings: ChordConfig,
   after: (actions: readonly ScenarioAction[]) => ChordRingAnalysis | undefined,
-): Remedy | undefined {
+): ChordRingRemedy | undefined {
   const view = after(actions)
   if (view === undefined) return undefined
   const wrong = nodesWithWrongPointers(view)
@@ -42,10 +45,10 @@ export function findRepairForLargeRing(
       if (then !== undefined && nodesWithWrongPointers(then).length === 0) return { label, actions: all }
     }
   }
-  // How often a node copies its successor's list in one round. Each copy makes one more entry of the node's list
-  // correct. One extra round is needed to correct the first entry.
-  const copies = settings.variant === 'paper' ? 2 : 1
-  const all = maintenanceActions(['all'], Math.ceil(settings.successors / copies) + 1, settings)
+  // Each time that a node copies its successor's list, one more entry of its own list becomes correct. One extra round
+  // is needed to correct the first entry.
+  const copiesPerRound = settings.variant === 'paper' ? 2 : 1
+  const all = maintenanceActions(['all'], Math.ceil(settings.successors / copiesPerRound) + 1, settings)
   return hasCorrectBestSuccessors(view) ? { label, actions: [...actions, ...all] } : undefined
 }
 
@@ -54,12 +57,8 @@ export function findRepairForLargeRing(
  * its successor has done so, and copies pointers that are already repaired.
  */
 function withNeighbors(nodes: readonly DhtId[], { live }: ChordRingAnalysis): DhtId[] {
-  const [chosen, count] = [new Set(nodes), live.length]
-  return live
-    .filter((id, i) =>
-      [live[(i + count - 1) % count], id, live[(i + 1) % count]].some((item) => chosen.has(item as DhtId)),
-    )
-    .reverse()
+  const isChosen = (i: number) => nodes.includes(live.at(i % live.length) as DhtId)
+  return live.filter((_, i) => [i - 1, i, i + 1].some(isChosen)).reverse()
 }
 
 /** Whether each node's first live successor is the next live node. If so, maintenance can repair everything else. */
@@ -74,9 +73,9 @@ function hasCorrectBestSuccessors({ live, best }: ChordRingAnalysis): boolean {
 function maintenanceActions(
   nodes: readonly (DhtId | 'all')[],
   rounds: number,
-  settings: Pick<ChordSettings, 'variant' | 'successors'>,
+  settings: ChordConfig,
 ): ScenarioAction[] {
-  const round = phasesOfMaintenanceRound(settings as ChordSettings).flatMap((part) =>
+  const round = phasesOfMaintenanceRound(settings).flatMap((part) =>
     nodes.flatMap((node) =>
       part.filter((verb) => verb !== 'fixFingers').map((verb): ScenarioAction => ({ do: verb, node })),
     ),

@@ -1,4 +1,5 @@
 import type { MilestoneRule } from '../../engine/checker/property.ts'
+import type { Milestone } from '../../engine/kernel/milestone.ts'
 import type { PropertyMilestones } from '../../engine/run/protocol.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordCommand } from '../../protocols/chord/messages.ts'
@@ -29,13 +30,16 @@ const milestoneWhenRingIdeal: MilestoneRule = ({ config, holds, topologyChange: 
 const milestoneWhenRingNotIdeal: MilestoneRule = ({ event }) =>
   event.kind === 'crash' ? chordMilestones.crash(event.node as DhtId) : chordMilestones.repairNeeded()
 
-const milestoneWhenFingersCorrect: MilestoneRule = ({ config, holds }) =>
-  usesFingers(config) && holds('Ideal') ? chordMilestones.fingersRepaired() : undefined
-
-const milestoneWhenFingersStale: MilestoneRule = ({ config, holds }) =>
-  usesFingers(config) && holds('Ideal') ? chordMilestones.repairNeeded() : undefined
+/** Changes of the fingers get a milestone only if lookups use fingers and all other pointers are correct. */
+const ifOnlyFingersMatter =
+  (milestone: Milestone): MilestoneRule =>
+  ({ config, holds }) =>
+    usesFingers(config) && holds('Ideal') ? milestone : undefined
 
 export const CHORD_PROPERTY_MILESTONES: Readonly<Record<string, PropertyMilestones>> = {
   Ideal: { restored: milestoneWhenRingIdeal, lost: milestoneWhenRingNotIdeal },
-  FingersCorrect: { restored: milestoneWhenFingersCorrect, lost: milestoneWhenFingersStale },
+  FingersCorrect: {
+    restored: ifOnlyFingersMatter(chordMilestones.fingersRepaired()),
+    lost: ifOnlyFingersMatter(chordMilestones.repairNeeded()),
+  },
 }

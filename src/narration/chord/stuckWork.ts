@@ -7,8 +7,11 @@ import { analyzeChordRing, type ChordRingAnalysis } from '../../protocols/chord/
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordOperation, ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { dhtNodesWithStatus } from '../../protocols/dht/liveNodes.ts'
 import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
-import { dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import type { DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
+import { dhtNodeWithNoun as node, PARTITIONED_NETWORK_PROBLEM, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import type { ChordRingRemedy } from './repairLargeRing.ts'
 import { findRepairForLargeRing } from './repairLargeRing.ts'
 
 /**
@@ -17,18 +20,13 @@ import { findRepairForLargeRing } from './repairLargeRing.ts'
  */
 const MAX_NODES_FOR_FULL_TRIAL = 64
 
-type Remedy = NonNullable<StuckWork['remedy']>
-
-/** Returns the world after these actions, or undefined if simulating them would take too long. */
-export type ChordWhatIfSimulator = (actions: readonly ScenarioAction[]) => World<ChordState> | undefined
-
 /**
  * Appends to `actions` the least maintenance that makes all successors and predecessors correct. Returns undefined if
  * maintenance does not help.
  */
-type Repair = (label: string, actions: readonly ScenarioAction[]) => Remedy | undefined
+type Repair = (label: string, actions: readonly ScenarioAction[]) => ChordRingRemedy | undefined
 
-/** The numbers of maintenance rounds to try. A ring that is not repaired by then is considered beyond repair. */
+/** The numbers of maintenance rounds to try, in this order. If the largest number fails, no repair is suggested. */
 const ROUNDS = [1, 2, 4, 8, 16] as const
 /** Stabilizing a single node is tried only if at most this many nodes have wrong pointers. */
 const MAX_SINGLE_NODE_TRIALS = 8
@@ -42,12 +40,12 @@ const MAX_NODES_FOR_PAIR_TRIALS = 4
 export function findChordProblems(
   world: World<ChordState>,
   config: ChordConfig,
-  trial: ChordWhatIfSimulator,
+  trial: DhtWhatIfSimulator<ChordState>,
 ): readonly StuckWork[] {
   const view = analyzeChordRing(world)
   const waiting = unanswered(world)
   const wrong = nodesWithWrongPointers(view)
-  const allDown = view.live.length === 0 && world.addresses.some((id) => world.status(id) === 'crashed')
+  const allDown = view.live.length === 0 && dhtNodesWithStatus(world, 'crashed').length > 0
   if (wrong.length === 0 && waiting.length === 0 && !allDown) return []
   const isPartitioned = world.networkPartition !== undefined
   const repaired = createRepair(world, config, trial)
@@ -58,28 +56,16 @@ export function findChordProblems(
         ? NOTHING
         : findSmallestRemedy(world, view, wrong, trial, repaired)
   const heal: readonly ScenarioAction[] = isPartitioned ? [{ do: 'heal' }] : []
-  const found: StuckWork[] = []
-  if (isPartitioned)
-    found.push({ says: say`The network is partitioned`, remedy: { label: 'Heal the network', actions: heal } })
-  if (allDown) found.push(withRemedy(say`All nodes are down`, repair))
-  else if (wrong.length > 0) {
-    const after = repair && { ...repair, actions: [...heal, ...repair.actions] }
-    found.push(withRemedy(describeWrongPointers(world, view, wrong, config), after))
-  }
-  const before = repair === undefined ? undefined : [...heal, ...repair.actions]
-  return [
-    ...found,
-    ...waiting
-      .slice(0, MAX_SINGLE_NODE_TRIALS)
-      .map((item) => withRemedy(whyUnanswered(item, world), retryRemedy(item, view, before))),
-  ]
+  const found = isPartitioned ? [PARTITIONED_NETWORK_PROBLEM] : []
+  const remedy = repair && { ...repair, actions: [...heal, ...repair.actions] }
+  if (allDown) found.push({ says: say`All nodes are down`, remedy: repair })
+  else if (wrong.length > 0) found.push({ says: describeWrongPointers(world, view, wrong, config), remedy })
+  for (const operation of waiting.slice(0, MAX_SINGLE_NODE_TRIALS))
+    found.push({ says: whyUnanswered(operation, world), remedy: retryRemedy(operation, view, remedy?.actions) })
+  return found
 }
 
-const NOTHING: Remedy = { label: '', actions: [] }
-
-function withRemedy(says: Sentence, remedy: Remedy | undefined): StuckWork {
-  return remedy === undefined ? { says } : { says, remedy }
-}
+const NOTHING: ChordRingRemedy = { label: '', actions: [] }
 
 /** Returns the operations that got no result, unless a later identical operation succeeded. */
 function unanswered({ operations }: World<ChordState>): UserOperation[] {
@@ -112,7 +98,7 @@ function retryRemedy(
   { description }: UserOperation,
   { members }: ChordRingAnalysis,
   before: readonly ScenarioAction[] | undefined,
-): Remedy | undefined {
+): ChordRingRemedy | undefined {
   const { do: verb, key: sought, from, ...rest } = description as ChordOperation & { value?: string }
   const origin = members.includes(from) ? from : members[0]
   if (before === undefined || origin === undefined) return undefined
@@ -148,7 +134,7 @@ function describeWrongPointers(
       : say`${subject(id)} still points to ${node(successor as DhtId)}, which is down`
   }
   for (const [i, id] of live.entries()) {
-    const before = live[(i - 1 + live.length) % live.length] as DhtId
+    const before = live.at(i - 1) as DhtId
     if (live.length > 1 && states.get(id)?.predecessor !== before)
       return say`${subject(id)} does not yet point to its correct predecessor, ${node(before)}`
   }
@@ -168,17 +154,18 @@ function explainFailedJoin(outside: DhtId, world: World<ChordState>, { members, 
 }
 
 /**
- * Returns a function that appends maintenance to some actions. A large ring gets only the maintenance that it needs.
+ * Returns a function that appends enough maintenance to a list of actions to repair the ring. On a large ring, it first
+ * tries maintenance only near the nodes with wrong pointers.
  */
-function createRepair(world: World<ChordState>, config: ChordConfig, trial: ChordWhatIfSimulator): Repair {
+function createRepair(world: World<ChordState>, config: ChordConfig, trial: DhtWhatIfSimulator<ChordState>): Repair {
   const after = (actions: readonly ScenarioAction[]) => {
     const tried = actions.length === 0 ? world : trial(actions)
     return tried && analyzeChordRing(tried)
   }
   if (isLarge(world)) return (label, actions) => findRepairForLargeRing(label, actions, config, after)
   return (label, actions) =>
-    ROUNDS.map((rounds): Remedy => ({ label, actions: [...actions, { do: 'maintain', rounds }] })).find((remedy) =>
-      isIdeal(after(remedy.actions)),
+    ROUNDS.map((rounds): ChordRingRemedy => ({ label, actions: [...actions, { do: 'maintain', rounds }] })).find(
+      (remedy) => isIdeal(after(remedy.actions)),
     )
 }
 
@@ -190,14 +177,11 @@ function findSmallestRemedy(
   world: World<ChordState>,
   view: ChordRingAnalysis,
   wrong: readonly DhtId[],
-  trial: ChordWhatIfSimulator,
+  trial: DhtWhatIfSimulator<ChordState>,
   repaired: Repair,
-): Remedy | undefined {
+): ChordRingRemedy | undefined {
   const { live, states, members } = view
-  const isEffective = ({ actions }: Remedy) => {
-    const after = trial(actions)
-    return after !== undefined && isIdeal(analyzeChordRing(after))
-  }
+
   const outside = live.filter((id) => states.get(id)?.successor === null)
   const [first] = outside
   if (first !== undefined) {
@@ -213,21 +197,16 @@ function findSmallestRemedy(
     if (found !== undefined) return found
   }
   if (isLarge(world)) return repaired('Stabilize all nodes', []) ?? recovery(world, repaired)
-  if (wrong.length <= MAX_SINGLE_NODE_TRIALS) {
-    const one = wrong
-      .map((id): Remedy => ({ label: `Stabilize node ${id}`, actions: [{ do: 'stabilize', node: id }] }))
-      .find(isEffective)
-    if (one !== undefined) return one
-  }
-  if (wrong.length <= MAX_NODES_FOR_PAIR_TRIALS) {
-    const two = wrong
-      .flatMap((a) => wrong.filter((b) => b !== a).map((b) => [a, b] as const))
-      .map(([a, b]): Remedy => {
-        const actions = [a, b].map((id): ScenarioAction => ({ do: 'stabilize', node: id }))
-        return { label: `Stabilize node ${a}, then node ${b}`, actions }
-      })
-      .find(isEffective)
-    if (two !== undefined) return two
+  const singles = wrong.length <= MAX_SINGLE_NODE_TRIALS ? wrong.map((id) => [id]) : []
+  const pairs =
+    wrong.length <= MAX_NODES_FOR_PAIR_TRIALS
+      ? wrong.flatMap((a) => wrong.filter((b) => b !== a).map((b) => [a, b]))
+      : []
+  for (const ids of [...singles, ...pairs]) {
+    const actions = ids.map((id) => ({ do: 'stabilize', node: id }))
+    const after = trial(actions)
+    if (isIdeal(after && analyzeChordRing(after)))
+      return { label: `Stabilize node ${ids.join(', then node ')}`, actions }
   }
   return (
     repaired('Stabilize all nodes', []) ??
@@ -241,8 +220,8 @@ function recovery(
   world: World<ChordState>,
   repaired: Repair,
   joins: readonly ScenarioAction[] = [],
-): Remedy | undefined {
-  const crashed = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'crashed')
+): ChordRingRemedy | undefined {
+  const crashed = dhtNodesWithStatus(world, 'crashed')
   if (crashed.length === 0) return undefined
   const label = crashed.length === 1 ? `Recover node ${crashed[0]}` : `Recover ${crashed.length} nodes`
   const recovers = crashed.map((id): ScenarioAction => ({ do: 'recover', node: id }))

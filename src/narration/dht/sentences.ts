@@ -1,19 +1,23 @@
 import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
+import { joinSentences } from '../joinSentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 
 /** Returns "Node 4", for the start of a sentence. */
 export const dhtNodeAsSubject = (id: Address): Sentence => say`Node ${nodeInSentence(id)}`
 
-/** Returns "node 4". */
+/** Returns "node 4", for the middle of a sentence. */
 export const dhtNodeWithNoun = (id: Address): Sentence => say`node ${nodeInSentence(id)}`
 
 /** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". */
 export const dhtNodeListWithNoun = (ids: readonly Address[]): Sentence =>
-  ids.flatMap((id, i) => [
-    i > 0 ? (i + 1 < ids.length ? ', ' : ' and ') : ids.length === 1 ? 'node ' : 'nodes ',
-    nodeInSentence(id),
-  ])
+  say`${ids.length === 1 ? 'node ' : 'nodes '}${joinSentences(ids.map((id) => [nodeInSentence(id)]))}`
+
+export const PARTITIONED_NETWORK_PROBLEM: StuckWork = {
+  says: say`The network is partitioned`,
+  remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] },
+}
 
 export const describeMissingDhtReply = (self: Address, from: Address): Sentence =>
   say`${dhtNodeAsSubject(self)} gets no reply from ${dhtNodeWithNoun(from)}`
@@ -25,7 +29,7 @@ export const dhtSentences = {
   duplicateDiscarded: ({ from }, self) => ({
     says: say`${dhtNodeAsSubject(self)} discards the duplicate, because it has already received this message from ${dhtNodeWithNoun(from)}`,
   }),
-  // The sentence of the last crash describes all of the crashes together.
+  // Each crash is a step of its own, but only the last one gets a sentence, which describes all of them.
   crashedWithOthers: ({ count, liveBefore, isLast }) =>
     isLast
       ? {

@@ -15,7 +15,7 @@ import { dhtNodeListWithNoun, dhtNodeAsSubject as subject } from '../dht/sentenc
 export const overlayNodesInSentence = (ids: readonly DhtId[]): Sentence =>
   ids.length === 0 || ids.length > 3 ? [`${ids.length || 'no'} nodes`] : dhtNodeListWithNoun(ids)
 
-/** Formats a list of nodes as plain text, for the value next to a line of the listing. */
+/** Formats a list of nodes for display beside a pseudocode line: "4, 8", "5 nodes" or "none". */
 export const formatShortNodeList = (ids: readonly DhtId[]): string =>
   ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'none'
 

@@ -24,7 +24,7 @@ const LINE_OF_COPY = {
   multicast: 'join.reached',
 }
 
-/** The sentences of Pastry and Tapestry. */
+/** The sentences that describe the steps of Pastry and Tapestry, the two overlays that route by prefix. */
 export const prefixOverlaySentences: FactSentences<PrefixOverlayFact, DhtId> = {
   probeAnswered: () => ({ line: 'probe.reply', sends: say`replies with the nodes that it knows` }),
   probeTimedOut: ({ to, isRemoved }, self) => ({

@@ -5,15 +5,17 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
+import type { DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
 import { OverlayGlobalView } from '../../protocols/overlays/globalView.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
-import { dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
+import { dhtNodeWithNoun as node, PARTITIONED_NETWORK_PROBLEM, dhtNodeAsSubject as subject } from '../dht/sentences.ts'
 import { overlayNodesInSentence } from './phrases.ts'
 
-type TrialRun = (actions: readonly ScenarioAction[]) => World<OverlayPeer> | undefined
+type TrialRun = DhtWhatIfSimulator<OverlayPeer>
 
 /**
- * In a larger overlay, repair is suggested without simulating it first, because that would block the page for too long.
+ * A suggested repair is first tested in a simulation, but only up to this many nodes. A larger simulation would block
+ * the page.
  */
 const MAX_TRIAL_NODES = 32
 const MAX_REPAIR_ROUNDS = 4
@@ -39,8 +41,7 @@ export function findUnfinishedOverlayWork(world: World<OverlayPeer>, trial: Tria
     })),
     ...findUnansweredRequests(view, member),
   ]
-  if (found.length === 0 || world.networkPartition === undefined) return found
-  return [{ says: say`The network is partitioned`, remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }]
+  return found.length > 0 && world.networkPartition ? [PARTITIONED_NETWORK_PROBLEM] : found
 }
 
 function findOutdatedNodes(view: OverlayGlobalView): DhtId[] {

@@ -1,4 +1,4 @@
-import type { Address, Behavior, HandlerContext, OperationId } from '../../engine/kernel/role.ts'
+import type { Address, Behavior, OperationId } from '../../engine/kernel/role.ts'
 import { type DhtId, findKeyOwner } from '../dht/identifiers.ts'
 
 export const CENTRAL_DIRECTORY_ADDRESS = 'directory'
@@ -7,7 +7,7 @@ export const CENTRAL_DIRECTORY_ADDRESS = 'directory'
  * The identifiers of all nodes, in ascending order. With consistent hashing, these identifiers are enough to find the
  * owner of any key, so the directory needs no entry per key (slide 11).
  */
-export interface CentralDirectoryState {
+interface CentralDirectoryState {
   readonly entries: readonly DhtId[]
 }
 
@@ -19,11 +19,11 @@ interface DirectoryQuery {
 }
 
 /** A query goes to the directory, which forwards it to the key's owner. The owner sends the answer. */
-export type DirectoryMessage =
+type DirectoryMessage =
   | { readonly kind: 'query'; readonly query: DirectoryQuery }
   | { readonly kind: 'answer'; readonly query: DirectoryQuery; readonly owner: DhtId }
 
-export interface DirectoryLookupCommand {
+interface DirectoryLookupCommand {
   readonly do: 'lookup'
   readonly key: DhtId
 }
@@ -47,15 +47,11 @@ export const centralDirectoryBehavior: Behavior<
       const { query } = message
       if (message.kind === 'answer') ctx.reply(query.operation, { owner: message.owner })
       else if (ctx.self === CENTRAL_DIRECTORY_ADDRESS) ctx.send(findKeyOwner(query.key, n.entries) as DhtId, message)
-      else answer(query, ctx)
+      else ctx.send(query.origin, { kind: 'answer', query, owner: ctx.self as DhtId })
     },
     onTimer() {},
   }),
   spawn: () => undefined,
-}
-
-function answer(query: DirectoryQuery, ctx: HandlerContext<DirectoryMessage, never>): void {
-  ctx.send(query.origin, { kind: 'answer', query, owner: ctx.self as DhtId })
 }
 
 /** Yields the directory and the storage nodes. The nodes know only the directory. */

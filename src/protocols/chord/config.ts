@@ -14,15 +14,14 @@ import {
   dhtGetActionSchema,
   dhtIdSchema,
   dhtJoinActionSchema,
-  dhtKeySchema,
   dhtKeysSchema,
   dhtNodesSchema,
   dhtPutActionSchema,
+  dhtRequestFieldSchemas,
   keyAsStringSchema,
   nodeAndKeyNamesSchema,
   nodeOrAllSchema,
   numericIdSchema,
-  startNodeSchema,
 } from '../dht/schema.ts'
 
 /**
@@ -183,8 +182,7 @@ const ownActions = [
     { rounds: withDescription('How many times each node runs its maintenance.', integerSchema(1, MAX_ROUNDS)) },
   ),
   defineActionSchema('lookup', 'Finds the node that is responsible for a key.', {
-    from: startNodeSchema,
-    key: dhtKeySchema,
+    ...dhtRequestFieldSchemas,
     routing: optionalField(
       'How this lookup travels: from each node to the next ("successor"), or using finger tables ("finger"). The default is `config.routing`.',
       routing,

@@ -1,6 +1,7 @@
 import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
-import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
+import type { Role } from '../../engine/kernel/role.ts'
 import type { DhtFact } from '../dht/facts.ts'
+import type { DhtContext } from '../dht/forwardingContext.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type {
   ChordAnswerMessage,
@@ -24,7 +25,7 @@ type Periodic = { isPeriodic: boolean }
 /** The form of `stabilize()` that a run uses. It depends on the variant and on the lines that the user has edited. */
 interface StabilizeOptions extends Periodic {
   readonly adopts: boolean
-  /** Whether the tested interval includes the node itself. */
+  /** Whether the user has changed the test to `x ∈ [n, succ)`, which lets a node adopt itself as its successor. */
   readonly adoptsItself: boolean
   readonly copiesList: boolean
   readonly notifies: boolean
@@ -33,9 +34,14 @@ interface StabilizeOptions extends Periodic {
 export type ChordLookupFact = FactOf<{
   ownIdTested: { key: DhtId }
   ownRangeTested: { key: DhtId; predecessor: Pointer; isOwner: boolean }
-  /** `isTold` is true if the previous node determined that this node owns the key. */
+  /**
+   * The query has reached the key's owner. `isTold` is true if the previous node decided that this node is the owner.
+   */
   ownerReached: { isTold: boolean }
-  /** `isAsking` is true in an iterative lookup, where the node keeps the query and only asks for the following hop. */
+  /**
+   * `isAsking` is true in an iterative lookup, where the node asks the chosen node for a next hop instead of forwarding
+   * the query.
+   */
   hopChosen: { query: ChordQuery; hop: TracedChordHop; isAsking: boolean }
   hopSuggested: { query: ChordQuery; hop: TracedChordHop; to: DhtId; isOwner: boolean }
   noHopToSuggest: { key: DhtId; to: DhtId }
@@ -53,7 +59,7 @@ export type ChordLookupFact = FactOf<{
   lateReplyIgnored: { from: DhtId }
 }>
 
-/** `index`, `first` and `last` count from 0. `firstFinger` is the number by which the scenario calls index 0. */
+/** `index`, `first` and `last` count from 0. `firstFinger` (0 or 1) is added to them for display. */
 export type ChordFingerFact = FactOf<{
   fixFingersRefused: NoFields
   /** `isContinued` is true if the node has just set the previous fingers, in the same step. */
@@ -68,8 +74,8 @@ export type ChordMaintenanceFact = FactOf<{
   timersStarted: NoFields
   procedureStarted: { procedure: ChordMaintenanceProcedure } & Periodic
   procedureSkipped: { procedure: ChordMaintenanceProcedure; reason: 'noOtherNode' | 'partOfStabilize' } & Periodic
-  stabilizeRefused: { reason: 'noSuccessor' | 'busy'; isCorrected?: true }
-  predecessorRequested: { successor: DhtId; isCorrected?: true }
+  stabilizeRefused: { reason: 'noSuccessor' | 'busy'; isCorrected: boolean }
+  predecessorRequested: { successor: DhtId; isCorrected: boolean }
   predecessorSent: { to: DhtId; predecessor: Pointer; list: Ids | undefined } & Periodic
   /** `successor` is the successor before the step, `x` is its predecessor, and `list` is the new successor list. */
   stabilized: {
@@ -158,5 +164,5 @@ export type ChordFact =
   | ChordMembershipFact
   | ChordStorageFact
 
-export type ChordContext = HandlerContext<ChordMessage, ChordTimer, ChordFact>
+export type ChordContext = DhtContext<ChordMessage, ChordTimer, ChordFact>
 export type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand, ChordFact>

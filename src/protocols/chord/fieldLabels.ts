@@ -1,4 +1,4 @@
-/** Display names of the fields in `ChordState`, at any depth. */
+/** The names that the page shows for the fields of a Chord node's state, including nested fields. */
 export const chordFieldLabels: Readonly<Record<string, string>> = {
   backups: 'further successors',
   fingers: 'finger table',

@@ -33,8 +33,7 @@ export function* chordInitialNodesInBatches(
     const state = emptyChordState()
     const override = config.state?.[id]
     setSuccessorList(state, override?.successors ?? following(ids, i, config.successors), config.successors)
-    state.predecessor =
-      override === undefined ? (ids[(i - 1 + ids.length) % ids.length] as DhtId) : override.predecessor
+    state.predecessor = override === undefined ? (ids.at(i - 1) as DhtId) : override.predecessor
     state.fingers = Object.freeze(fingers.next(id))
     const keys = stores.get(id)
     if (keys !== undefined) storeChordKeys(state, keys)
@@ -49,21 +48,19 @@ function following(ids: readonly DhtId[], index: number, count: number): DhtId[]
   return list
 }
 
+type NodePlacementConfig = Pick<ChordConfig, 'nodes' | 'bits'> & { readonly virtualNodes?: number }
+
 /** Returns the initial node identifiers in ascending order, either as listed in the scenario or generated. */
-export function initialRingIdentifiers(
-  config: Pick<ChordConfig, 'nodes' | 'bits'> & { readonly virtualNodes?: number },
-  workload: RandomStream,
-): DhtId[] {
+export function initialRingIdentifiers(config: NodePlacementConfig, workload: RandomStream): DhtId[] {
   return runGeneratorToCompletion(identifiersInSlices(config, workload))
 }
 
 function* identifiersInSlices(
-  config: Pick<ChordConfig, 'nodes' | 'bits'> & { readonly virtualNodes?: number },
+  { nodes, bits, virtualNodes = 1 }: NodePlacementConfig,
   workload: RandomStream,
 ): Generator<undefined, DhtId[]> {
-  const { nodes, bits, virtualNodes = 1 } = config
-  if (Array.isArray(nodes)) return sortIdsAscending(nodes as readonly DhtId[])
-  const { count, placement } = nodes as { count: number; placement?: 'hash' | 'even' | 'random' }
+  if (Array.isArray(nodes)) return sortIdsAscending(nodes)
+  const { count, placement } = nodes
   const size = 2 ** bits
   const wanted = count * virtualNodes
   if (placement === 'even') return Array.from({ length: wanted }, (_, i) => Math.floor((i * size) / wanted))
@@ -82,7 +79,7 @@ function hashed(count: number, virtualNodes: number, bits: number): DhtId[] {
   if (lastHashed?.name !== name) {
     lastHashed = {
       name,
-      ids: sortIdsAscending([...generateHashedMachineIds(count, virtualNodes, bits)].map(([, id]) => id)),
+      ids: sortIdsAscending(Array.from(generateHashedMachineIds(count, virtualNodes, bits), ([, id]) => id)),
     }
   }
   return lastHashed.ids

@@ -1,13 +1,13 @@
 import { type DhtId, findKeyOwner, findKeyOwnerIndex } from '../dht/identifiers.ts'
 
-/** The naive assignment (CS162 slide 8): with nodes 1 .. M, a key is stored on node `key mod M + 1`. */
+/**
+ * Returns the node that stores a key under modulo hashing (CS162 slide 8). With nodes 1 to M, it is (key mod M) + 1.
+ */
 export function nodeByModuloHashing(key: number, nodes: number): number {
   return (key % nodes) + 1
 }
 
-/**
- * Returns the keys that move under the naive assignment when the node count changes from `before` to `after` (slide 8).
- */
+/** Returns the keys that move under modulo hashing when the node count changes from `before` to `after` (slide 8). */
 export function keysMovedByModuloHashing(keys: readonly number[], before: number, after: number): number[] {
   return keys.filter((key) => nodeByModuloHashing(key, before) !== nodeByModuloHashing(key, after))
 }
@@ -34,6 +34,6 @@ export function ownedKeyRange(
   sorted: readonly DhtId[],
   size: number,
 ): readonly [first: DhtId, last: DhtId] {
-  const before = sorted[(findKeyOwnerIndex(node, sorted) - 1 + sorted.length) % sorted.length] as DhtId
+  const before = sorted.at(findKeyOwnerIndex(node, sorted) - 1) as DhtId
   return [(before + 1) % size, node]
 }

@@ -4,12 +4,22 @@ import { defineProcedure } from '../defineProcedure.ts'
 import { formatFingerHopInterval } from './node/routing.ts'
 import type { ChordSettings } from './settings.ts'
 
+const JOIN_LINES = { clear: 'pred = nil', ask: 'succ = n′.find_successor(n)' }
+
+/** The first lines of every lookup, which test whether the node or its successor owns the key. */
+const OWNER_TEST_LINES = {
+  own: 'if key ∈ (pred, n]',
+  answer: '  return n',
+  if: 'if key ∈ (n, succ]',
+  last: '  return succ.answer(key)',
+}
+
 /**
  * The pseudocode of the lecture. `stabilize` and `notify` are from CS162 slide 14. `join` and `lookup` restate slides
  * 13 and 16 in the same style.
  */
 const LECTURE: readonly PseudocodeProcedure[] = [
-  defineProcedure('join', 'n.join(n′)', { clear: 'pred = nil', ask: 'succ = n′.find_successor(n)' }),
+  defineProcedure('join', 'n.join(n′)', JOIN_LINES),
   defineProcedure('find', 'n.find_successor(id)', {
     if: 'if id ∈ (n, succ]',
     return: '  return succ',
@@ -27,13 +37,7 @@ const LECTURE: readonly PseudocodeProcedure[] = [
     adopt: '  pred = n′',
     transfer: '  transfer to n′ the keys it owns',
   }),
-  defineProcedure('lookup', 'n.lookup(key)', {
-    own: 'if key ∈ (pred, n]',
-    answer: '  return n',
-    if: 'if key ∈ (n, succ]',
-    last: '  return succ.answer(key)',
-    forward: 'return succ.lookup(key)',
-  }),
+  defineProcedure('lookup', 'n.lookup(key)', { ...OWNER_TEST_LINES, forward: 'return succ.lookup(key)' }),
   defineProcedure('answer', 'n.answer(key)', { return: 'return n' }),
   defineProcedure('take', 'n.receive_keys(keys)', { store: 'store the keys' }),
   defineProcedure('left', 'n.on_leave(n′)', {
@@ -48,12 +52,9 @@ const LECTURE: readonly PseudocodeProcedure[] = [
   defineProcedure('create', 'n.create()', { pred: 'pred = nil', succ: 'succ = n' }),
 ]
 
-/** Stoica et al. 2003, figure 5: a lookup that uses the fingers. */
+/** A lookup that uses the finger table, from figure 5 of the Chord paper (Stoica et al. 2003). */
 const FINGER_LOOKUP = defineProcedure('lookup', 'n.lookup(key)', {
-  own: 'if key ∈ (pred, n]',
-  answer: '  return n',
-  if: 'if key ∈ (n, succ]',
-  last: '  return succ.answer(key)',
+  ...OWNER_TEST_LINES,
   closest: 'n′ = closest_preceding_node(key)',
   forward: 'return n′.lookup(key)',
 })
@@ -69,7 +70,7 @@ const defineClosestPrecedingNode = ({ fingerRule, firstFinger }: ChordSettings):
 /** An extra line for scenarios in which some lookups follow successors and others use fingers. */
 const BY_SUCCESSORS: PseudocodeLine = { id: 'lookup.successor', indent: 1, text: 'if not using fingers: n′ = succ' }
 
-/** Stoica et al. 2003, figure 6. */
+/** The pseudocode of fix_fingers, from figure 6 of the Chord paper (Stoica et al. 2003). */
 const defineFixFingers = ({ firstFinger }: ChordSettings): PseudocodeProcedure =>
   defineProcedure('fix_fingers', 'n.fix_fingers()', {
     'fix.next': 'i = next finger to refresh',
@@ -100,8 +101,7 @@ const RECONCILE: readonly PseudocodeProcedure[] = [
  * its successor's list and then runs stabilize at once. The join fails if the successor is dead.
  */
 const JOIN_WITH_LIST = defineProcedure('join', 'n.join(n′)', {
-  clear: 'pred = nil',
-  ask: 'succ = n′.find_successor(n)',
+  ...JOIN_LINES,
   list: 'succ_list = [succ] + succ.succ_list',
   stabilize: 'n.stabilize()',
 })
@@ -118,7 +118,7 @@ const REPLICATE = defineProcedure('replicate', 'n.replicate()', {
   release: 'the node after them deletes replicas',
 })
 
-/** Zave 2017: the operations of the version that she proves correct. */
+/** The procedures of the version of Chord that Zave (2017) proves correct. */
 const CORRECTED: readonly PseudocodeProcedure[] = [
   defineProcedure('join', 'n.join(n′)', {
     clear: 'p = n′.find_predecessor(n)',
@@ -151,27 +151,13 @@ const CORRECTED: readonly PseudocodeProcedure[] = [
   }),
 ]
 
-/** The parts of the protocol that a scenario's actions use. */
-export interface ChordFeaturesUsed {
-  readonly verbs: ReadonlySet<string>
-  /** The routing modes that individual lookups request. */
-  readonly routings: ReadonlySet<unknown>
-}
-
-export function chordFeaturesUsedBy(actions: readonly ScenarioAction[]): ChordFeaturesUsed {
-  return {
-    verbs: new Set(actions.map((action) => action.do)),
-    routings: new Set(actions.map(({ routing }) => routing)),
-  }
-}
-
-const NOTHING: ChordFeaturesUsed = { verbs: new Set(), routings: new Set() }
-
-/** Returns the pseudocode for the protocol variant and the features that a scenario uses. */
+/** Returns the pseudocode for the protocol variant, and for the procedures that the scenario's actions use. */
 export function chordListing(
   settings: ChordSettings,
-  { verbs, routings }: ChordFeaturesUsed = NOTHING,
+  actions: readonly ScenarioAction[] = [],
 ): readonly PseudocodeProcedure[] {
+  const verbs = new Set(actions.map((action) => action.do))
+  const routings = new Set(actions.map((action) => action.routing))
   const { variant, routing, successors, waits, replicas, looksAtItself } = settings
   const shown = new Map<string, PseudocodeProcedure>(LECTURE.map((procedure) => [procedure.name, procedure]))
   const add = (...procedures: readonly PseudocodeProcedure[]) => {
@@ -184,7 +170,7 @@ export function chordListing(
     add(...CORRECTED)
   } else {
     if (usesLists && variant === 'lecture')
-      add(withLine(shown.get('stabilize') as PseudocodeProcedure, LIST_OF_SUCCESSOR, 1))
+      add(withLine(shown.get('stabilize') as PseudocodeProcedure, LIST_OF_SUCCESSOR))
     if (waits || verbs.has('checkPredecessor')) add(CHECK_PREDECESSOR)
     if (waits || verbs.has('update')) add(UPDATE)
     if (usesLists || verbs.has('reconcile')) add(...RECONCILE)
@@ -193,8 +179,8 @@ export function chordListing(
   if (fixesFingers || routings.has('finger')) {
     const closest = defineClosestPrecedingNode(settings)
     const hasBothRoutings = routings.has('successor') || routing === 'successor'
-    add(hasBothRoutings ? withLine(FINGER_LOOKUP, BY_SUCCESSORS, 1) : FINGER_LOOKUP)
-    add(usesLists ? withList(closest) : closest)
+    add(hasBothRoutings ? withLine(FINGER_LOOKUP, BY_SUCCESSORS) : FINGER_LOOKUP)
+    add(usesLists ? withLine(closest, CLOSEST_IN_LIST) : closest)
   }
   if (fixesFingers) add(defineFixFingers(settings))
   if (waits) add(TIMEOUT)
@@ -208,15 +194,14 @@ export function chordListing(
  * (Stoica et al., figure 5). With the rule `atMostKey`, a node must still recognize its own identifier.
  */
 function withoutOwnKeyCheck(lookup: PseudocodeProcedure, { fingerRule }: ChordSettings): PseudocodeProcedure {
-  if (fingerRule === 'atMostKey') {
-    const lines = lookup.lines.map((line) => (line.id === 'lookup.own' ? { ...line, text: 'if key = n' } : line))
-    return { ...lookup, lines }
-  }
-  const lines = lookup.lines.filter(({ id }) => id !== 'lookup.own' && id !== 'lookup.answer')
+  const lines =
+    fingerRule === 'atMostKey'
+      ? lookup.lines.map((line) => (line.id === 'lookup.own' ? { ...line, text: 'if key = n' } : line))
+      : lookup.lines.filter(({ id }) => id !== 'lookup.own' && id !== 'lookup.answer')
   return { ...lookup, lines }
 }
 
-/** Slide 30: the reply to stabilize also carries the successor's list. */
+/** An extra line of stabilize, which copies the successor's own successor list (CS162 slide 30). */
 const LIST_OF_SUCCESSOR: PseudocodeLine = {
   id: 'stabilize.list',
   indent: 1,
@@ -224,15 +209,13 @@ const LIST_OF_SUCCESSOR: PseudocodeLine = {
 }
 
 /**
- * Adds a line that also searches the successor list. A node in that list may be closer to the key than any finger
+ * An extra line of `closest_preceding_node` that also searches the successor list. A node in that list may be closer to
+ * the key than any finger
  * (Stoica et al. 2003, section IV-E.3).
  */
-function withList(closest: PseudocodeProcedure): PseudocodeProcedure {
-  return withLine(closest, { id: 'closest.list', indent: 1, text: 'or a closer node from succ_list' }, 1)
-}
+const CLOSEST_IN_LIST: PseudocodeLine = { id: 'closest.list', indent: 1, text: 'or a closer node from succ_list' }
 
-/** Returns a procedure with `line` inserted before its last `after` lines. */
-function withLine(procedure: PseudocodeProcedure, line: PseudocodeLine, after: number): PseudocodeProcedure {
-  const at = procedure.lines.length - after
-  return { ...procedure, lines: [...procedure.lines.slice(0, at), line, ...procedure.lines.slice(at)] }
+/** Returns a procedure with `line` inserted before its last line. */
+function withLine(procedure: PseudocodeProcedure, line: PseudocodeLine): PseudocodeProcedure {
+  return { ...procedure, lines: procedure.lines.toSpliced(-1, 0, line) }
 }

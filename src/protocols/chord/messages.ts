@@ -13,7 +13,7 @@ export type ChordKeyValueStore = Readonly<Record<DhtId, string>>
 
 /** The state of a Chord node (CS162 slides 13 to 15, 29 and 30). `null` is the slides' nil. */
 export interface ChordState extends PendingDhtRequestsState<PendingChordRequest>, SequenceNumberState {
-  /** The head of the successor list; `null` while the node is not in a ring. */
+  /** The next node on the ring, and the first entry of the successor list. Null while the node is not in a ring. */
   successor: DhtId | null
   predecessor: DhtId | null
   /** The rest of the successor list, nearest first. The array is frozen and is replaced as a whole. */
@@ -21,7 +21,7 @@ export interface ChordState extends PendingDhtRequestsState<PendingChordRequest>
   /** finger[i] is the first node at or after n + 2^i. The table may be incomplete. The array is frozen. */
   fingers: readonly DhtId[]
   keys: Record<DhtId, string>
-  /** The index of the finger that periodic fix_fingers refreshes next. */
+  /** Periodic fix_fingers refreshes one finger at a time. This is the index of the next one. */
   nextFinger?: number
   /** Whether the periodic maintenance timers are running. */
   periodic?: boolean
@@ -89,10 +89,10 @@ export interface DeferredChordRequest extends Awaitable {
 
 /** A request that is routed from node to node until it reaches a key's owner. */
 export interface ChordQuery {
-  /** `finger` and `join` are internal to the protocol. Users start the other kinds. */
+  /** Users start `lookup`, `put` and `get`. The nodes start `finger` and `join` queries to maintain the ring. */
   readonly do: 'lookup' | 'put' | 'get' | 'finger' | 'join'
   readonly key: DhtId
-  /** The value of a put. */
+  /** The value to store. Present only in a put. */
   readonly value?: string
   /** The node where the query started, which receives the answer. */
   readonly origin: DhtId
@@ -100,7 +100,7 @@ export interface ChordQuery {
   readonly operation: OperationId
   /** The nodes visited so far, starting with `origin`. At most `MAX_QUERY_PATH_LENGTH` nodes are kept. */
   readonly path: readonly DhtId[]
-  /** The number of visited nodes that are omitted from `path`. */
+  /** The number of visited nodes that did not fit in `path`. */
   readonly skipped?: number
   /**
    * `finger` is the index of the finger that this query looks up. `pass` is true if the lookup is part of rebuilding
@@ -121,13 +121,14 @@ export interface ChordQuery {
 /** Longer paths are truncated, so that a query that visits a million nodes does not carry all of them. */
 export const MAX_QUERY_PATH_LENGTH = 1024
 
-/** The request number, which is present if the sender waits for a reply. */
-interface Numbered {
+interface MessageHeader extends MessageWithSequenceNumber, Awaitable {
+  /** Present in a request whose sender waits for a reply, and in that reply. The number matches the two. */
   readonly request?: number
 }
 
-export type ChordMessage = MessageBody & MessageWithSequenceNumber & Awaitable
-export type ChordAnswerMessage = Extract<ChordMessage, { kind: 'answer' }>
+export type ChordMessage = MessageBody & MessageHeader
+export type ChordMessageOf<Kind extends ChordMessage['kind']> = Extract<ChordMessage, { kind: Kind }>
+export type ChordAnswerMessage = ChordMessageOf<'answer'>
 
 type MessageBody =
   | { readonly kind: 'join'; readonly node: DhtId }
@@ -141,50 +142,50 @@ type MessageBody =
       readonly backups?: readonly DhtId[]
       readonly predecessor?: DhtId
     }
-  /** Asks a successor for its predecessor: the right-hand side of `x = succ.pred`. */
-  | ({ readonly kind: 'askPredecessor' } & Numbered)
+  /** Asks a successor for its predecessor. This is the line `x = succ.pred` of stabilize. */
+  | { readonly kind: 'askPredecessor' }
   /** `successors` is the successor list of the replying node (slide 30). */
-  | ({
+  | {
       readonly kind: 'predecessor'
       readonly predecessor: DhtId | null
       readonly successors?: readonly DhtId[]
-    } & Numbered)
+    }
   | { readonly kind: 'notify'; readonly node: DhtId }
-  | ({ readonly kind: 'askSuccessors' } & Numbered)
-  | ({ readonly kind: 'successors'; readonly successors: readonly DhtId[] } & Numbered)
+  | { readonly kind: 'askSuccessors' }
+  | { readonly kind: 'successors'; readonly successors: readonly DhtId[] }
   /** Checks whether the receiver is alive. */
-  | ({ readonly kind: 'ping' } & Numbered)
+  | { readonly kind: 'ping' }
   /** Confirms that the sender is alive and has received a request. */
-  | ({ readonly kind: 'ack' } & Numbered)
+  | { readonly kind: 'ack' }
   /** Confirms that the sender is alive, but will reply later (`corrected` variant). */
-  | ({ readonly kind: 'wait' } & Numbered)
+  | { readonly kind: 'wait' }
   /** Transfers keys to their new owner. */
-  | ({ readonly kind: 'transfer'; readonly keys: ChordKeyValueStore } & Numbered)
+  | { readonly kind: 'transfer'; readonly keys: ChordKeyValueStore }
   /** Sends replicas of keys from their owner to one of its successors. */
   | { readonly kind: 'replicate'; readonly keys: ChordKeyValueStore }
   /** Tells a node to delete its replicas, because it is now too far from the keys' owner. */
   | { readonly kind: 'release'; readonly keys: readonly DhtId[] }
   /** A forwarded query. `owner` is true if the sender has determined that the receiver owns the key. */
-  | ({ readonly kind: 'query'; readonly query: ChordQuery; readonly owner: boolean } & Numbered)
+  | { readonly kind: 'query'; readonly query: ChordQuery; readonly owner: boolean }
   /** Iterative lookup: requests the next hop. `dead` lists the nodes that have timed out. */
-  | ({ readonly kind: 'ask'; readonly query: ChordQuery; readonly dead: readonly DhtId[] } & Numbered)
-  | ({ readonly kind: 'next'; readonly query: ChordQuery; readonly next: DhtId; readonly owner: boolean } & Numbered)
+  | { readonly kind: 'ask'; readonly query: ChordQuery; readonly dead: readonly DhtId[] }
+  | { readonly kind: 'next'; readonly query: ChordQuery; readonly next: DhtId; readonly owner: boolean }
   | { readonly kind: 'answer'; readonly query: ChordQuery; readonly owner: DhtId; readonly value: string | null }
   /** Reports that no next hop is left for a query. `request` is set if this is the reply to an `ask`. */
-  | ({ readonly kind: 'failed'; readonly query: ChordQuery } & Numbered)
+  | { readonly kind: 'failed'; readonly query: ChordQuery }
   /**
    * Announces that `node` is leaving. Its successor takes over `keys`. Its predecessor takes over its successor list.
    */
-  | ({
+  | {
       readonly kind: 'leaving'
       readonly node: DhtId
       readonly predecessor: DhtId | null
       readonly successor: DhtId | null
       readonly backups?: readonly DhtId[]
       readonly keys: ChordKeyValueStore
-    } & Numbered)
+    }
 
-/** The maintenance procedures that an action or a timer can start. */
+/** The procedures with which a node checks and repairs its pointers. An action or a timer can start them. */
 export const CHORD_MAINTENANCE_PROCEDURES = [
   'stabilize',
   'reconcile',
@@ -219,7 +220,7 @@ export type ChordCommand =
   | { readonly do: 'get'; readonly key: DhtId }
   | { readonly do: 'put'; readonly key: DhtId; readonly value: string }
 
-/** The description of a user's operation. */
+/** A lookup, get or put that a user has started, as it appears in the run's list of operations. */
 export interface ChordOperation extends DhtOperation {
   /** Set if the user chose a routing mode for this lookup. */
   readonly routing?: ChordRoutingMethod
@@ -229,6 +230,8 @@ export interface ChordOperation extends DhtOperation {
 export function chordMessageLabel(message: ChordMessage): string {
   switch (message.kind) {
     case 'join':
+    case 'notify':
+    case 'leaving':
       return `${shortChordMessageLabel(message)}(${message.node})`
     case 'joined':
       return `succ = ${message.successor}`
@@ -236,8 +239,6 @@ export function chordMessageLabel(message: ChordMessage): string {
       return 'pred?'
     case 'predecessor':
       return `pred = ${message.predecessor ?? 'nil'}${listLabel(message.successors)}`
-    case 'notify':
-      return `${shortChordMessageLabel(message)}(${message.node})`
     case 'askSuccessors':
       return 'successors?'
     case 'successors':
@@ -259,11 +260,9 @@ export function chordMessageLabel(message: ChordMessage): string {
     case 'next':
       return `next = ${message.next}`
     case 'answer':
-      return answerLabel(message.query, message.owner, message.value)
+      return answerLabel(message)
     case 'failed':
       return `no route to ${message.query.key}`
-    case 'leaving':
-      return `${shortChordMessageLabel(message)}(${message.node})`
   }
 }
 
@@ -294,7 +293,7 @@ export function chordQueryLabel(query: Pick<ChordQuery, 'do' | 'key'>): string {
   return `${procedureName(query)}(${query.key})`
 }
 
-function answerLabel(query: ChordQuery, owner: DhtId, value: string | null): string {
+function answerLabel({ query, owner, value }: ChordAnswerMessage): string {
   if (query.do === 'get') return value ?? 'NIL'
   if (query.do === 'finger') return `succ = ${owner}`
   return query.do === 'put' ? 'stored' : `owner = ${owner}`

@@ -13,7 +13,8 @@ export function createChordReduction(
 ): ModelCheckReduction<ChordState, ChordMessage, ChordTimer> {
   const hasFingerTimer = chordSettingsOf(scenario).periods?.fixFingers !== undefined
   const areCrashesFinal = !canNodeRestart(scenario)
-  // With changed pseudocode, the scripted maintenance is kept, because a counterexample should show how it fails.
+  // If the user has changed the pseudocode, the search keeps the scenario's maintenance actions. A counterexample can
+  // then show how these actions fail.
   const isCodeChanged = (scenario.without ?? []).length > 0 || scenario.instead !== undefined
   return {
     canonicalState(n, status) {
@@ -29,7 +30,10 @@ function withoutNextFinger({ nextFinger: _nextFinger, ...n }: ChordState): Chord
   return n
 }
 
-/** A node that never runs again matters only to the invariants. They read its keys, and whether it had a successor. */
+/**
+ * Reduces the state of a node that never runs again to the parts that the invariants read: its keys, and whether it had
+ * a successor.
+ */
 function withoutPointers({ successor, keys }: ChordState): ChordState {
   return { ...emptyChordState(), successor: successor === null ? null : 0, keys }
 }

@@ -2,6 +2,7 @@ import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/mode
 import type { World } from '../../engine/kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { DhtId } from '../dht/identifiers.ts'
+import { liveDhtNodes } from '../dht/liveNodes.ts'
 import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
 import { createChordReduction } from './modelCheckReduction.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
@@ -21,8 +22,9 @@ export function chordModelCheckSpec(
   const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
   const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))
-  // After an early timeout, the late reply is still in flight, so a new request must not reuse its number.
   return {
+    // The request counter can be ignored only if no request times out early. After such a timeout, the late reply is
+    // still in flight, and a new request must not reuse its number.
     ...(timeouts === 0 && { canonicalState: withoutRequestCounter }),
     allows,
     may,
@@ -49,7 +51,7 @@ function allows(action: ScenarioAction, world: World<ChordState>): boolean {
   const isUp = (id: DhtId) => world.status(id) === 'up' && world.state(id)?.successor !== null
   if (action.do === 'join') return world.status(action.node as DhtId) === undefined
   if (action.do !== 'crash') return true
-  const others = (world.addresses as readonly DhtId[]).filter((id) => id !== action.node && isUp(id))
+  const others = liveDhtNodes(world).filter((id) => id !== action.node && isUp(id))
   return others.every((id) =>
     successorListOf(world.state(id) as ChordState).some((entry) => entry !== action.node && isUp(entry)),
   )

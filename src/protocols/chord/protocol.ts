@@ -6,17 +6,16 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
 import { namesFieldForRunResult } from '../dht/hashedNames.ts'
 import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
-import { actionTargetNodes, bulkCrashOrRecoverInstructions, liveDhtNodes } from '../dht/liveNodes.ts'
-import { type DhtLookupResult, toCheckedDhtLookup } from '../dht/lookupResults.ts'
-import { dhtPreconditionErrors } from '../dht/preconditions.ts'
-import { shouldSkipMaintenanceAction } from '../dht/skipsMaintenance.ts'
+import { actionTargetNodes, liveDhtNodes, sharedDhtInstructions, startDhtNodeInstructions } from '../dht/liveNodes.ts'
+import { buildDhtRunResult, type DhtLookupResult } from '../dht/lookupResults.ts'
+import { createDhtActionChecks } from '../dht/preconditions.ts'
 import { chordProperties } from './checks/properties.ts'
 import { ChordRingTopology } from './checks/ringTopology.ts'
 import type { ChordAction, ChordConfig } from './config.ts'
 import { chordFieldLabels } from './fieldLabels.ts'
 import { chordScenarioFormat } from './format.ts'
 import { chordInitialNodes } from './initialNodes.ts'
-import { chordFeaturesUsedBy, chordListing } from './listing.ts'
+import { chordListing } from './listing.ts'
 import {
   type ChordCommand,
   type ChordMessage,
@@ -42,9 +41,9 @@ const FINGER_RULES = { beforeKey: 'fingers before the key', atMostKey: 'fingers 
 const MODES = { recursive: 'recursive lookups', iterative: 'iterative lookups' } as const
 
 /** Returns a short description of each Chord parameter that a user can set. */
-function describeChordParameters({ config }: Scenario): Record<string, string> {
-  const { bits, variant, routing, mode, successors, replicas, virtualNodes } = config as ChordConfig
-  const { fingerRule = 'beforeKey', firstFinger = 0 } = config as ChordConfig
+function describeChordParameters(scenario: Scenario): Record<string, string> {
+  const { bits, variant, routing, mode, successors, replicas, fingerRule, firstFinger } = chordSettingsOf(scenario)
+  const { virtualNodes } = scenario.config as ChordConfig
   return {
     bits: `m = ${bits}`,
     variant: VARIANTS[variant],
@@ -89,12 +88,8 @@ const rings = new WeakMap<RunningWorld<ChordState>, { readonly ring: ChordRingTo
 
 /** Returns the current ring. Updates only the nodes that have taken a step since the last check. */
 function ringOf(world: RunningWorld<ChordState>): ChordRingTopology {
-  const known = rings.get(world)
-  if (known === undefined) {
-    const ring = ChordRingTopology.of(world)
-    rings.set(world, { ring, steps: world.steps })
-    return ring
-  }
+  const known = rings.get(world) ?? { ring: new ChordRingTopology(world), steps: world.steps }
+  rings.set(world, known)
   for (const address of world.touchedSince(known.steps)) {
     known.ring.updateNode(address as DhtId, world.status(address) === 'up', world.state(address) as ChordState)
   }
@@ -102,15 +97,12 @@ function ringOf(world: RunningWorld<ChordState>): ChordRingTopology {
   return known.ring
 }
 
-export type ChordProtocol = LabProtocol<ChordState, ChordMessage, ChordTimer, ChordCommand>
-
-/** The protocol definition of Chord. */
-export const chordProtocol: ChordProtocol = {
+export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, ChordCommand> = {
   lab: 'chord',
   format: chordScenarioFormat,
   recordedSteps: 600_000,
   suite: chordProperties,
-  listing: (scenario) => chordListing(chordSettingsOf(scenario), chordFeaturesUsedBy(scenario.actions)),
+  listing: (scenario) => chordListing(chordSettingsOf(scenario), scenario.actions),
   behavior(scenario) {
     const settings = chordSettingsOf(scenario)
     let role = chordNodeRole(settings)
@@ -118,21 +110,24 @@ export const chordProtocol: ChordProtocol = {
     if (scenario.network.duplication > 0) role = withDuplicateSuppression(role, isRelayedChordMessage)
     return {
       role: () => role,
-      ...(settings.periods === undefined ? {} : { isBackground: isPeriodicMaintenanceMessage }),
+      ...(settings.periods && { isBackground: isPeriodicMaintenanceMessage }),
       spawn: (_, { do: verb }) => (verb === 'join' || verb === 'create' ? emptyChordState() : undefined),
     }
   },
   initialNodes: (scenario, workload) => chordInitialNodes(scenario.config as ChordConfig, workload),
   instructions: (action, world, scenario) => instructions(action as unknown as ChordAction, world, scenario),
   label: chordMessageLabel,
-  result,
+  result: (world) =>
+    buildDhtRunResult(world, (n) => {
+      const { successor, predecessor, fingers, keys } = n
+      return { successor, predecessor, successors: successorListOf(n), fingers, keys }
+    }),
   script: {
     *startupInstructions(scenario, world) {
       if (chordSettingsOf(scenario).periods === undefined) return
       for (const node of world.addresses) yield createCommandInstruction(node, { do: 'start' })
     },
-    checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.successor !== null, 'ring'),
-    skipsAction: (action, world) => shouldSkipMaintenanceAction(action, world, (n) => n.successor !== null),
+    ...createDhtActionChecks<ChordState>((n) => n.successor !== null, 'ring'),
   },
   checking: {
     evaluateResult: (operation, world) => ({ ok: isAnsweredByCorrectOwner(operation, world) }),
@@ -153,14 +148,9 @@ function* instructions(
 ): Generator<KernelInstruction<ChordCommand>> {
   switch (action.do) {
     case 'join':
-    case 'create': {
-      if (world.status(action.node) === 'crashed') yield { do: 'recover', node: action.node }
-      yield createCommandInstruction(
-        action.node,
-        action.do === 'join' ? { do: 'join', via: action.via } : { do: 'create' },
-      )
-      return
-    }
+      return yield* startDhtNodeInstructions(action.node, { do: 'join', via: action.via }, world)
+    case 'create':
+      return yield* startDhtNodeInstructions(action.node, { do: 'create' }, world)
     case 'stabilize':
     case 'reconcile':
     case 'update':
@@ -169,12 +159,7 @@ function* instructions(
     case 'leave':
       for (const node of actionTargetNodes(action.node, world)) yield createCommandInstruction(node, { do: action.do })
       return
-    case 'crash':
-    case 'fail':
-    case 'recover':
-    case 'failPart':
-      yield* bulkCrashOrRecoverInstructions(action, world)
-      return
+
     case 'maintain': {
       const parts = phasesOfMaintenanceRound(chordSettingsOf(scenario))
       for (let i = 0; i < action.rounds; i++) {
@@ -188,26 +173,9 @@ function* instructions(
     }
     case 'lookup': {
       const { key, routing } = action
-      yield createCommandInstruction(action.from, { do: 'lookup', key, ...(routing === undefined ? {} : { routing }) })
-      return
+      return yield createCommandInstruction(action.from, { do: 'lookup', key, ...(routing && { routing }) })
     }
-    case 'get':
-      yield createCommandInstruction(action.from, { do: 'get', key: action.key })
-      return
-    case 'put':
-      yield createCommandInstruction(action.from, { do: 'put', key: action.key, value: action.value })
-  }
-}
-
-function result(world: World<ChordState>): Record<string, unknown> {
-  const ids = [...(world.addresses as readonly DhtId[])].sort((a, b) => a - b)
-  return {
-    nodes: ids.map((id) => {
-      const state = world.state(id) as ChordState
-      const { successor, predecessor, fingers, keys } = state
-      const alive = world.status(id) === 'up'
-      return { id, alive, successor, predecessor, successors: successorListOf(state), fingers, keys }
-    }),
-    operations: world.operations.map(toCheckedDhtLookup),
+    default:
+      yield* sharedDhtInstructions(action, world)
   }
 }

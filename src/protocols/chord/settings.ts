@@ -7,23 +7,21 @@ import type { ChordMaintenanceProcedure } from './messages.ts'
 
 export type ChordVariant = ChordConfig['variant']
 export type ChordFingerRule = NonNullable<ChordConfig['fingerRule']>
+export type PeriodicChordProcedure = 'stabilize' | 'fixFingers' | 'checkPredecessor'
 export type MaintenanceInterval = number | { readonly min: number; readonly max: number }
 
 /** The scenario parameters that a Chord node needs. */
-export interface ChordSettings {
-  readonly bits: number
-  /** Number of identifiers: 2^bits. */
+export interface ChordSettings extends Pick<ChordConfig, 'bits' | 'replicas' | 'variant' | 'routing' | 'mode'> {
+  /** The number of identifiers on the ring: 2^bits. */
   readonly size: number
-  /** The length of a successor list: r in the papers, k on slide 30. */
+  /** The length of a successor list. The papers call it r, and the lecture (CS162 slide 30) calls it k. */
   readonly successors: number
-  readonly replicas: number
-  readonly variant: ChordVariant
-  readonly routing: ChordConfig['routing']
+
   /** Whether a lookup may follow a finger that equals the key. */
   readonly fingerRule: ChordFingerRule
-  /** The number that text gives to `fingers[0]`: 0 as in the lecture, or 1 as in the paper. */
+  /** The number that the page shows for the first finger: 0 as in the lecture, or 1 as in the paper. */
   readonly firstFinger: number
-  readonly mode: ChordConfig['mode']
+
   /** Whether requests have timeouts, after which a node tries another node. */
   readonly waits: boolean
   /**
@@ -32,12 +30,12 @@ export interface ChordSettings {
    * query must travel around the whole ring.
    */
   readonly looksAtItself: boolean
-  /** The request timeout, which is longer than a round trip. */
+  /** How long a node waits for the reply to a request. It is longer than a round trip. */
   readonly timeout_us: Microseconds
   /**
    * The interval of each periodic maintenance procedure in milliseconds. Undefined if only actions start maintenance.
    */
-  readonly periods: Partial<Record<'stabilize' | 'fixFingers' | 'checkPredecessor', MaintenanceInterval>> | undefined
+  readonly periods: Partial<Record<PeriodicChordProcedure, MaintenanceInterval>> | undefined
   /** The pseudocode lines that the user has disabled or replaced. */
   readonly code: CodeVariant
 }
@@ -65,11 +63,9 @@ export function chordSettingsOf(scenario: Pick<Scenario, 'config' | 'network' | 
       maintenance === 'manual'
         ? undefined
         : {
-            ...(maintenance.stabilize_ms === undefined ? {} : { stabilize: maintenance.stabilize_ms }),
-            ...(maintenance.fixFingers_ms === undefined ? {} : { fixFingers: maintenance.fixFingers_ms }),
-            ...(maintenance.checkPredecessor_ms === undefined
-              ? {}
-              : { checkPredecessor: maintenance.checkPredecessor_ms }),
+            stabilize: maintenance.stabilize_ms,
+            fixFingers: maintenance.fixFingers_ms,
+            checkPredecessor: maintenance.checkPredecessor_ms,
           },
   }
 }
@@ -81,7 +77,7 @@ export function chordSettingsOf(scenario: Pick<Scenario, 'config' | 'network' | 
 export function phasesOfMaintenanceRound({
   variant,
   successors,
-}: ChordSettings): readonly (readonly ChordMaintenanceProcedure[])[] {
+}: Pick<ChordConfig, 'variant' | 'successors'>): readonly (readonly ChordMaintenanceProcedure[])[] {
   switch (variant) {
     case 'lecture':
       return [successors === 1 ? ['stabilize', 'fixFingers'] : ['checkPredecessor', 'stabilize', 'fixFingers']]

@@ -1,18 +1,18 @@
 import type { DhtId } from '../dht/identifiers.ts'
-import type { ChordKeyValueStore, ChordState } from './messages.ts'
+import { inHalfOpenInterval } from '../dht/identifiers.ts'
+import type { ChordKeyValueStore, ChordMessage, ChordState } from './messages.ts'
 
 /** The part of a node's state that holds its successor list. */
 export type SuccessorPointers = Readonly<Pick<ChordState, 'successor' | 'backups'>>
 
 const NO_NODES: readonly DhtId[] = Object.freeze([])
-/**
- * The store of all nodes that have no keys. It is shared and frozen, so `storeChordKeys` replaces it before writing.
+/* * An empty key-value store. All nodes without keys share this frozen object, so `storeChordKeys` replaces it instead of writing to it.
  */
-const NO_KEYS: Record<DhtId, string> = Object.freeze({})
+export const EMPTY_KEY_VALUE_STORE: Record<DhtId, string> = Object.freeze({})
 
 /** Returns the state of a node that has not joined a ring. */
 export function emptyChordState(): ChordState {
-  return { successor: null, predecessor: null, backups: NO_NODES, fingers: NO_NODES, keys: NO_KEYS }
+  return { successor: null, predecessor: null, backups: NO_NODES, fingers: NO_NODES, keys: EMPTY_KEY_VALUE_STORE }
 }
 
 /** Clears a node's successor list, predecessor and fingers, but keeps its keys. */
@@ -34,10 +34,20 @@ export function setSuccessorList(n: ChordState, list: readonly DhtId[], length: 
   n.backups = length <= 1 || list.length <= 1 ? NO_NODES : Object.freeze(list.slice(1, length))
 }
 
+/** Whether a key lies in the range that node `self` owns, (predecessor, self]. False if the node has no predecessor. */
+export function isInOwnKeyRange(key: DhtId, { predecessor }: ChordState, self: DhtId): boolean {
+  return predecessor !== null && inHalfOpenInterval(key, predecessor, self)
+}
+
 /** Stores key-value pairs, overwriting any existing values. */
 export function storeChordKeys(n: ChordState, keys: ChordKeyValueStore): void {
   if (isKeyValueStoreEmpty(n.keys)) n.keys = { ...keys }
   else Object.assign(n.keys, keys)
+}
+
+/** Returns the keys that a message transfers to a new owner. */
+export function keysInMessage(message: ChordMessage): ChordKeyValueStore {
+  return message.kind === 'transfer' || message.kind === 'leaving' ? message.keys : EMPTY_KEY_VALUE_STORE
 }
 
 export function isKeyValueStoreEmpty(keys: ChordKeyValueStore): boolean {

@@ -15,15 +15,11 @@ export function machinesOfVirtualNodes({
   seed,
 }: Pick<Scenario, 'config' | 'seed'>): ReadonlyMap<DhtId, number> {
   const { nodes, virtualNodes, bits } = config as ChordConfig
-  const machines = new Map<DhtId, number>()
-  if (virtualNodes === 1 || !('count' in nodes)) return machines
-  const { count, placement } = nodes
-  if (placement === 'hash') {
-    for (const [machine, id] of generateHashedMachineIds(count, virtualNodes, bits)) machines.set(id, machine)
-    return machines
-  }
-  initialRingIdentifiers(config as ChordConfig, new RandomStream(seed, 'workload')).forEach((id, i) => {
-    machines.set(id, i % count)
-  })
-  return machines
+  if (virtualNodes === 1 || !('count' in nodes)) return new Map()
+  if (nodes.placement === 'hash')
+    return new Map(
+      Array.from(generateHashedMachineIds(nodes.count, virtualNodes, bits), ([machine, id]) => [id, machine]),
+    )
+  const ids = initialRingIdentifiers({ nodes, virtualNodes, bits }, new RandomStream(seed, 'workload'))
+  return new Map(ids.map((id, i) => [id, i % nodes.count]))
 }

@@ -1,6 +1,8 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 
-/** The number of random numbers or keys that a generator processes before it yields. */
+/**
+ * A long computation yields after this many random numbers or keys, so that its caller can keep the page responsive.
+ */
 export const ITEMS_PER_BATCH = 1024
 
 /** Draws `count` distinct integers below `size`. `count` must be at most `size`. */

@@ -1,5 +1,6 @@
-import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
+import type { Role } from '../../engine/kernel/role.ts'
 import type { DhtFact } from './facts.ts'
+import type { DhtContext } from './forwardingContext.ts'
 import { createDelegatingContext } from './forwardingContext.ts'
 import type { DhtId } from './identifiers.ts'
 
@@ -20,7 +21,7 @@ export interface SequenceNumberState {
   receivedSequences?: Record<DhtId, ReceivedSequences>
 }
 
-/** The fields of `SequenceNumberState`, for `Protocol.display.bookkeeping`. */
+/** The state fields that hold sequence numbers. The page treats them as bookkeeping, not as part of the algorithm. */
 export const SEQUENCE_NUMBER_FIELDS: readonly (keyof SequenceNumberState)[] = ['sentSequences', 'receivedSequences']
 
 const NOTHING_RECEIVED: ReceivedSequences = { highest: 0, missing: [] }
@@ -36,22 +37,21 @@ export function withDuplicateSuppression<S extends SequenceNumberState, M extend
   role: Role<S, M, T, C, F | DhtFact>,
   isRelayed: (message: M) => boolean,
 ): Role<S, M, T, C, F | DhtFact> {
-  type Context = HandlerContext<M, T, F | DhtFact>
+  type Context = DhtContext<M, T, F | DhtFact>
   const withSequenceNumbers = (n: S, ctx: Context): Context => ({
     ...createDelegatingContext(ctx),
     send: (to, message) =>
       ctx.send(to, isRelayed(message) ? { ...message, sequence: nextSequence(n, to as DhtId) } : message),
   })
   return {
-    onMessage(n, message, from, ctx) {
-      if (message.sequence === undefined || acceptSequence(n, from as DhtId, message.sequence)) {
-        return role.onMessage(n, message, from, withSequenceNumbers(n, ctx))
-      }
-      ctx.note?.({ kind: 'duplicateDiscarded', from: from as DhtId })
+    onMessage(n, message, from: DhtId, ctx: Context) {
+      if (message.sequence === undefined || acceptSequence(n, from, message.sequence))
+        role.onMessage(n, message, from, withSequenceNumbers(n, ctx))
+      else ctx.note?.({ kind: 'duplicateDiscarded', from })
     },
-    onTimer: (n, timer, ctx) => role.onTimer(n, timer, withSequenceNumbers(n, ctx)),
-    onCommand: (n, command, ctx) => role.onCommand(n, command, withSequenceNumbers(n, ctx)),
-    onRecover: (n, ctx) => role.onRecover?.(n, withSequenceNumbers(n, ctx)),
+    onTimer: (n, timer, ctx: Context) => role.onTimer(n, timer, withSequenceNumbers(n, ctx)),
+    onCommand: (n, command, ctx: Context) => role.onCommand(n, command, withSequenceNumbers(n, ctx)),
+    onRecover: (n, ctx: Context) => role.onRecover?.(n, withSequenceNumbers(n, ctx)),
   }
 }
 

@@ -1,7 +1,15 @@
 import type { HandlerContext } from '../../engine/kernel/role.ts'
+import type { DhtId } from './identifiers.ts'
 
-/** A context that forwards every call to `ctx`. Spread it to override single methods. */
-export function createDelegatingContext<M, T, F>(ctx: HandlerContext<M, T, F>): HandlerContext<M, T, F> {
+/** The handler context of a node in a distributed hash table, whose address is its identifier. */
+export interface DhtContext<M, T, F> extends HandlerContext<M, T, F> {
+  readonly self: DhtId
+}
+
+/**
+ * Returns a plain object that forwards every call to `ctx`. A caller can copy it with `...` and replace some methods.
+ */
+export function createDelegatingContext<M, T, F>(ctx: DhtContext<M, T, F>): DhtContext<M, T, F> {
   return {
     self: ctx.self,
     send: (to, message) => ctx.send(to, message),
@@ -18,7 +26,7 @@ export function createDelegatingContext<M, T, F>(ctx: HandlerContext<M, T, F>): 
 }
 
 /** Returns a context that discards facts. Use it for a batch of work that the caller reports as a single fact. */
-export const createSilentDhtContext = <M, T, F>(ctx: HandlerContext<M, T, F>): HandlerContext<M, T, F> => ({
+export const createSilentDhtContext = <M, T, F>(ctx: DhtContext<M, T, F>): DhtContext<M, T, F> => ({
   ...createDelegatingContext(ctx),
   note: undefined,
   noteDetail: undefined,

@@ -3,6 +3,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import type { DhtId } from './identifiers.ts'
 import { hashNameToId, isHexOrBinaryNumber, isValidNodeOrKeyName, MAX_HASHED_NAMES } from './nameHashing.ts'
+import type { UnvalidatedFields } from './nameValidation.ts'
 import { type ScenarioSectionWithNames, validateHashedNames } from './nameValidation.ts'
 
 /**
@@ -15,8 +16,8 @@ export interface NodeAndKeyNames {
 }
 
 type Kind = keyof NodeAndKeyNames
-type Fields = Record<string, unknown>
-/** Returns the replacement for a node or a key. */
+
+/** A function that receives one node or key of a scenario, and returns the value to write in its place. */
 type Replace = (found: unknown, kind: Kind) => unknown
 
 export const FIELDS_THAT_ACCEPT_NAMES: Readonly<Record<string, Kind>> = {
@@ -33,7 +34,7 @@ const SCRIPTS = ['actions', 'may', 'solution'] as const
  * Returns a copy of a configuration or an action in which `replace` has been applied to every node and key. The input
  * has not been validated, so it may have any shape.
  */
-export function replaceNodesAndKeys(part: Fields, replace: Replace): Fields {
+export function replaceNodesAndKeys(part: UnvalidatedFields, replace: Replace): UnvalidatedFields {
   const replaceAll = (found: unknown, kind: Kind): unknown =>
     Array.isArray(found) ? found.map((item) => replaceAll(item, kind)) : replace(found, kind)
   const result = { ...part }
@@ -47,8 +48,11 @@ export function replaceNodesAndKeys(part: Fields, replace: Replace): Fields {
 }
 
 /** Applies a function to a scenario's configuration and to each of its actions. */
-export function transformConfigAndActions(document: Fields, changed: (part: Fields, path: string) => Fields): Fields {
-  const result: Fields = { ...document, config: changed(document.config as Fields, 'config') }
+export function transformConfigAndActions(
+  document: UnvalidatedFields,
+  changed: (part: UnvalidatedFields, path: string) => UnvalidatedFields,
+): UnvalidatedFields {
+  const result: UnvalidatedFields = { ...document, config: changed(document.config as UnvalidatedFields, 'config') }
   for (const script of SCRIPTS) {
     const actions: unknown = document[script]
     if (Array.isArray(actions))
@@ -57,13 +61,13 @@ export function transformConfigAndActions(document: Fields, changed: (part: Fiel
   return result
 }
 
-export function savedNodeOrKeyNames({ names }: Fields, kind: Kind): string[] {
+export function savedNodeOrKeyNames({ names }: UnvalidatedFields, kind: Kind): string[] {
   const list: unknown = isObject(names) ? names[kind] : undefined
   return Array.isArray(list) ? list.slice(0, MAX_HASHED_NAMES + 1).filter(isValidNodeOrKeyName) : []
 }
 
 /** Replaces the names in a configuration or an action with identifiers, and stores the names under `names`. */
-export function replaceNamesWithHashedIds<Part extends Fields>(part: Part, bits: number): Part {
+export function replaceNamesWithHashedIds<Part extends UnvalidatedFields>(part: Part, bits: number): Part {
   const found: Partial<Record<Kind, Set<string>>> = {}
   const result = replaceNodesAndKeys(part, (name, kind) => {
     if (!isValidNodeOrKeyName(name)) return name
@@ -73,13 +77,15 @@ export function replaceNamesWithHashedIds<Part extends Fields>(part: Part, bits:
     return hashNameToId(name, bits)
   })
   const lists = Object.entries(found).map(([kind, names]) => [kind, [...names]])
-  return lists.length === 0
-    ? part
-    : ({ ...result, names: { ...(part.names as NodeAndKeyNames), ...Object.fromEntries(lists) } } as Fields as Part)
+  if (lists.length === 0) return part
+  return {
+    ...result,
+    names: { ...(part.names as NodeAndKeyNames), ...Object.fromEntries(lists) },
+  } as UnvalidatedFields as Part
 }
 
 /** Hashes the names in a scenario document, and reports collisions and unknown names. */
-export function hashNodeAndKeyNames(document: Fields): ResolvedScenarioDocument {
+export function hashNodeAndKeyNames(document: UnvalidatedFields): ResolvedScenarioDocument {
   const { config } = document
   if (!isObject(config) || !isBits(config.bits)) return { document, errors: [] }
   const { bits } = config
@@ -106,13 +112,15 @@ export interface NamedIdentifier {
 export function listNamedIdentifiers({ config, actions }: Pick<Scenario, 'config' | 'actions'>): NamedIdentifier[] {
   const { bits } = config as { readonly bits: number }
   return (['node', 'key'] as const).flatMap((kind) => {
-    const names = new Set([config as Fields, ...actions].flatMap((part) => savedNodeOrKeyNames(part, `${kind}s`)))
+    const names = new Set(
+      [config as UnvalidatedFields, ...actions].flatMap((part) => savedNodeOrKeyNames(part, `${kind}s`)),
+    )
     return Array.from(names, (name) => ({ kind, name, identifier: hashNameToId(name, bits) }))
   })
 }
 
 /** Returns the `names` field of a run's result, or an empty object if the scenario has no names. */
-export function namesFieldForRunResult(scenario: Scenario): Fields {
+export function namesFieldForRunResult(scenario: Scenario): UnvalidatedFields {
   const names = listNamedIdentifiers(scenario)
   return names.length === 0 ? {} : { names }
 }
@@ -128,7 +136,7 @@ export function restoreNodeAndKeyNames(scenario: Scenario): Scenario {
         .map(({ kind, name, identifier }) => [`${kind}s ${identifier}`, name]),
     )
   if (listNamedIdentifiers(scenario).length === 0) return scenario
-  // The names of nodes and stored keys, which are restored in the whole scenario. A name that occurs only in a lookup
+  // The names of nodes and of stored keys are restored everywhere in the scenario. A name that occurs only in a lookup
   // or a get is restored only in that action.
   const all = byIdentifier(
     listNamedIdentifiers({
@@ -136,7 +144,7 @@ export function restoreNodeAndKeyNames(scenario: Scenario): Scenario {
       actions: scenario.actions.filter((action) => action.do !== 'lookup' && action.do !== 'get'),
     }),
   )
-  const { bits } = scenario.config as Fields
+  const { bits } = scenario.config as UnvalidatedFields
   return transformConfigAndActions({ ...scenario }, ({ names, ...part }) => {
     const own = byIdentifier(listNamedIdentifiers({ config: { bits, names }, actions: [] }))
     return replaceNodesAndKeys(

@@ -30,7 +30,7 @@ export function detectNameResemblingId(name: string, notation: IdentifierNotatio
     const id = Number(written)
     return id < 2 ** notation.bits ? { isList: false, intended: { id, text: written } } : { isList: false }
   }
-  // With this placement the machines really are named "node 0", "node 1", and so on.
+  // If the scenario creates its nodes by hashing, the machines really are named "node 0", "node 1", and so on.
   if (isObject(notation.nodes) && notation.nodes.placement === 'hash' && /^node \d+$/.test(name)) return undefined
   const decimal = LABELED.exec(text)?.[1]
   if (decimal !== undefined) return single(String(Number(decimal)))

@@ -2,7 +2,10 @@ import type { RandomStream } from '../../engine/kernel/random.ts'
 import { pickDistinctIntegersInBatches } from './distinctIntegers.ts'
 import { type DhtId, sortIdsAscending } from './identifiers.ts'
 
-/** Returns a scenario's initial keys with their values. Yields periodically while it draws random keys. */
+/**
+ * Returns a scenario's initial keys with their values. While it draws random keys, it yields at intervals, so that the
+ * caller can pause.
+ */
 export function* initialDhtKeys(
   config: { readonly bits: number; readonly keys: { count: number } | Record<string, string> },
   workload: RandomStream,

@@ -1,4 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { pickDistinctRandomIntegers } from './distinctIntegers.ts'
@@ -18,8 +19,9 @@ export function pickRandomNodesToCrash(world: World<unknown>, percent: number, s
 function* crashInstructions(nodes: readonly DhtId[], world: World<unknown>): Generator<KernelInstruction<never>> {
   const liveBefore = liveDhtNodes(world).length
   for (const node of nodes) {
-    const fact: DhtFact = { kind: 'crashedWithOthers', count: nodes.length, liveBefore, isLast: node === nodes.at(-1) }
-    yield { do: 'crash', node, fact, hasMoreCrashes: node !== nodes.at(-1) }
+    const isLast = node === nodes.at(-1)
+    const fact: DhtFact = { kind: 'crashedWithOthers', count: nodes.length, liveBefore, isLast }
+    yield { do: 'crash', node, fact, hasMoreCrashes: !isLast }
   }
 }
 
@@ -29,17 +31,44 @@ export function actionTargetNodes(node: DhtId | 'all', world: World<unknown>): D
 }
 
 export function liveDhtNodes(world: World<unknown>): DhtId[] {
-  return (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'up').sort((a, b) => a - b)
+  return dhtNodesWithStatus(world, 'up').sort((a, b) => a - b)
 }
 
-/** Returns the instructions that crash all or some of the nodes, or recover all of them. */
-export function bulkCrashOrRecoverInstructions(
-  action: CrashOrRecoverAllAction | { readonly do: 'failPart'; readonly percent: number; readonly seed: number },
+/** Returns the nodes that have this status, in the order of their creation. */
+export function dhtNodesWithStatus(world: World<unknown>, status: 'up' | 'crashed'): DhtId[] {
+  return (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === status)
+}
+
+/** Yields the instructions that make a node join or create an overlay. A crashed node recovers first. */
+export function* startDhtNodeInstructions<const C>(
+  node: DhtId,
+  command: C,
   world: World<unknown>,
-): Iterable<KernelInstruction<never>> {
-  if (action.do === 'recover') return world.addresses.map((node) => ({ do: 'recover', node }))
-  return crashInstructions(
-    action.do === 'failPart' ? pickRandomNodesToCrash(world, action.percent, action.seed) : liveDhtNodes(world),
-    world,
-  )
+): Generator<KernelInstruction<C>> {
+  if (world.status(node) === 'crashed') yield { do: 'recover', node }
+  yield createCommandInstruction(node, command)
+}
+
+type GetOrPut = { do: 'get'; key: DhtId } | { do: 'put'; key: DhtId; value: string }
+
+/**
+ * Returns the instructions for the actions that work alike in all overlays: get, put, and crashing or recovering many
+ * nodes.
+ */
+export function sharedDhtInstructions(
+  action: CrashOrRecoverAllAction | { do: 'failPart'; percent: number; seed: number } | (GetOrPut & { from: DhtId }),
+  world: World<unknown>,
+): Iterable<KernelInstruction<GetOrPut>> {
+  switch (action.do) {
+    case 'get':
+      return [createCommandInstruction(action.from, { do: 'get', key: action.key })]
+    case 'put':
+      return [createCommandInstruction(action.from, { do: 'put', key: action.key, value: action.value })]
+    case 'recover':
+      return world.addresses.map((node) => ({ do: 'recover', node }))
+    case 'failPart':
+      return crashInstructions(pickRandomNodesToCrash(world, action.percent, action.seed), world)
+    default:
+      return crashInstructions(liveDhtNodes(world), world)
+  }
 }

@@ -1,6 +1,7 @@
-import type { UserOperation } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { DhtId } from './identifiers.ts'
+import { sortIdsAscending } from './identifiers.ts'
 
 /** A user's request to a node of a distributed hash table. */
 export interface DhtOperation {
@@ -27,12 +28,8 @@ export interface DhtLookupVerdict {
 }
 
 /** An operation with its result and verdict, as listed in a run's result. */
-export interface CheckedDhtLookup extends DhtOperation, DhtLookupVerdict {
-  readonly owner: DhtId | null
-  readonly path: readonly DhtId[]
+interface CheckedDhtLookup extends DhtOperation, DhtLookupVerdict, DhtLookupResult {
   readonly hops: number | null
-  readonly timeouts?: number
-  readonly value: string | null
 }
 
 export function toCheckedDhtLookup({ description, result, judgement }: UserOperation): CheckedDhtLookup {
@@ -46,9 +43,18 @@ export function toCheckedDhtLookup({ description, result, judgement }: UserOpera
     owner,
     path: isFound ? pathIncludingOwner(owner, answer.path) : [question.from],
     hops: isFound ? countLookupHops(owner, answer) : null,
-    ...(timeouts > 0 ? { timeouts } : {}),
+    ...(timeouts > 0 && { timeouts }),
     value: answer?.value ?? null,
     ok: (judgement as DhtLookupVerdict | undefined)?.ok ?? false,
+  }
+}
+
+/** Returns the result of a run: all nodes in ascending order, and the users' operations. */
+export function buildDhtRunResult<S>(world: World<S>, describeNode: (state: S) => object): Record<string, unknown> {
+  const ids = sortIdsAscending(world.addresses as readonly DhtId[])
+  return {
+    nodes: ids.map((id) => ({ id, alive: world.status(id) === 'up', ...describeNode(world.state(id) as S) })),
+    operations: world.operations.map(toCheckedDhtLookup),
   }
 }
 
@@ -61,11 +67,10 @@ export function pathIncludingOwner(owner: DhtId, path: readonly DhtId[]): readon
 
 /** Returns the number of hops, including the last hop to the owner. */
 export function countLookupHops(owner: DhtId, { path, skipped }: LookupPath): number {
-  // If the path was truncated, the owner is among the omitted nodes.
+  // `skipped` counts the nodes that did not fit in a very long path. It includes the owner.
   return skipped === undefined ? pathIncludingOwner(owner, path).length - 1 : path.length - 1 + skipped
 }
 
-/** "3 hops", "1 hop". */
 export function formatHopCount(hops: number): string {
   return formatCount(hops, 'hop')
 }

@@ -43,7 +43,10 @@ export function* generateHashedMachineIds(
   }
 }
 
-/** Matches a valid name. Excludes the format's reserved words, and numbers in quotes, which are probably mistakes. */
+/**
+ * Matches a valid name. The words "all" and "count" are not valid, because scenario files reserve them. Neither is a
+ * number in quotes, which is probably a mistake.
+ */
 export const NODE_OR_KEY_NAME_PATTERN = /^(?=.{1,100}$)(?!(?:all|count|\s*[-+]?\d*(?:\.\d*)?\s*)$)/
 
 export const isValidNodeOrKeyName = (found: unknown): found is string =>

@@ -4,12 +4,13 @@ import { detectNameResemblingId } from './identifierLookalikes.ts'
 import type { DhtId } from './identifiers.ts'
 import { hashNameToId, isValidNodeOrKeyName, MAX_HASHED_NAMES } from './nameHashing.ts'
 
-type Fields = Record<string, unknown>
+/** An object of a scenario file, such as its configuration or one action, whose fields may have any type. */
+export type UnvalidatedFields = Record<string, unknown>
 
 /** A configuration or an action after hashing, with the names that it contained. */
 export interface ScenarioSectionWithNames {
   readonly path: string
-  readonly part: Fields
+  readonly part: UnvalidatedFields
   readonly nodes: readonly string[]
   readonly keys: readonly string[]
 }
@@ -21,7 +22,7 @@ export interface ScenarioSectionWithNames {
  */
 export function validateHashedNames(
   parts: readonly ScenarioSectionWithNames[],
-  config: Fields,
+  config: UnvalidatedFields,
   bits: number,
 ): ValidationError[] {
   const tooMany = parts.flatMap((part) =>
@@ -31,13 +32,12 @@ export function validateHashedNames(
         : [],
     ),
   )
-  return tooMany.length > 0
-    ? tooMany
-    : [
-        ...validateSavedNames(parts, bits),
-        ...validateNodeNames(parts, config, bits),
-        ...validateKeyNames(parts, config, bits),
-      ]
+  if (tooMany.length > 0) return tooMany
+  return [
+    ...validateSavedNames(parts, bits),
+    ...validateNodeNames(parts, config, bits),
+    ...validateKeyNames(parts, config, bits),
+  ]
 }
 
 const collisionError = (path: string, kind: string, other: string, name: string, bits: number): ValidationError => ({
@@ -70,7 +70,7 @@ function validateSavedNames([first]: readonly ScenarioSectionWithNames[], bits: 
  */
 function validateNodeNames(
   parts: readonly ScenarioSectionWithNames[],
-  config: Fields,
+  config: UnvalidatedFields,
   bits: number,
 ): ValidationError[] {
   const nameById = new Map<DhtId, string>()
@@ -103,16 +103,21 @@ function unknownNode(path: string, name: string, known: Iterable<string>, bits: 
  * Reports hash collisions that would overwrite a value or read another key's value. Keys that are only looked up may
  * share an identifier.
  */
-function validateKeyNames(parts: readonly ScenarioSectionWithNames[], config: Fields, bits: number): ValidationError[] {
+function validateKeyNames(
+  parts: readonly ScenarioSectionWithNames[],
+  config: UnvalidatedFields,
+  bits: number,
+): ValidationError[] {
   const written = Object.keys(isObject(config.keys) ? config.keys : {})
   const stored = new Map<DhtId, string>(
     written.filter((item) => !isValidNodeOrKeyName(item)).map((item) => [Number(item), item]),
   )
   const errors: ValidationError[] = []
   for (const name of written.filter(isValidNodeOrKeyName)) {
-    const other = stored.get(hashNameToId(name, bits))
+    const id = hashNameToId(name, bits)
+    const other = stored.get(id)
     if (other !== undefined) errors.push(collisionError('config', 'keys', other, name, bits))
-    stored.set(hashNameToId(name, bits), name)
+    stored.set(id, name)
   }
   for (const { path, part, keys } of parts) {
     for (const name of part.do === 'lookup' ? [] : keys) {

@@ -5,14 +5,14 @@ import type { DhtId } from './identifiers.ts'
 
 /** A request that has not been answered or timed out yet. */
 export interface PendingDhtRequest {
-  /** The request number, which the reply repeats. */
+  /** The number of the request. The reply carries the same number, so the node can match the two. */
   readonly request: number
   readonly timer: TimerId
   readonly to: DhtId
 }
 
 export interface PendingDhtRequestsState<W extends PendingDhtRequest> {
-  /** The number of requests that the node has sent, used to number them. */
+  /** How many requests the node has sent. The next request gets the next higher number. */
   requests?: number
   /**
    * The requests that are waiting for a reply. The list and its entries are frozen, so a message can safely refer to
@@ -27,8 +27,6 @@ export interface DhtRequestTimeout {
 }
 
 type Timers = HandlerContext<never, DhtRequestTimeout, never>
-
-export const dhtIdOfCurrentNode = (ctx: Timers): DhtId => ctx.self as DhtId
 
 /** Records a request to `to` and starts its timeout. Returns the number that the request and its reply carry. */
 export function beginDhtRequest<R extends object>(
@@ -74,7 +72,10 @@ export function endDhtRequest<W extends PendingDhtRequest>(
 export const dhtRequestTimeoutFor = (latency: LatencyDistribution): Microseconds =>
   fromMilliseconds(3 * longest_ms(latency) + 1)
 
-/** Returns the maximum delay of a bounded distribution, or else a delay that almost no message exceeds. */
+/**
+ * Returns the longest possible message delay. If there is no upper bound, returns a delay that is almost never
+ * exceeded.
+ */
 function longest_ms(latency: LatencyDistribution): number {
   if (typeof latency === 'number') return latency
   switch (latency.kind) {

@@ -3,11 +3,10 @@ import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatDocumentPath, formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
 import { hashNodeAndKeyNames, replaceNodesAndKeys, transformConfigAndActions } from './hashedNames.ts'
 import { isHexOrBinaryNumber } from './nameHashing.ts'
-
-type Fields = Record<string, unknown>
+import type { UnvalidatedFields } from './nameValidation.ts'
 
 /** Replaces `0x…`, `0b…` and names with numbers. The document has not been validated yet, so it may have any shape. */
-export function convertIdentifiersToNumbers(document: Fields): ResolvedScenarioDocument {
+export function convertIdentifiersToNumbers(document: UnvalidatedFields): ResolvedScenarioDocument {
   const { config, allowed } = document
   if (!isObject(config)) return { document, errors: [] }
   const numeric = transformConfigAndActions(document, (part) => replaceNodesAndKeys(part, toNumber))
@@ -16,7 +15,7 @@ export function convertIdentifiersToNumbers(document: Fields): ResolvedScenarioD
       toNumber(node),
       withNumbersIn(state, ['successors', 'predecessor']),
     ])
-    numeric.config = { ...(numeric.config as Fields), state: Object.fromEntries(pointers) }
+    numeric.config = { ...(numeric.config as UnvalidatedFields), state: Object.fromEntries(pointers) }
   }
   if (Array.isArray(allowed)) numeric.allowed = allowed.map((item: unknown) => withNumbersIn(item, ['nodes']))
   const named = hashNodeAndKeyNames(numeric)
@@ -38,7 +37,7 @@ function withNumbersIn(object: unknown, fields: readonly string[]): unknown {
  * Reports two spellings of the same identifier among an object's keys, such as "0x10" and "16". One value would
  * otherwise silently replace the other.
  */
-function collisions(config: Fields, field: string): ValidationError[] {
+function collisions(config: UnvalidatedFields, field: string): ValidationError[] {
   const record = config[field]
   if (!isObject(record)) return []
   const spellings = new Map<string, string>()

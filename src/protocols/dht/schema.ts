@@ -130,8 +130,11 @@ export const dhtKeysSchema = shapeBasedUnionSchema(
   (value) => (!isObject(value) ? undefined : Object.hasOwn(value, 'count') ? 0 : 1),
 )
 
-export const dhtKeySchema = withDescription('The key. It has the same range of identifiers as the nodes.', dhtIdSchema)
-export const startNodeSchema = withDescription('The node where the request starts.', dhtIdSchema)
+/** The fields that the actions `lookup`, `get` and `put` have in common. */
+export const dhtRequestFieldSchemas = {
+  from: withDescription('The node where the request starts.', dhtIdSchema),
+  key: withDescription('The key. It has the same range of identifiers as the nodes.', dhtIdSchema),
+}
 
 export const dhtJoinActionSchema = defineActionSchema('join', 'A new node joins by contacting an existing node.', {
   node: withDescription('The identifier of the new node.', dhtIdSchema),
@@ -147,14 +150,10 @@ export const crashRandomNodesActionSchema = defineActionSchema(
   },
 )
 
-export const dhtGetActionSchema = defineActionSchema('get', 'Reads the value of a key.', {
-  from: startNodeSchema,
-  key: dhtKeySchema,
-})
+export const dhtGetActionSchema = defineActionSchema('get', 'Reads the value of a key.', dhtRequestFieldSchemas)
 
 export const dhtPutActionSchema = defineActionSchema('put', 'Stores a value under a key.', {
-  from: startNodeSchema,
-  key: dhtKeySchema,
+  ...dhtRequestFieldSchemas,
   value: withDescription('The value to store.', value),
 })
 

@@ -21,18 +21,18 @@ export interface OverlayRouter<S> {
   readonly remembersDead: boolean
 }
 
-/** The states of the nodes. A node without a state does not answer. */
-export type OverlayNodeStates<S> = ReadonlyMap<DhtId, S | undefined>
-
 /**
  * A simulated lookup counts as failed after this many hops. A longer lookup is either in a loop, or is visiting every
  * node of a very large ring.
  */
 const MAX_HOPS = 4096
 
-/** Simulates one lookup on fixed routing tables, without messages. Returns undefined if the lookup would fail. */
+/**
+ * Simulates one lookup on fixed routing tables, without messages. A node that has no state in `members` counts as dead.
+ * Returns undefined if the lookup would fail.
+ */
 export function simulateDhtLookup<S>(
-  members: OverlayNodeStates<S>,
+  members: ReadonlyMap<DhtId, S | undefined>,
   from: DhtId,
   key: DhtId,
   router: OverlayRouter<S>,

@@ -7,6 +7,9 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 const MAX_NODES = 5000
 const MAX_STEPS = 40_000
 
+/** Returns the world after these actions, or undefined if simulating them would take too long. */
+export type DhtWhatIfSimulator<S> = (actions: readonly ScenarioAction[]) => World<S> | undefined
+
 /**
  * Returns a function that runs actions on a copy of the world, with no partition and no message loss, and returns the
  * resulting world. That function returns undefined if there are too many nodes.
@@ -18,7 +21,7 @@ export function createDhtWhatIfSimulator<S, M, T, C>(
   world: World<S>,
   scenario: Scenario,
   forgetRequests: (state: S) => void,
-): (actions: readonly ScenarioAction[]) => World<S> | undefined {
+): DhtWhatIfSimulator<S> {
   const addresses = world.addresses.filter((address) => world.status(address) !== 'stopped')
   return (actions) => {
     if (addresses.length > MAX_NODES) return undefined

@@ -7,8 +7,7 @@ import {
 import { DownNodeTracker } from '../downNodes.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import type { DhtId } from './identifiers.ts'
-
-type Fields = Record<string, unknown>
+import type { UnvalidatedFields } from './nameValidation.ts'
 
 /** Returns an error if `found` is outside an identifier space of this size. */
 export function validateIdRange(size: number, path: DocumentPath, found: number): ValidationError[] {
@@ -27,7 +26,7 @@ export function validateDhtNodes(nodes: readonly DhtId[], size: number): Validat
   })
 }
 
-export function validateDhtKeys(keys: Fields, size: number, overlayName: string): ValidationError[] {
+export function validateDhtKeys(keys: UnvalidatedFields, size: number, overlayName: string): ValidationError[] {
   const { count } = keys
   if (typeof count !== 'number')
     return Object.keys(keys).flatMap((key) => validateIdRange(size, ['config', 'keys', key], Number(key)))
@@ -50,30 +49,28 @@ interface InitialOverlay {
  * start at a member. A node that joins must not be a member already.
  */
 export function validateDhtActions(
-  actions: readonly Fields[],
+  actions: readonly UnvalidatedFields[],
   { size, first, whole }: InitialOverlay,
   isValid: IsValidAtPath,
 ): ValidationError[] {
-  const inRange: boolean[] = []
-  const errors = actions.flatMap((action, i) => {
-    const found = isValid(['actions', i]) ? validateActionIds(action, i, size) : undefined
-    inRange.push(found?.length === 0)
-    return found ?? []
-  })
+  const idErrors = actions.map((action, i) =>
+    isValid(['actions', i]) ? validateActionIds(action, i, size) : undefined,
+  )
+  const errors = idErrors.flatMap((found) => found ?? [])
   if (first === undefined) return errors
-  const unclear = actions.filter((action, i) => !inRange[i] || action.at_step !== undefined)
+  // An action with `at_step` may run at any point, so its effect on the membership is unknown.
+  const isTracked = (action: UnvalidatedFields, i: number) => idErrors[i]?.length === 0 && action.at_step === undefined
   const members: Members = {
     present: new Set(first),
-    down: new DownNodeTracker(unclear.map((action) => action?.node)),
+    down: new DownNodeTracker(actions.filter((action, i) => !isTracked(action, i)).map((action) => action?.node)),
     joined: new Set(),
   }
-  actions.forEach((action, i) => {
-    if (inRange[i] && action.at_step === undefined) errors.push(...validateMembership(action, i, members, whole))
-  })
-  return errors
+  return errors.concat(
+    actions.flatMap((action, i) => (isTracked(action, i) ? validateMembership(action, i, members, whole) : [])),
+  )
 }
 
-function validateActionIds(action: Fields, index: number, size: number): ValidationError[] {
+function validateActionIds(action: UnvalidatedFields, index: number, size: number): ValidationError[] {
   const errors: ValidationError[] = []
   const expected = (found: unknown) =>
     typeof found === 'number' && found >= size ? `an identifier from 0 to ${size - 1}` : undefined
@@ -86,7 +83,7 @@ function validateActionIds(action: Fields, index: number, size: number): Validat
   return [...errors, ...validatePartitionGroups(groups, ['actions', index, 'groups'], expected)]
 }
 
-/** The membership at one point of the script. */
+/** The nodes that are members after the actions that have been validated so far. */
 interface Members {
   readonly present: Set<DhtId>
   readonly down: DownNodeTracker
@@ -98,43 +95,33 @@ const ARRIVALS: readonly unknown[] = ['join', 'create', 'recover']
 const DEPARTURES: readonly unknown[] = ['fail', 'crash', 'leave']
 
 function validateMembership(
-  action: Fields,
+  action: UnvalidatedFields,
   index: number,
   { present, down, joined }: Members,
   overlayName: string,
 ): ValidationError[] {
   const errors: ValidationError[] = []
-  const expected = (field: string, found: DhtId): string | undefined => {
-    if (down.isUncertain(found)) return undefined
-    if (field === 'node' && ARRIVALS.includes(action.do)) {
-      return present.has(found) && !joined.has(found) ? `a node that is not in the ${overlayName} yet` : undefined
-    }
-    return present.has(found) ? undefined : `a node that is in the ${overlayName} when this action runs`
-  }
   const { node } = action
+  const isArrival = ARRIVALS.includes(action.do)
   for (const field of ['node', 'via', 'from']) {
     const found = action[field]
     if (typeof found !== 'number') continue
     const path = ['actions', index, field]
-    if (field === 'node' && action.do === 'recover') {
-      errors.push(...down.recover(found, path))
-      continue
-    }
-    const expectation = expected(field, found)
-    if (expectation !== undefined) errors.push(validationError(path, expectation, found))
+    if (field === 'node' && action.do === 'recover') errors.push(...down.recover(found, path))
+    else if (down.isUncertain(found)) continue
+    else if (field === 'node' && isArrival) {
+      if (present.has(found) && !joined.has(found))
+        errors.push(validationError(path, `a node that is not in the ${overlayName} yet`, found))
+    } else if (!present.has(found))
+      errors.push(validationError(path, `a node that is in the ${overlayName} when this action runs`, found))
   }
   if (action.do === 'failPart') down.crashSomeOf(present)
-  const moving = node === 'all' ? [...present] : [node as DhtId]
-  if (ARRIVALS.includes(action.do)) {
-    for (const id of moving) {
+  for (const id of node === 'all' ? [...present] : [node as DhtId]) {
+    if (isArrival) {
       present.add(id)
       if (action.do === 'join') joined.add(id)
       down.markUp(id)
-    }
-  } else if (DEPARTURES.includes(action.do)) {
-    for (const id of moving) {
-      if (present.delete(id) && action.do !== 'leave') down.crash(id)
-    }
+    } else if (DEPARTURES.includes(action.do) && present.delete(id) && action.do !== 'leave') down.crash(id)
   }
   return errors
 }

@@ -8,13 +8,12 @@ import {
   dhtGetActionSchema,
   dhtIdSchema,
   dhtJoinActionSchema,
-  dhtKeySchema,
   dhtKeysSchema,
   dhtNodesSchema,
   dhtPutActionSchema,
+  dhtRequestFieldSchemas,
   nodeAndKeyNamesSchema,
   nodeOrAllSchema,
-  startNodeSchema,
 } from '../dht/schema.ts'
 
 export const OVERLAY_NAMES = ['can', 'pastry', 'tapestry', 'kademlia'] as const
@@ -94,10 +93,7 @@ const ownActions = [
     rounds: withDescription('How many times each node performs the repair.', integerSchema(1, 20)),
   }),
   crashRandomNodesActionSchema,
-  defineActionSchema('lookup', 'Finds the node that is responsible for a key.', {
-    from: startNodeSchema,
-    key: dhtKeySchema,
-  }),
+  defineActionSchema('lookup', 'Finds the node that is responsible for a key.', dhtRequestFieldSchemas),
   dhtGetActionSchema,
   dhtPutActionSchema,
 ] as const

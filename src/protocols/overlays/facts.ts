@@ -1,6 +1,6 @@
 import type { FactOf, NoFields } from '../../engine/kernel/fact.ts'
-import type { HandlerContext } from '../../engine/kernel/role.ts'
 import type { DhtFact } from '../dht/facts.ts'
+import type { DhtContext } from '../dht/forwardingContext.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
@@ -68,7 +68,7 @@ export type PrefixOverlayFact = FactOf<{
   probeAnswered: NoFields
   probeTimedOut: { to: DhtId; isRemoved: boolean }
   probingFinished: NoFields
-  /** `row` is the routing table row that changed, if one did. */
+  /** `row` is the routing table row to which the contact was added. It is undefined if the table did not change. */
   liveContactLearned: { contact: DhtId; source: LiveContactSource; isAdded: boolean; row: number | undefined }
   entriesCopied: { from: DhtId; source: CopiedEntriesSource; added: Ids }
   tableBuilt: NoFields
@@ -102,10 +102,10 @@ export type PrefixOverlayFact = FactOf<{
 export type KademliaOverlayFact = FactOf<{
   kademliaJoinStarted: { via: DhtId }
   kademliaOperationStarted: { task: OverlayKeyOperation }
-  /** `before` and `after` are the node's buckets. */
+  /** `before` and `after` are all k-buckets of the node, before and after it added the contact. */
   contactAdded: { contact: DhtId; before: readonly Ids[]; after: readonly Ids[]; k: number }
   spareRecorded: { contact: DhtId }
-  /** `spare` is the node that replaces an evicted contact. */
+  /** If the contact is removed from its bucket, `spare` is the node from the replacement cache that takes its place. */
   contactTimedOut: { to: DhtId; wasPinged: boolean; isEvicted: boolean; spare: DhtId | undefined }
   pingsSent: { to: Ids }
   pingAnswered: { from: DhtId }
@@ -117,7 +117,7 @@ export type KademliaOverlayFact = FactOf<{
   candidatesMerged: { from: DhtId; closest: Ids; learned: Ids }
   valueReturned: { key: DhtId; value: string; to: DhtId }
   contactsReturned: { key: DhtId; contacts: Ids }
-  /** `read` is the value, if another node has already returned it. */
+  /** `read` is set if the lookup has already received the key's value from another node. It is that value. */
   lookupReplyIgnored: { from: DhtId; read: string | undefined }
   lookupFinished: { task: OverlayKeyOperation; answer: DhtLookupResult }
 
@@ -135,4 +135,4 @@ export type KademliaOverlayFact = FactOf<{
 
 export type OverlayFact = DhtFact | SharedOverlayFact | CanOverlayFact | PrefixOverlayFact | KademliaOverlayFact
 
-export type OverlayContext = HandlerContext<OverlayMessage, DhtRequestTimeout, OverlayFact>
+export type OverlayContext = DhtContext<OverlayMessage, DhtRequestTimeout, OverlayFact>

@@ -21,7 +21,7 @@ export const OVERLAY_FIELD_LABELS: Readonly<Record<string, string>> = {
   dead: 'nodes that timed out',
   sentSequences: 'sent sequence numbers',
   receivedSequences: 'received sequence numbers',
-  // CAN
+  // Fields that only CAN nodes have
   neighbours: 'neighbors',
   low: 'lower bound',
   high: 'upper bound',
@@ -31,13 +31,13 @@ export const OVERLAY_FIELD_LABELS: Readonly<Record<string, string>> = {
   hasRival: 'another node is repairing',
   turns: 'number of times the repair has waited',
   vacant: 'zones without an owner',
-  // Pastry and Tapestry
+  // Fields that only Pastry and Tapestry nodes have
   table: 'routing table',
   leaves: 'leaf set',
   hasGaps: 'some table entries were removed',
   newcomer: 'joining node',
   reached: 'nodes that the multicast reached',
-  // Kademlia
+  // Fields that only Kademlia nodes have
   buckets: 'k-buckets',
   spares: 'spare contacts',
   search: 'lookup',

@@ -6,13 +6,17 @@ import { type ValidationError, validationError } from '../../engine/scenario/val
 import { warningsForNamesResemblingIds } from '../dht/nameWarnings.ts'
 import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
 import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/validation.ts'
+import { validateAtMost } from '../formatChecks.ts'
 import { MAX_SIMULATED_JOINS, type OverlayConfig, overlayActionSchema, overlayConfigSchema } from './config.ts'
 import { getOverlayJoinOrder } from './population.ts'
 import { overlayProperties } from './properties.ts'
 import { OVERLAY_LINES_USER_CAN_DISABLE } from './settings.ts'
 
 const MAX_OVERLAY_NODES = 4096
-/** Limited because Tapestry publishes each initial key with simulated messages before the run starts. */
+/**
+ * The most keys that a scenario may start with. More would be slow, because Tapestry simulates a put for each key
+ * before the run.
+ */
 const MAX_KEYS = 1000
 
 /** The scenario format of the overlays lab: the schema and the checks that involve several fields. */
@@ -58,9 +62,8 @@ function validateNodes({ nodes, bits, tables }: OverlayConfig): ValidationError[
 function validateKeys(config: OverlayConfig): ValidationError[] {
   const stored: Record<string, unknown> = config.keys ?? {}
   const count = typeof stored.count === 'number' ? stored.count : Object.keys(stored).length
-  return count > MAX_KEYS
-    ? [validationError('config.keys', `at most ${MAX_KEYS} keys`, count)]
-    : validateDhtKeys(stored, 2 ** config.bits, 'space')
+  const tooMany = validateAtMost('config.keys', MAX_KEYS, 'keys', count)
+  return tooMany.length > 0 ? tooMany : validateDhtKeys(stored, 2 ** config.bits, 'space')
 }
 
 function validateDigitBits({ overlay, bits, digitBits }: OverlayConfig): ValidationError[] {

@@ -3,7 +3,7 @@ import { defineProcedure } from '../defineProcedure.ts'
 import { createSilentDhtContext } from '../dht/forwardingContext.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../dht/lookupResults.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../dht/pendingRequests.ts'
+import { endDhtRequest } from '../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../dht/simulateLookup.ts'
 import type { OverlayContext } from './facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from './messages.ts'
@@ -21,14 +21,14 @@ import {
 import { isOverlayCodeLineEnabled } from './settings.ts'
 
 /** The protocol-specific part of recursive routing, in which nodes forward a query hop by hop. */
-export interface QueryForwarder<S> {
+interface QueryForwarder<S> {
   /**
    * Chooses and reports the next hop. The hop has `owner` set if the query has arrived. Returns null if there is no
    * route.
    */
   chooseNextHop(n: S, query: OverlayQuery, ctx: OverlayContext): DhtNextHop | null
-  /** Handles a query that has reached its destination. */
-  deliver(n: S, query: OverlayQuery, ctx: OverlayContext): void
+  /** Handles a join query at the member that is responsible for the new node's ID. */
+  acceptJoin(n: S, query: OverlayQuery, ctx: OverlayContext): void
 }
 
 /**
@@ -45,32 +45,23 @@ export const QUERY_FORWARDING_PSEUDOCODE = {
   forward: 'next.route(key, msg)',
   retry: 'if next times out: try another node',
 }
-export const QUERY_DELIVERY_PSEUDOCODE: PseudocodeProcedure = defineProcedure('deliver', 'n.deliver(key, msg)', {
-  serve: 'store or read the key',
-  answer: 'reply to the origin of msg',
-})
-
-export const QUERY_REPLY_PSEUDOCODE: PseudocodeProcedure = defineProcedure('answered', 'on reply (key, owner, value)', {
-  return: 'return owner and value',
-  drop: 'delete a key that was handed over',
-})
-
-/** Starts routing a request from this node. */
-export function startOverlayQuery<S extends OverlayPeer>(
-  forwarder: QueryForwarder<S>,
-  n: S,
-  task: OverlayKeyOperation,
-  ctx: OverlayContext,
-): void {
-  route(forwarder, n, createQuery(n, task, EMPTY_LIST, ctx), ctx)
-}
+export const QUERY_DELIVERY_PSEUDOCODE: readonly PseudocodeProcedure[] = [
+  defineProcedure('deliver', 'n.deliver(key, msg)', {
+    serve: 'store or read the key',
+    answer: 'reply to the origin of msg',
+  }),
+  defineProcedure('answered', 'on reply (key, owner, value)', {
+    return: 'return owner and value',
+    drop: 'delete a key that was handed over',
+  }),
+]
 
 /**
  * Starts a join: asks the member `via` to route a query to the joining node's own ID. The query tells all nodes to skip
  * this ID as a next hop, because their routing tables may still list the node from before a crash.
  */
 export function sendOverlayJoinQuery(n: OverlayPeer, via: DhtId, ctx: OverlayContext): void {
-  const query = createQuery(n, { do: 'join', key: dhtIdOfCurrentNode(ctx) }, [dhtIdOfCurrentNode(ctx)], ctx)
+  const query = createQuery(n, { do: 'join', key: ctx.self }, [ctx.self], ctx)
   ctx.send(via, { kind: 'route', query, request: registerPendingRequest(n, via, { for: 'hop', query }, ctx) })
   ctx.note?.({ kind: 'joinRequested', via })
 }
@@ -81,7 +72,7 @@ function createQuery(
   dead: readonly DhtId[],
   ctx: OverlayContext,
 ): OverlayQuery {
-  const origin = dhtIdOfCurrentNode(ctx)
+  const origin = ctx.self
   return {
     errand: task,
     origin,
@@ -91,29 +82,15 @@ function createQuery(
   }
 }
 
-function route<S extends OverlayPeer>(
-  forwarder: QueryForwarder<S>,
-  n: S,
-  query: OverlayQuery,
-  ctx: OverlayContext,
-): void {
-  const hop = forwarder.chooseNextHop(n, query, ctx)
-  if (hop === null) return respond(n, query, FAILED_DHT_LOOKUP, ctx)
-  if (hop.owner) return forwarder.deliver(n, query, ctx)
-  const request = registerPendingRequest(n, hop.next, { for: 'hop', query }, ctx)
-  ctx.send(hop.next, { kind: 'route', query: { ...query, path: [...query.path, dhtIdOfCurrentNode(ctx)] }, request })
-  ctx.note?.({ kind: 'queryForwarded', task: query.errand, to: hop.next })
-}
-
 /** Stores or reads the key at the query's destination, and replies to the origin. */
-export function serveOverlayQuery(n: OverlayPeer, query: OverlayQuery, ctx: OverlayContext): void {
+function serveQuery(n: OverlayPeer, query: OverlayQuery, ctx: OverlayContext): void {
   const { errand } = query
   if (errand.item !== undefined && storeOverlayKey(n, errand.key, errand.item)) {
     ctx.note?.({ kind: 'valueStored', value: errand.item.value })
   }
   const value = errand.do === 'get' ? (n.keys[errand.key]?.value ?? null) : null
   if (errand.do === 'get') ctx.note?.({ kind: 'valueRead', value })
-  respond(n, query, { owner: dhtIdOfCurrentNode(ctx), value }, ctx)
+  respond(n, query, { owner: ctx.self, value }, ctx)
 }
 
 function respond(
@@ -124,7 +101,7 @@ function respond(
 ): void {
   const message: OverlayMessageOf<'answer'> = {
     kind: 'answer',
-    answer: { owner, value, path: [...path, dhtIdOfCurrentNode(ctx)], timeouts: dead.length },
+    answer: { owner, value, path: [...path, ctx.self], timeouts: dead.length },
     request,
   }
   if (origin === ctx.self) return handleAnswer(n, message, origin, ctx)
@@ -150,57 +127,59 @@ function finish(n: OverlayPeer, task: OverlayKeyOperation, answer: DhtLookupResu
   if (isHandedOver && deleteKeyAfterTransfer(n, task)) ctx.note?.({ kind: 'handedOverKeyDeleted' })
 }
 
-/** Sends keys to their owners. The node keeps each key until the owner confirms that it has arrived. */
-export function transferKeysToOwners<S extends OverlayPeer>(
-  forwarder: QueryForwarder<S>,
-  n: S,
-  isForeign: (key: DhtId) => boolean,
-  ctx: OverlayContext,
-): void {
-  const moving = new Set(
-    n.waiting?.map((item) => item.for === 'answer' && item.errand.do === 'move' && item.errand.key),
-  )
-  const foreign = getKeysStoredOnPeer(n).filter((item) => isForeign(item) && !moving.has(item))
-  for (const one of foreign)
-    startOverlayQuery(forwarder, n, { do: 'move', key: one, item: n.keys[one] }, createSilentDhtContext(ctx))
-  if (foreign.length > 0) ctx.note?.({ kind: 'keysHandedOver', keys: foreign })
-}
-
-/** Handles `route`, `ack` and `answer` messages, and ignores all others. */
-export function handleQueryMessage<S extends OverlayPeer>(
-  forwarder: QueryForwarder<S>,
-  n: S,
-  message: OverlayMessage,
-  from: DhtId,
-  ctx: OverlayContext,
-): void {
-  switch (message.kind) {
-    case 'route':
-      ctx.send(from, { kind: 'ack', request: message.request })
-      return route(forwarder, n, message.query, ctx)
-    case 'ack':
-      endDhtRequest(n, message.request, ctx)
-      return ctx.note?.({ kind: 'hopAcknowledged', from })
-    case 'answer':
-      return handleAnswer(n, message, from, ctx)
+/** Returns the handlers that forward queries hop by hop, as CAN, Pastry and Tapestry do. */
+export function createQueryHandlers<S extends OverlayPeer>(forwarder: QueryForwarder<S>) {
+  /** Starts routing a request from this node. */
+  function start(n: S, task: OverlayKeyOperation, ctx: OverlayContext): void {
+    route(n, createQuery(n, task, EMPTY_LIST, ctx), ctx)
   }
-}
 
-/** Handles the timeout of a hop or of a whole query. Timeouts do not change routing tables; only repair does. */
-export function handleQueryTimeout<S extends OverlayPeer>(
-  forwarder: QueryForwarder<S>,
-  n: S,
-  waiting: PendingOverlayRequest,
-  ctx: OverlayContext,
-): void {
-  if (waiting.for === 'answer') {
-    ctx.note?.({ kind: 'answerTimedOut' })
-    finish(n, waiting.errand, FAILED_DHT_LOOKUP, ctx)
+  function route(n: S, query: OverlayQuery, ctx: OverlayContext): void {
+    const hop = forwarder.chooseNextHop(n, query, ctx)
+    if (hop === null) return respond(n, query, FAILED_DHT_LOOKUP, ctx)
+    if (hop.owner) return query.errand.do === 'join' ? forwarder.acceptJoin(n, query, ctx) : serveQuery(n, query, ctx)
+    const request = registerPendingRequest(n, hop.next, { for: 'hop', query }, ctx)
+    ctx.send(hop.next, { kind: 'route', query: { ...query, path: [...query.path, ctx.self] }, request })
+    ctx.note?.({ kind: 'queryForwarded', task: query.errand, to: hop.next })
   }
-  if (waiting.for !== 'hop') return
-  const query = { ...waiting.query, dead: [...waiting.query.dead, waiting.to] }
-  ctx.note?.({ kind: 'hopTimedOut', to: waiting.to })
-  const isOwnJoin = query.errand.do === 'join' && query.origin === ctx.self
-  if (!isOwnJoin && isOverlayCodeLineEnabled(n.rules, 'route.retry')) route(forwarder, n, query, ctx)
-  else respond(n, query, FAILED_DHT_LOOKUP, ctx)
+
+  /** Sends keys to their owners. The node keeps each key until the owner confirms that it has arrived. */
+  function transferKeys(n: S, isForeign: (key: DhtId) => boolean, ctx: OverlayContext): void {
+    const moving = new Set(
+      n.waiting?.map((item) => item.for === 'answer' && item.errand.do === 'move' && item.errand.key),
+    )
+    const keys = getKeysStoredOnPeer(n).filter((key) => isForeign(key) && !moving.has(key))
+    for (const key of keys) start(n, { do: 'move', key, item: n.keys[key] }, createSilentDhtContext(ctx))
+    if (keys.length > 0) ctx.note?.({ kind: 'keysHandedOver', keys })
+  }
+
+  /** Handles `route`, `ack` and `answer` messages, and ignores all others. */
+  function receive(n: S, message: OverlayMessage, from: DhtId, ctx: OverlayContext): void {
+    switch (message.kind) {
+      case 'route':
+        ctx.send(from, { kind: 'ack', request: message.request })
+        return route(n, message.query, ctx)
+      case 'ack':
+        endDhtRequest(n, message.request, ctx)
+        return ctx.note?.({ kind: 'hopAcknowledged', from })
+      case 'answer':
+        return handleAnswer(n, message, from, ctx)
+    }
+  }
+
+  /** Handles the timeout of a hop or of a whole query. Timeouts do not change routing tables; only repair does. */
+  function onTimeout(n: S, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
+    if (waiting.for === 'answer') {
+      ctx.note?.({ kind: 'answerTimedOut' })
+      finish(n, waiting.errand, FAILED_DHT_LOOKUP, ctx)
+    }
+    if (waiting.for !== 'hop') return
+    const query = { ...waiting.query, dead: [...waiting.query.dead, waiting.to] }
+    ctx.note?.({ kind: 'hopTimedOut', to: waiting.to })
+    const isOwnJoin = query.errand.do === 'join' && query.origin === ctx.self
+    if (!isOwnJoin && isOverlayCodeLineEnabled(n.rules, 'route.retry')) route(n, query, ctx)
+    else respond(n, query, FAILED_DHT_LOOKUP, ctx)
+  }
+
+  return { start, transferKeys, receive, onTimeout }
 }

@@ -5,7 +5,7 @@ import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import { getKeysStoredOnPeer, type OverlayPeer, type OverlayStoredValue } from './peer.ts'
 import type { OverlaySettings } from './settings.ts'
 
-export type OverlayNodeInvariantName = RoutingTableInvariantName | 'NoDeadEntries'
+type OverlayNodeInvariantName = RoutingTableInvariantName | 'NoDeadEntries'
 
 interface KeyStatus {
   /** Whether any member stores a key. */
@@ -43,7 +43,7 @@ export class OverlayGlobalView {
     for (const id of world.addresses) this.#refreshNode(id as DhtId)
   }
 
-  /** Refreshes the nodes that have acted since the last update. */
+  /** Reads again the states of the nodes that have taken a step since the last call. */
   catchUp(world: RunningWorld<OverlayPeer>): this {
     for (const id of world.touchedSince(this.#steps)) this.#refreshNode(id as DhtId)
     this.#steps = world.steps

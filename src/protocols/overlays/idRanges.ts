@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { pickDistinctRandomIntegers } from '../dht/distinctIntegers.ts'
-import { type DhtId, findKeyOwnerIndex } from '../dht/identifiers.ts'
+import { countIdsBelow, type DhtId } from '../dht/identifiers.ts'
 
 /** A range of `size` consecutive IDs that starts at `low`. */
 export interface IdRange {
@@ -10,14 +10,11 @@ export interface IdRange {
 
 export const isInIdRange = (id: DhtId, { low, size }: IdRange): boolean => id >= low && id < low + size
 
-const countBelow = (sorted: readonly DhtId[], id: DhtId): number =>
-  id > (sorted.at(-1) ?? -1) ? sorted.length : findKeyOwnerIndex(id, sorted)
-
 export const countIdsInRange = (sorted: readonly DhtId[], { low, size }: IdRange): number =>
-  countBelow(sorted, low + size) - countBelow(sorted, low)
+  countIdsBelow(low + size, sorted) - countIdsBelow(low, sorted)
 
 export const listIdsInRange = (sorted: readonly DhtId[], { low, size }: IdRange): DhtId[] =>
-  sorted.slice(countBelow(sorted, low), countBelow(sorted, low + size))
+  sorted.slice(countIdsBelow(low, sorted), countIdsBelow(low + size, sorted))
 
 /** Returns a random sample of at most `maxCount` of the nodes in a range. */
 export function sampleIdsInRange(
@@ -26,7 +23,7 @@ export function sampleIdsInRange(
   maxCount: number,
   random: RandomStream,
 ): DhtId[] {
-  const first = countBelow(sorted, range.low)
+  const first = countIdsBelow(range.low, sorted)
   const count = countIdsInRange(sorted, range)
   if (count <= maxCount) return sorted.slice(first, first + count)
   return Array.from(pickDistinctRandomIntegers(maxCount, count, random), (i) => sorted[first + i] as DhtId)

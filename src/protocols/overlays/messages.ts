@@ -5,24 +5,39 @@ import type { AdvertisedCanNodeInfo, CanNeighbor, VacantCanZone } from './can/st
 import type { CanZone } from './can/zones.ts'
 import type { OverlayKeyOperation, OverlayQuery, OverlayStoredValue } from './peer.ts'
 
-export type OverlayMessage = MessageBody & MessageWithSequenceNumber
+export type OverlayMessage = (OneWayMessage | (RequestOrReply & { readonly request: number })) &
+  MessageWithSequenceNumber
 
-/** A `request` number means that the sender waits for a reply, which carries the same number. */
-type MessageBody =
-  // CAN, Pastry and Tapestry
-  | { readonly kind: 'route'; readonly query: OverlayQuery; readonly request: number }
-  | { readonly kind: 'ack'; readonly request: number }
-  | { readonly kind: 'answer'; readonly answer: DhtLookupResult; readonly request: number }
-  // CAN
-  | {
-      readonly kind: 'zone'
-      readonly zone: CanZone
-      readonly neighbours: readonly CanNeighbor[]
-      readonly request: number
-    }
+/** The messages that carry a `request` number. The sender of a request waits for the reply with the same number. */
+type RequestOrReply =
+  // Messages that forward a query in CAN, Pastry and Tapestry
+  | { readonly kind: 'route'; readonly query: OverlayQuery }
+  | { readonly kind: 'ack' }
+  | { readonly kind: 'answer'; readonly answer: DhtLookupResult }
+  // Messages that only CAN uses
+  | { readonly kind: 'zone'; readonly zone: CanZone; readonly neighbours: readonly CanNeighbor[] }
+  | { readonly kind: 'survey'; readonly view: AdvertisedCanNodeInfo }
+  | { readonly kind: 'view'; readonly view: AdvertisedCanNodeInfo; readonly isRepairing: boolean }
+  | { readonly kind: 'takeover'; readonly vacancy: VacantCanZone }
+  // Messages of joins and repairs in Pastry and Tapestry
+  | { readonly kind: 'probe' }
+  | { readonly kind: 'welcome'; readonly nodes: readonly DhtId[] }
+  | { readonly kind: 'alive'; readonly nodes: readonly DhtId[] }
+  // Tapestry announces a new node with a multicast. It must reach all nodes that share `level` leading digits with the
+  // receiver.
+  | { readonly kind: 'multicast'; readonly newcomer: DhtId; readonly level: number }
+  | { readonly kind: 'reached'; readonly nodes: readonly DhtId[] }
+  // Messages that only Kademlia uses
+  | { readonly kind: 'ping' | 'pong' }
+  | { readonly kind: 'stored' }
+  | { readonly kind: 'find_node' | 'find_value'; readonly key: DhtId; readonly isUpkeep: boolean }
+  | { readonly kind: 'nodes'; readonly nodes: readonly DhtId[] }
+  | { readonly kind: 'value'; readonly value: string }
+
+type OneWayMessage =
   /**
-   * `dead` lists the nodes whose zones the sender has taken over. `corrects` means that the receiver had outdated
-   * information about the sender.
+   * A CAN node announces its zones. `dead` lists the nodes whose zones the sender has taken over. `corrects` means that
+   * the receiver had outdated information about the sender.
    */
   | {
       readonly kind: 'update'
@@ -30,35 +45,11 @@ type MessageBody =
       readonly dead?: readonly DhtId[]
       readonly corrects?: true
     }
-  | { readonly kind: 'survey'; readonly view: AdvertisedCanNodeInfo; readonly request: number }
-  | {
-      readonly kind: 'view'
-      readonly view: AdvertisedCanNodeInfo
-      readonly isRepairing: boolean
-      readonly request: number
-    }
-  | { readonly kind: 'takeover'; readonly vacancy: VacantCanZone; readonly request: number }
-  // Pastry and Tapestry
+  // Messages of joins in Pastry and Tapestry
   | { readonly kind: 'state'; readonly nodes: readonly DhtId[] }
-  | { readonly kind: 'welcome'; readonly nodes: readonly DhtId[]; readonly request: number }
   | { readonly kind: 'arrived' }
-  | { readonly kind: 'probe'; readonly request: number }
-  | { readonly kind: 'alive'; readonly nodes: readonly DhtId[]; readonly request: number }
-  // Tapestry. The multicast is for all nodes that share `level` leading digits with the receiver.
-  | { readonly kind: 'multicast'; readonly newcomer: DhtId; readonly level: number; readonly request: number }
-  | { readonly kind: 'reached'; readonly nodes: readonly DhtId[]; readonly request: number }
   | { readonly kind: 'pointers'; readonly pointers: Readonly<Record<DhtId, readonly DhtId[]>> }
-  // Kademlia
-  | { readonly kind: 'ping' | 'pong'; readonly request: number }
-  | { readonly kind: 'stored'; readonly request: number }
-  | {
-      readonly kind: 'find_node' | 'find_value'
-      readonly key: DhtId
-      readonly isUpkeep: boolean
-      readonly request: number
-    }
-  | { readonly kind: 'nodes'; readonly nodes: readonly DhtId[]; readonly request: number }
-  | { readonly kind: 'value'; readonly value: string; readonly request: number }
+  /** Kademlia's STORE. The receiver confirms it only if it has a `request` number. */
   | { readonly kind: 'store'; readonly key: DhtId; readonly item: OverlayStoredValue; readonly request?: number }
 
 export type OverlayMessageOf<K extends OverlayMessage['kind']> = OverlayMessage & { readonly kind: K }

@@ -23,7 +23,10 @@ export interface OverlayGroundTruth<S> {
   ownerOf(key: DhtId): DhtId | undefined
   /** Returns all nodes that should store a key. Only for overlays that replicate keys. */
   holdersOf?(key: DhtId): readonly DhtId[]
-  /** Returns the properties that a node violates. `false` entries are ignored. */
+  /**
+   * Returns the names of the properties that a node violates. The list may also contain `false`, which the caller
+   * skips.
+   */
   violationsAt(n: S, self: DhtId): readonly (RoutingTableInvariantName | false)[]
 }
 
@@ -38,8 +41,12 @@ export interface OverlayAlgorithm<S extends OverlayPeer> {
 
   /** Returns the state of a node that has no contacts yet. */
   initialState(rules: OverlaySettings): S
-  /** Computes members with correct routing tables, without simulating any messages. `ids` is in join order. */
-  computeStates(ids: readonly DhtId[], rules: OverlaySettings, random: RandomStream): Iterable<readonly [DhtId, S]>
+  /**
+   * Computes correct routing tables without simulating any messages. `ids` lists all members in join order. The
+   * returned
+   * function gives the tables of one member.
+   */
+  computeTables(ids: readonly DhtId[], rules: OverlaySettings, random: RandomStream): (id: DhtId) => Partial<S>
 
   startTask(n: S, task: OverlayKeyOperation, ctx: OverlayContext): void
   join(n: S, via: DhtId, ctx: OverlayContext): void

@@ -24,7 +24,7 @@ export interface OverlayKeyOperation {
   readonly do: DhtOperation['do'] | 'join' | 'move' | 'republish' | 'refresh'
   readonly key: DhtId
   readonly item?: OverlayStoredValue
-  /** Set if a user is waiting for the result. */
+  /** The id of the user's operation. Absent if the overlay started this operation itself. */
   readonly operation?: OperationId
 }
 
@@ -34,7 +34,7 @@ export interface OverlayKeyOperation {
 export interface OverlayQuery {
   readonly errand: OverlayKeyOperation
   readonly origin: DhtId
-  /** The request number under which the origin waits for the answer. */
+  /** The number of the origin's request. The final answer carries this number back to the origin. */
   readonly request: number
   /** The nodes that have forwarded the query. A joining node is not included. */
   readonly path: readonly DhtId[]
@@ -43,7 +43,7 @@ export interface OverlayQuery {
 }
 
 /** The reason why a node is waiting for a reply or a timeout. */
-export type OverlayRequestPurpose =
+type OverlayRequestPurpose =
   | { readonly for: 'answer'; readonly errand: OverlayKeyOperation }
   /** `query` is the query as this node received it, so that the node can retry with another next hop. */
   | { readonly for: 'hop'; readonly query: OverlayQuery }
@@ -63,16 +63,18 @@ export type PendingOverlayRequest = PendingDhtRequest & OverlayRequestPurpose
  */
 export interface OverlayPeer extends PendingDhtRequestsState<PendingOverlayRequest>, SequenceNumberState {
   readonly rules: OverlaySettings
-  /** False until its join is answered. */
+  /** False until the node has received a reply to its join request. */
   isMember: boolean
   keys: Readonly<Record<DhtId, OverlayStoredValue>>
-  /** The progress of a join or a repair. Lost in a crash. */
+  /** The progress of a running join or repair. Each overlay has its own type for it. A crash clears this field. */
   upkeep?: unknown
-  /** The node's own operations that are waiting for several replies. Lost in a crash. */
+  /** The node's running lookups (Kademlia) or multicasts (Tapestry). A crash clears this field. */
   underWay?: readonly unknown[]
 }
 
 export const EMPTY_LIST: readonly never[] = Object.freeze([])
+
+export const idsOfOverlayNodes = (nodes: readonly { readonly id: DhtId }[]): DhtId[] => nodes.map(({ id }) => id)
 
 export const createOverlayPeer = (rules: OverlaySettings): Pick<OverlayPeer, 'rules' | 'isMember' | 'keys'> => ({
   rules,

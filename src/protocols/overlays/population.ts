@@ -13,6 +13,7 @@ import type { OverlayCommand, OverlayMessage } from './messages.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import { type OverlayPeer, storeOverlayKey } from './peer.ts'
 import { createOverlayBehavior } from './role.ts'
+import type { OverlaySettings } from './settings.ts'
 import { getOverlaySettings } from './settings.ts'
 
 type OverlayKernel = Kernel<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
@@ -33,16 +34,25 @@ export function getOverlayJoinOrder(
   )
 }
 
-/** Creates a kernel whose nodes have computed routing tables, on a network without loss. Answers are not checked. */
+/** Yields members with correct routing tables, without simulating any messages. `ids` is in join order. */
+export function* computeOverlayMembers(
+  ids: readonly DhtId[],
+  rules: OverlaySettings,
+  seed: number,
+): Generator<[DhtId, OverlayPeer]> {
+  const overlay = OVERLAYS_BY_NAME[rules.overlay]
+  const tablesOf = overlay.computeTables(ids, rules, new RandomStream(seed, 'choices'))
+  for (const id of ids) yield [id, { ...overlay.initialState(rules), isMember: true, ...tablesOf(id) }]
+}
+
+/**
+ * Creates the simulation that builds the overlay before a run. Its first nodes, `ids`, start with correct routing
+ * tables, and its network loses no messages.
+ */
 function createSetupKernel(config: OverlayConfig, ids: readonly DhtId[], seed: number): OverlayKernel {
   const rules = getOverlaySettings({ config, network: DEFAULT_NETWORK })
   const kernel: OverlayKernel = new Kernel(createOverlayBehavior(rules), DEFAULT_NETWORK, seed)
-  for (const [id, state] of OVERLAYS_BY_NAME[rules.overlay].computeStates(
-    ids,
-    rules,
-    new RandomStream(seed, 'choices'),
-  ))
-    kernel.addNode(id, state)
+  for (const [id, state] of computeOverlayMembers(ids, rules, seed)) kernel.addNode(id, state)
   return kernel
 }
 

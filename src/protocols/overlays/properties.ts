@@ -82,6 +82,7 @@ type CheckedProperty = Property & {
 }
 
 const NO_LIVE_NODES = nothingToCheckVerdict('no live nodes')
+const NO_KEYS = nothingToCheckVerdict('no keys')
 
 const PROPERTIES: readonly CheckedProperty[] = [
   ...TABLE_PROPERTIES.map(
@@ -107,8 +108,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
     label: 'Keys are on the responsible nodes',
     meaning: 'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
     kind: 'eventually',
-    checkView: (view) =>
-      view.keyStatus.hasKeys ? new Set(view.keyStatus.misplacedKeyHolders) : nothingToCheckVerdict('no keys'),
+    checkView: (view) => (view.keyStatus.hasKeys ? new Set(view.keyStatus.misplacedKeyHolders) : NO_KEYS),
   },
   {
     name: 'KeysReplicated',
@@ -119,7 +119,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
     kind: 'eventually',
     checkView({ groundTruth, keyStatus }) {
       if (groundTruth.holdersOf === undefined) return VERDICT_NOT_APPLICABLE
-      return keyStatus.hasKeys ? new Set(keyStatus.missingReplicas) : nothingToCheckVerdict('no keys')
+      return keyStatus.hasKeys ? new Set(keyStatus.missingReplicas) : NO_KEYS
     },
   },
   {
@@ -130,7 +130,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
       'Every stored key is still on at least one live node. If all nodes with a key crash, repair cannot restore it.',
     kind: 'eventually',
     checkView: ({ keyStatus: { hasKeys, lostKeyHolders } }) =>
-      hasKeys || lostKeyHolders.length > 0 ? new Set(lostKeyHolders) : nothingToCheckVerdict('no keys'),
+      hasKeys || lostKeyHolders.length > 0 ? new Set(lostKeyHolders) : NO_KEYS,
   },
   {
     name: 'AnswersRight',

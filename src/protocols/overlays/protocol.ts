@@ -1,5 +1,4 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
-import type { Behavior } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol, PseudocodeProcedure } from '../../engine/run/protocol.ts'
@@ -8,12 +7,11 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
 import { namesFieldForRunResult } from '../dht/hashedNames.ts'
-import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
-import { actionTargetNodes, bulkCrashOrRecoverInstructions } from '../dht/liveNodes.ts'
-import { toCheckedDhtLookup } from '../dht/lookupResults.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { actionTargetNodes, sharedDhtInstructions, startDhtNodeInstructions } from '../dht/liveNodes.ts'
+import { buildDhtRunResult } from '../dht/lookupResults.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
-import { dhtPreconditionErrors } from '../dht/preconditions.ts'
-import { shouldSkipMaintenanceAction } from '../dht/skipsMaintenance.ts'
+import { createDhtActionChecks } from '../dht/preconditions.ts'
 import { checkOverlayAnswer } from './checkAnswer.ts'
 import type { OverlayAction, OverlayConfig } from './config.ts'
 import { OVERLAY_FIELD_LABELS } from './fieldLabels.ts'
@@ -25,10 +23,9 @@ import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import type { OverlayPeer } from './peer.ts'
 import { createInitialOverlayNodes } from './population.ts'
 import { overlayProperties } from './properties.ts'
+import type { OverlayBehavior } from './role.ts'
 import { createOverlayBehavior } from './role.ts'
 import { getOverlaySettings } from './settings.ts'
-
-type OverlayBehavior = Behavior<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
 const OVERLAY_RECEIVE_PROCEDURE: PseudocodeProcedure = defineProcedure('receive', 'n.receive(msg)', {
   duplicate: 'discard msg if it is a duplicate',
@@ -40,21 +37,8 @@ const OVERLAY_RECEIVE_PROCEDURE: PseudocodeProcedure = defineProcedure('receive'
  */
 const hasNetworkDuplication = ({ network }: Scenario): boolean => network.duplication > 0
 
-/**
- * Makes every node discard duplicates, using sequence numbers. This covers all kinds of message, because a duplicate of
- * an update or a multicast would trigger further messages, just like a duplicate query.
- */
-function addOverlayDuplicateSuppression(behavior: OverlayBehavior): OverlayBehavior {
-  return {
-    ...behavior,
-    role: (address) => withDuplicateSuppression(behavior.role(address), () => true),
-  }
-}
-
-export type OverlayProtocol = LabProtocol<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
-
 /** The protocol definition for CAN, Pastry, Tapestry and Kademlia. `config.overlay` selects which one runs. */
-export const overlayProtocol: OverlayProtocol = {
+export const overlayProtocol: LabProtocol<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand> = {
   lab: 'overlays',
   format: overlayScenarioFormat,
   suite: overlayProperties,
@@ -62,18 +46,18 @@ export const overlayProtocol: OverlayProtocol = {
     const { listing } = OVERLAYS_BY_NAME[getOverlaySettings(scenario).overlay]
     return hasNetworkDuplication(scenario) ? [...listing, OVERLAY_RECEIVE_PROCEDURE] : listing
   },
-  behavior(scenario) {
+  behavior(scenario): OverlayBehavior {
     const behavior = createOverlayBehavior(getOverlaySettings(scenario))
-    return hasNetworkDuplication(scenario) ? addOverlayDuplicateSuppression(behavior) : behavior
+    if (!hasNetworkDuplication(scenario)) return behavior
+    // All messages get sequence numbers, because a duplicate of an update or a multicast would trigger further
+    // messages, just like a duplicate query.
+    return { ...behavior, role: (address) => withDuplicateSuppression(behavior.role(address), () => true) }
   },
   initialNodes: createInitialOverlayNodes,
   instructions: (action, world) => instructions(action as unknown as OverlayAction, world),
   label: formatOverlayMessage,
-  result,
-  script: {
-    checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.isMember, 'overlay'),
-    skipsAction: (action, world) => shouldSkipMaintenanceAction(action, world, (n) => n.isMember),
-  },
+  result: (world) => buildDhtRunResult(world, describeNode),
+  script: createDhtActionChecks<OverlayPeer>((n) => n.isMember, 'overlay'),
   checking: {
     monitors: createOverlayMonitors,
     evaluateResult: checkOverlayAnswer,
@@ -101,10 +85,9 @@ export const overlayProtocol: OverlayProtocol = {
 function* instructions(action: OverlayAction, world: World<OverlayPeer>): Generator<KernelInstruction<OverlayCommand>> {
   switch (action.do) {
     case 'join':
-      if (world.status(action.node) === 'crashed') yield { do: 'recover', node: action.node }
-      // The node is already a member, so do nothing. A scenario may repeat a join in case the first attempt failed.
-      else if (world.state(action.node)?.isMember) return
-      return yield createCommandInstruction(action.node, { do: 'join', via: action.via })
+      // A scenario may repeat a join in case the first attempt failed. Do nothing if that attempt succeeded.
+      if (world.status(action.node) !== 'crashed' && world.state(action.node)?.isMember) return
+      return yield* startDhtNodeInstructions(action.node, { do: 'join', via: action.via }, world)
     case 'repair':
       for (const node of actionTargetNodes(action.node, world))
         yield createCommandInstruction(node, { do: 'repair', via: action.via })
@@ -113,32 +96,16 @@ function* instructions(action: OverlayAction, world: World<OverlayPeer>): Genera
       for (let i = 0; i < action.rounds; i++) yield* instructions({ do: 'repair', node: 'all' }, world)
       return
     case 'lookup':
-    case 'get':
-      return yield createCommandInstruction(action.from, { do: action.do, key: action.key })
-    case 'put':
-      return yield createCommandInstruction(action.from, { do: 'put', key: action.key, value: action.value })
+      return yield createCommandInstruction(action.from, { do: 'lookup', key: action.key })
     default:
-      yield* bulkCrashOrRecoverInstructions(action, world)
+      yield* sharedDhtInstructions(action, world)
   }
 }
 
-function result(world: World<OverlayPeer>): Record<string, unknown> {
-  return {
-    nodes: sortIdsAscending(world.addresses as readonly DhtId[]).map((id) => {
-      const n = world.state(id) as OverlayPeer
-      const overlay = OVERLAYS_BY_NAME[n.rules.overlay]
-      const keys = Object.fromEntries(Object.entries(n.keys).map(([key, { value }]) => [key, value]))
-      return {
-        id,
-        alive: world.status(id) === 'up',
-        member: n.isMember,
-        entries: overlay.contacts(n).length,
-        ...overlay.tables(n),
-        keys,
-      }
-    }),
-    operations: world.operations.map(toCheckedDhtLookup),
-  }
+function describeNode(n: OverlayPeer): object {
+  const overlay = OVERLAYS_BY_NAME[n.rules.overlay]
+  const keys = Object.fromEntries(Object.entries(n.keys).map(([key, { value }]) => [key, value]))
+  return { member: n.isMember, entries: overlay.contacts(n).length, ...overlay.tables(n), keys }
 }
 
 function createOverlayMonitors(world: World<OverlayPeer>): InvariantMonitors {

@@ -7,7 +7,7 @@ import type { OverlayConfig } from './config.ts'
 export interface OverlaySettings
   extends Pick<OverlayConfig, 'overlay' | 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'> {
   readonly timeout_us: Microseconds
-  /** The lines of the listing that the user has disabled. */
+  /** The ids of the pseudocode lines that the user has disabled. */
   readonly without: readonly string[]
 }
 
@@ -21,7 +21,7 @@ export function getOverlaySettings({
   return Object.freeze({ overlay, bits, dimensions, digitBits, leaves, backups, k, alpha, timeout_us, without })
 }
 
-/** The lines of the listing that the user can disable. */
+/** The ids of the pseudocode lines that the user can disable, to see what breaks without them. */
 export const OVERLAY_LINES_USER_CAN_DISABLE = [
   'route.retry',
   'repair.forget',

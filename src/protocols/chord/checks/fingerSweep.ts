@@ -20,9 +20,9 @@ export class CorrectFingerCalculator {
     this.#at = Array.from({ length: bits }, () => 0)
   }
 
-  /** Returns the table of node `id`. Nodes must be passed in ascending order. */
+  /** Returns the correct finger table of node `id`. Nodes must be passed in ascending order. */
   next(id: DhtId): DhtId[] {
-    // `map` allocates the exact length. A growing array would keep spare capacity, and there may be a million tables.
+    // `map` allocates exactly the needed length. `push` would reserve spare space, which adds up over a million tables.
     return this.#at.map((_, i) => this.#finger(i, id + 2 ** i))
   }
 

@@ -3,6 +3,7 @@ import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordState } from '../messages.ts'
 import { nodesWithWrongFingers } from './fingerSweep.ts'
 import type { CircularIdSet } from './idCircle.ts'
+import { includeInSetIf } from './idCircle.ts'
 
 /**
  * Checks the `FingersCorrect` property without reading every finger table after each step. If a step changes one table,
@@ -21,7 +22,7 @@ export class FingerCorrectnessTracker {
   readonly #tables = new Map<DhtId, readonly DhtId[]>()
   readonly #wrongNodes: Set<DhtId>
 
-  /** @param live the live nodes. The caller updates them before each call of `update`. */
+  /** @param live The set of live nodes. The caller must bring it up to date before each call of `update`. */
   constructor(world: World<ChordState>, live: CircularIdSet, bits: number) {
     this.#world = world
     this.#live = live
@@ -50,8 +51,7 @@ export class FingerCorrectnessTracker {
     }
     for (const id of affected ?? []) {
       const table = this.#tables.get(id)
-      if (table === undefined || this.#isCorrect(id, table)) this.#wrongNodes.delete(id)
-      else this.#wrongNodes.add(id)
+      includeInSetIf(table !== undefined && !this.#isCorrect(id, table), this.#wrongNodes, id)
     }
   }
 
@@ -79,7 +79,7 @@ export class FingerCorrectnessTracker {
     let owner = this.#live.after(id) as DhtId
     for (let i = 0, distance = 1; i < this.#bits; i++, distance *= 2) {
       const start = (id + distance) % this.#size
-      // Most entries equal the previous one and need no search.
+      // Most fingers point to the same node as the finger before them, so they need no new search.
       if (!inHalfOpenInterval(start, id, owner)) owner = this.#live.atOrAfter(start) as DhtId
       if (table[i] !== owner) return false
     }

@@ -1,10 +1,16 @@
-import { type DhtId, findKeyOwnerIndex } from '../../dht/identifiers.ts'
+import { countIdsBelow, type DhtId, findKeyOwnerIndex } from '../../dht/identifiers.ts'
+
+/** Adds `id` to the set if the condition holds, and removes it otherwise. */
+export function includeInSetIf(condition: boolean, set: Set<DhtId>, id: DhtId): void {
+  if (condition) set.add(id)
+  else set.delete(id)
+}
 
 /** A sorted set of identifiers that wraps around. A search takes O(log n) time, and an insertion O(n). */
 export class CircularIdSet {
   readonly #ids: DhtId[]
 
-  /** @param ids must be in ascending order. */
+  /** @param ids The initial identifiers, which must be in ascending order. */
   constructor(ids: Iterable<DhtId> = []) {
     this.#ids = [...ids]
   }
@@ -23,15 +29,11 @@ export class CircularIdSet {
   }
 
   add(id: DhtId): void {
-    const index = this.indexAtOrAfter(id)
-    if (this.#ids[index] === id) return
-    const isLast = index === 0 && this.size > 0 && id > (this.#ids[0] as DhtId)
-    this.#ids.splice(isLast ? this.size : index, 0, id)
+    if (!this.has(id)) this.#ids.splice(countIdsBelow(id, this.#ids), 0, id)
   }
 
   delete(id: DhtId): void {
-    const index = this.indexAtOrAfter(id)
-    if (this.#ids[index] === id) this.#ids.splice(index, 1)
+    if (this.has(id)) this.#ids.splice(this.indexAtOrAfter(id), 1)
   }
 
   /** Returns the index of `id`, or of the first identifier after it. */

@@ -1,5 +1,6 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import type { ChordKeyValueStore, ChordMessage } from '../messages.ts'
+import type { ChordKeyValueStore } from '../messages.ts'
+import { includeInSetIf } from './idCircle.ts'
 import type { ChordRingTopology } from './ringTopology.ts'
 
 /**
@@ -53,14 +54,6 @@ export class KeyLocationTracker {
 
   #checkReachable(key: DhtId): void {
     const owner = this.#ring.owner(key)
-    if (owner === undefined || this.#storeOf(owner)?.[key] === undefined) this.#unreachable.add(key)
-    else this.#unreachable.delete(key)
+    includeInSetIf(owner === undefined || this.#storeOf(owner)?.[key] === undefined, this.#unreachable, key)
   }
-}
-
-const NO_KEYS: ChordKeyValueStore = {}
-
-/** Returns the keys that a message transfers to a new owner. */
-export function keysInMessage(message: ChordMessage): ChordKeyValueStore {
-  return message.kind === 'transfer' || message.kind === 'leaving' ? message.keys : NO_KEYS
 }

@@ -1,11 +1,12 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { type DhtId, findKeyOwner, findKeyOwnerIndex, inHalfOpenInterval } from '../../dht/identifiers.ts'
+import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
 import { type OverlayRouter, simulateDhtLookup } from '../../dht/simulateLookup.ts'
 import type { ChordState } from '../messages.ts'
 import { chordNextHop } from '../node/routing.ts'
 import type { ChordSettings } from '../settings.ts'
+import { isInOwnKeyRange } from '../state.ts'
 
-/** Statistics of the lookups that the current ring would perform. */
+/** The hop counts and the success rate that lookups would have with the nodes' current pointers. */
 export interface ChordLookupStatistics {
   /** The mean number of hops of the lookups that finish, including the last hop to the owner. */
   readonly meanHops: number
@@ -34,14 +35,14 @@ const MAX_TOTAL_HOPS = 200_000
  * All keys between two adjacent identifiers take the same path, so one lookup represents all of them.
  */
 export function measureChordLookups(world: World<ChordState>, rules: Rules): ChordLookupStatistics | undefined {
-  const all = (world.addresses as readonly DhtId[]).toSorted((a, b) => a - b)
+  const all = sortIdsAscending(world.addresses as readonly DhtId[])
   const ring = new Map(all.map((id) => [id, stateIfLiveRingMember(world, id)]))
   const live = all.filter((id) => ring.get(id) !== undefined)
   if (live.length === 0) return undefined
   const expected = rules.routing === 'finger' ? Math.log2(live.length) : live.length / 2
   const limit = Math.min(MAX_SAMPLES, Math.floor(Math.sqrt(MAX_TOTAL_HOPS / Math.max(1, expected))))
-  const starts = sampleEvenly(live, limit)
-  const ends = sampleEvenly(all, limit)
+  const starts = sampleIdsEvenly(live, limit)
+  const ends = sampleIdsEvenly(all, limit)
   const router = createChordRouter(rules)
   let walks = 0
   let ended = 0
@@ -49,7 +50,7 @@ export function measureChordLookups(world: World<ChordState>, rules: Rules): Cho
   let forwardings = 0
   let correct = 0
   for (const key of ends) {
-    const before = all[(findKeyOwnerIndex(key, all) - 1 + all.length) % all.length] as DhtId
+    const before = all.at(findKeyOwnerIndex(key, all) - 1) as DhtId
     const keys = all.length === 1 ? rules.size : (key - before + rules.size) % rules.size
     const responsible = findKeyOwner(key, live)
     for (const from of starts) {
@@ -78,8 +79,7 @@ export function createChordRouter(rules: Rules): OverlayRouter<ChordState> {
   return {
     nextHop(n, self, key, dead) {
       const owns =
-        (rules.fingerRule === 'atMostKey' && key === self) ||
-        (rules.looksAtItself && n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, self))
+        (rules.fingerRule === 'atMostKey' && key === self) || (rules.looksAtItself && isInOwnKeyRange(key, n, self))
       return owns ? { next: self, owner: true } : chordNextHop(n, self, key, rules, dead)
     },
     waits: rules.waits,
@@ -88,7 +88,7 @@ export function createChordRouter(rules: Rules): OverlayRouter<ChordState> {
 }
 
 /** Returns at most `limit` evenly spaced items of a list. */
-function sampleEvenly(ids: readonly DhtId[], limit: number): readonly DhtId[] {
+export function sampleIdsEvenly(ids: readonly DhtId[], limit: number): readonly DhtId[] {
   if (ids.length <= limit) return ids
   return Array.from({ length: limit }, (_, i) => ids[Math.floor((i * ids.length) / limit)] as DhtId)
 }

@@ -7,26 +7,18 @@ import {
   VERDICT_UNDECIDED,
   verdictFromOffenders,
 } from '../../../engine/checker/property.ts'
-import { type DhtId, findKeyOwner } from '../../dht/identifiers.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordMessage, ChordState } from '../messages.ts'
-import { isKeyValueStoreEmpty, successorListOf } from '../state.ts'
+import { successorListOf } from '../state.ts'
 import { nodesWithWrongFingers } from './fingerSweep.ts'
 import { RingPropertyTracker } from './ringPropertyTracker.ts'
 import {
   analyzeChordRing,
   type ChordRingAnalysis,
-  extendedSuccessorList,
   findPrincipalNodes,
-  isSkippedBySuccessorList,
+  knowsNodeThatSuccessorSkips,
 } from './ringSurvey.ts'
-
-/** Wraps a check so that it holds vacuously if no node is alive. */
-function requireLiveNodes(
-  check: (survey: ChordRingAnalysis) => PropertyVerdict,
-): (survey: ChordRingAnalysis) => PropertyVerdict {
-  return (survey) => (survey.live.length === 0 ? NO_LIVE_NODE : check(survey))
-}
 
 /**
  * Returns the ring members whose first live successor skips another ring member. A node that points to itself is not
@@ -46,7 +38,7 @@ function wrongPredecessors({ live, states }: ChordRingAnalysis): DhtId[] {
   return live.filter((id, i) => {
     const predecessor = states.get(id)?.predecessor ?? null
     if (live.length === 1 && predecessor === null) return false
-    return predecessor !== live[(i - 1 + live.length) % live.length]
+    return predecessor !== live.at(i - 1)
   })
 }
 
@@ -59,7 +51,10 @@ function wrongLists({ live, states, listLength }: ChordRingAnalysis): DhtId[] {
   })
 }
 
-/** Returns the members outside the ring whose pointers do not lead to the ring. */
+/**
+ * Returns the nodes that have joined, but from which the successor pointers never lead to a ring. Zave calls a joined
+ * node outside the ring an appendage.
+ */
 function lostAppendages({ members, best, ring }: ChordRingAnalysis): DhtId[] {
   const reaches = new Map<DhtId, boolean>(ring.map((id) => [id, true]))
   const lost: DhtId[] = []
@@ -85,23 +80,15 @@ function lostAppendages({ members, best, ring }: ChordRingAnalysis): DhtId[] {
  *
  * Node A points to node B, and B's successor list skips a live node that is in A's list. Then B is returned.
  */
-function skippingLists(survey: ChordRingAnalysis): DhtId[] {
-  const { ring, members, states, best } = survey
+function skippingLists({ ring, members, states, best, listLength }: ChordRingAnalysis): DhtId[] {
   const skipping = new Set<DhtId>(ring.filter((id, i) => best.get(id) !== ring[(i + 1) % ring.length]))
-  if (survey.listLength > 1) {
+  if (listLength > 1) {
     for (const before of members) {
       const id = best.get(before) ?? null
-      if (id === null) continue
-      const list = extendedSuccessorList(id, survey)
-      const known = successorListOf(states.get(before) as ChordState)
-      if (known.some((entry) => isMember(entry, survey) && isSkippedBySuccessorList(entry, list))) skipping.add(id)
+      if (id !== null && knowsNodeThatSuccessorSkips(before, id, states)) skipping.add(id)
     }
   }
-  return [...skipping].sort((a, b) => a - b)
-}
-
-function isMember(id: DhtId, { states }: ChordRingAnalysis): boolean {
-  return (states.get(id)?.successor ?? null) !== null
+  return sortIdsAscending(skipping)
 }
 
 /** Returns the members that have no live member in their successor list. */
@@ -120,12 +107,12 @@ function checkPrincipals(survey: ChordRingAnalysis): PropertyVerdict {
   if (listLength <= 1) return VERDICT_HOLDS
   const where = findPrincipalNodes(survey)
   if (where.length > listLength) return VERDICT_HOLDS
-  return joined > listLength ? { holds: false, where } : { holds: false, outside: TOO_FEW }
+  return joined > listLength ? { holds: false, where } : TOO_FEW_NODES
 }
 
 function checkPrincipalsIncrementally({ listLength, joined, hasBase }: RingPropertyTracker): PropertyVerdict {
   if (listLength <= 1 || hasBase) return VERDICT_HOLDS
-  return joined > listLength ? { holds: false } : { holds: false, outside: TOO_FEW }
+  return joined > listLength ? { holds: false } : TOO_FEW_NODES
 }
 
 /**
@@ -137,34 +124,17 @@ function beginsWithBase({ variant, nodes, virtualNodes, successors }: ChordConfi
   return variant === 'corrected' && members > successors
 }
 
-/** The text shown if the ring is too small for Zave's assumption. */
-const TOO_FEW = 'too few nodes for Zave’s proof'
+const TOO_FEW_NODES: PropertyVerdict = { holds: false, outside: 'too few nodes for Zave’s proof' }
 
 const NO_KEYS = nothingToCheckVerdict('no keys stored')
 const NO_LIVE_NODE = nothingToCheckVerdict('no live nodes')
 
-function keysFound(survey: ChordRingAnalysis): PropertyVerdict {
-  const { live, states, moving, leftBehind } = survey
-  const hasKeys =
-    moving.length > 0 ||
-    leftBehind.size > 0 ||
-    live.some((id) => !isKeyValueStoreEmpty((states.get(id) as ChordState).keys))
-  return hasKeys ? verdictFromOffenders(misplacedKeys(survey)) : NO_KEYS
-}
-
-/** Returns the keys that a lookup around the ring would not find. */
-function misplacedKeys({ live, states, ring, moving, leftBehind }: ChordRingAnalysis): DhtId[] {
-  const misplaced = new Set<DhtId>(
-    [...moving, ...leftBehind].filter((key) => states.get(findKeyOwner(key, ring) ?? -1)?.keys[key] === undefined),
-  )
-  for (const id of live) {
-    for (const text of Object.keys(states.get(id)?.keys ?? {})) {
-      const key = Number(text)
-      const owner = findKeyOwner(key, ring)
-      if (owner === undefined || states.get(owner)?.keys[key] === undefined) misplaced.add(key)
-    }
-  }
-  return [...misplaced].sort((a, b) => a - b)
+/** Reports the keys that a lookup around the ring would not find. */
+function keysFound({ states, ring, moving, leftBehind }: ChordRingAnalysis): PropertyVerdict {
+  const stored = [...states.values()].flatMap(({ keys }) => Object.keys(keys).map(Number))
+  const keys = new Set([...moving, ...leftBehind, ...stored])
+  const isMisplaced = (key: DhtId) => states.get(findKeyOwner(key, ring) ?? -1)?.keys[key] === undefined
+  return keys.size === 0 ? NO_KEYS : verdictFromOffenders(sortIdsAscending([...keys].filter(isMisplaced)))
 }
 
 function fingersCorrect({ live, states, bits }: ChordRingAnalysis): PropertyVerdict {
@@ -185,17 +155,27 @@ interface ChordProperty extends Property {
   readonly checkIncrementally: (tracker: RingPropertyTracker) => PropertyVerdict
 }
 
-/** Builds an incremental check. Its verdict does not list the offending nodes. */
-function incrementalCheck(
-  holds: (tracker: RingPropertyTracker) => boolean,
-): (tracker: RingPropertyTracker) => PropertyVerdict {
-  return (tracker) => {
-    if (tracker.ring.live.size === 0) return NO_LIVE_NODE
-    return holds(tracker) ? VERDICT_HOLDS : { holds: false }
+/**
+ * Builds both checks of a property that holds trivially if no node is alive.
+ *
+ * @param check Returns a verdict, or the nodes that violate the property.
+ * @param checkIncrementally Returns a verdict, or whether the property holds.
+ */
+function checksOfLiveNodes(
+  check: (survey: ChordRingAnalysis) => PropertyVerdict | DhtId[],
+  checkIncrementally: (tracker: RingPropertyTracker) => PropertyVerdict | boolean,
+): Pick<ChordProperty, 'check' | 'checkIncrementally'> {
+  return {
+    check(survey) {
+      const found = survey.live.length === 0 ? NO_LIVE_NODE : check(survey)
+      return Array.isArray(found) ? verdictFromOffenders(found) : found
+    },
+    checkIncrementally(tracker) {
+      const found = tracker.ring.live.size === 0 ? NO_LIVE_NODE : checkIncrementally(tracker)
+      return found === true ? VERDICT_HOLDS : found || { holds: false }
+    },
   }
 }
-
-const followFingers = incrementalCheck(({ fingers }) => fingers?.areAllCorrect === true)
 
 /** The safety and liveness properties of a Chord ring. The names follow Zave 2017. */
 const properties: readonly ChordProperty[] = [
@@ -205,16 +185,20 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'If you follow each node’s first live successor, at least one path returns to the node where it started (Zave 2017).',
     kind: 'always',
-    check: requireLiveNodes(({ ring, live }) => (ring.length > 0 ? VERDICT_HOLDS : { holds: false, where: live })),
-    checkIncrementally: incrementalCheck(({ ring }) => ring.cycles > 0),
+    ...checksOfLiveNodes(
+      ({ ring, live }) => (ring.length > 0 ? [] : [...live]),
+      ({ ring }) => ring.cycles > 0,
+    ),
   },
   {
     name: 'AtMostOneRing',
     label: 'At most one ring exists',
     meaning: 'The successor pointers form no more than one cycle (Zave 2017).',
     kind: 'always',
-    check: requireLiveNodes(({ cycles }) => verdictFromOffenders(cycles.slice(1).flat())),
-    checkIncrementally: incrementalCheck(({ ring }) => ring.cycles <= 1),
+    ...checksOfLiveNodes(
+      ({ cycles }) => cycles.slice(1).flat(),
+      ({ ring }) => ring.cycles <= 1,
+    ),
   },
   {
     name: 'OrderedRing',
@@ -222,18 +206,16 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'On the ring, the pointer from a node to its first live successor never skips another ring member (Zave 2017).',
     kind: 'always',
-    check: requireLiveNodes((survey) => verdictFromOffenders(disordered(survey))),
-    checkIncrementally: incrementalCheck(({ ring }) => ring.isOrdered(true)),
+    ...checksOfLiveNodes(disordered, ({ ring }) => ring.isOrdered(true)),
   },
   {
     name: 'ConnectedAppendages',
     label: 'Every joined node can reach the ring',
     meaning: 'From any node that has joined, the successor pointers lead to the ring (Zave 2017).',
     kind: 'always',
-    check: requireLiveNodes((survey) => verdictFromOffenders(lostAppendages(survey))),
     // A path of successors that never reaches a ring must end at a node without a live successor. So it is enough to
     // count those nodes (`cutOff`).
-    checkIncrementally: incrementalCheck(({ ring }) => ring.cutOff === 0),
+    ...checksOfLiveNodes(lostAppendages, ({ ring }) => ring.cutOff === 0),
   },
   {
     name: 'ValidSuccessorList',
@@ -241,16 +223,14 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'No successor pointer skips a ring member. Also, no node’s successor list skips a live node that is in the previous node’s list (Zave 2012).',
     kind: 'always',
-    check: requireLiveNodes((survey) => verdictFromOffenders(skippingLists(survey))),
-    checkIncrementally: incrementalCheck(({ ring, skipsKnownNodes }) => ring.isOrdered(false) && !skipsKnownNodes),
+    ...checksOfLiveNodes(skippingLists, ({ ring, skipsKnownNodes }) => ring.isOrdered(false) && !skipsKnownNodes),
   },
   {
     name: 'OneLiveSuccessor',
     label: 'Every node has a live successor',
     meaning: 'Every member’s successor list contains at least one live node (Zave 2017).',
     kind: 'always',
-    check: requireLiveNodes((survey) => verdictFromOffenders(withoutLiveSuccessor(survey))),
-    checkIncrementally: incrementalCheck(({ ring }) => ring.cutOff === 0),
+    ...checksOfLiveNodes(withoutLiveSuccessor, ({ ring }) => ring.cutOff === 0),
   },
   {
     name: 'SufficientPrincipals',
@@ -259,9 +239,7 @@ const properties: readonly ChordProperty[] = [
       'Zave (2017) calls a node a “principal” if no successor list skips it. Her proof assumes that the ring starts with at least r + 1 principals, where r > 1 is the length of a successor list.',
     kind: 'eventually',
     alwaysIn: (config) => beginsWithBase(config as ChordConfig),
-    check: requireLiveNodes(checkPrincipals),
-    checkIncrementally: (tracker) =>
-      tracker.ring.live.size === 0 ? NO_LIVE_NODE : checkPrincipalsIncrementally(tracker),
+    ...checksOfLiveNodes(checkPrincipals, checkPrincipalsIncrementally),
   },
   {
     name: 'EveryKeyFound',
@@ -270,24 +248,22 @@ const properties: readonly ChordProperty[] = [
     meaning: 'A lookup for any stored key ends at a node that has the key.',
     kind: 'eventually',
     check: keysFound,
-    checkIncrementally: ({ hasKeys, hasUnreachableKey }) =>
-      !hasKeys ? NO_KEYS : hasUnreachableKey ? { holds: false } : VERDICT_HOLDS,
+    checkIncrementally: ({ keys }) =>
+      keys.isEmpty ? NO_KEYS : keys.hasUnreachableKey ? { holds: false } : VERDICT_HOLDS,
   },
   {
     name: 'SuccessorsCorrect',
     label: 'All successors are correct',
     meaning: 'Every live node’s successor is the next live node clockwise.',
     kind: 'eventually',
-    check: requireLiveNodes((survey) => verdictFromOffenders(wrongSuccessors(survey))),
-    checkIncrementally: incrementalCheck(({ wrongSuccessors }) => wrongSuccessors.size === 0),
+    ...checksOfLiveNodes(wrongSuccessors, (tracker) => tracker.wrongSuccessors.size === 0),
   },
   {
     name: 'PredecessorsCorrect',
     label: 'All predecessors are correct',
     meaning: 'Every live node’s predecessor is the next live node counterclockwise.',
     kind: 'eventually',
-    check: requireLiveNodes((survey) => verdictFromOffenders(wrongPredecessors(survey))),
-    checkIncrementally: incrementalCheck(({ wrongPredecessors }) => wrongPredecessors.size === 0),
+    ...checksOfLiveNodes(wrongPredecessors, (tracker) => tracker.wrongPredecessors.size === 0),
   },
   {
     name: 'Ideal',
@@ -295,8 +271,7 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'Every successor list and every predecessor is correct. This is called the ideal state (Liben-Nowell et al. 2002; Zave 2017).',
     kind: 'eventually',
-    check: requireLiveNodes((survey) => verdictFromOffenders(nodesWithWrongPointers(survey))),
-    checkIncrementally: incrementalCheck(({ hasWrongPointers }) => !hasWrongPointers),
+    ...checksOfLiveNodes(nodesWithWrongPointers, (tracker) => !tracker.hasWrongPointers),
   },
   {
     name: 'FingersCorrect',
@@ -304,8 +279,7 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'For every live node n, finger i points to the first live node at or after identifier n + 2^i (Stoica et al. 2003).',
     kind: 'eventually',
-    check: requireLiveNodes(fingersCorrect),
-    checkIncrementally: (tracker) => (tracker.fingers === undefined ? VERDICT_UNDECIDED : followFingers(tracker)),
+    ...checksOfLiveNodes(fingersCorrect, ({ fingers }) => fingers?.areAllCorrect ?? VERDICT_UNDECIDED),
   },
 ]
 
@@ -315,8 +289,8 @@ export const chordProperties = createPropertySuite<ChordState, ChordRingAnalysis
   (world) => {
     const tracker = new RingPropertyTracker(world)
     return {
-      sent: (message) => tracker.sent(message as ChordMessage),
-      ended: (message) => tracker.ended(message as ChordMessage),
+      sent: (message: ChordMessage) => tracker.sent(message),
+      ended: (message: ChordMessage) => tracker.ended(message),
       verdicts() {
         tracker.update()
         return properties.map(({ checkIncrementally }) => checkIncrementally(tracker))

@@ -2,11 +2,12 @@ import type { RunningWorld } from '../../../engine/kernel/world.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordKeyValueStore, ChordMessage, ChordState } from '../messages.ts'
-import { emptyChordState, type SuccessorPointers, successorListOf } from '../state.ts'
+import { EMPTY_KEY_VALUE_STORE, emptyChordState, keysInMessage, successorListOf } from '../state.ts'
 import { FingerCorrectnessTracker } from './fingerTracker.ts'
-import { CircularIdSet } from './idCircle.ts'
-import { KeyLocationTracker, keysInMessage } from './keyLocationTracker.ts'
-import { findPrincipalNodes, isSkippedBySuccessorList } from './ringSurvey.ts'
+import { CircularIdSet, includeInSetIf } from './idCircle.ts'
+import { KeyLocationTracker } from './keyLocationTracker.ts'
+import { sampleIdsEvenly } from './lookupStatistics.ts'
+import { findPrincipalNodes, knowsNodeThatSuccessorSkips } from './ringSurvey.ts'
 import { ChordRingTopology } from './ringTopology.ts'
 
 /** The last observed state of a node. */
@@ -16,7 +17,6 @@ interface NodeSnapshot {
 }
 
 const UNSEEN: NodeSnapshot = { state: emptyChordState(), isLive: false }
-const NO_KEYS: ChordKeyValueStore = {}
 
 /**
  * Keeps the data for checking Chord's properties up to date during a run. It stores which nodes have wrong pointers.
@@ -26,7 +26,7 @@ const NO_KEYS: ChordKeyValueStore = {}
  */
 export class RingPropertyTracker {
   readonly ring: ChordRingTopology
-  /** Undefined if the world has no configuration, which gives the size of the identifier space. */
+  /** Undefined if the world has no configuration, because fingers cannot be checked without the number of bits. */
   readonly fingers: FingerCorrectnessTracker | undefined
   /** The live nodes whose pointers differ from those of an ideal ring. */
   readonly wrongSuccessors = new Set<DhtId>()
@@ -38,7 +38,7 @@ export class RingPropertyTracker {
   readonly #world: RunningWorld<ChordState>
   #steps: number
   readonly #seen = new Map<DhtId, NodeSnapshot>()
-  readonly #keys: KeyLocationTracker
+  readonly keys: KeyLocationTracker
   readonly #wrongLists = new Set<DhtId>()
   /** Maps each successor list length to the number of live nodes with that length. */
   readonly #lengths = new Map<number, number>()
@@ -56,25 +56,25 @@ export class RingPropertyTracker {
   constructor(world: RunningWorld<ChordState>) {
     this.#world = world
     this.#steps = world.steps
-    this.ring = ChordRingTopology.of(world)
+    this.ring = new ChordRingTopology(world)
     const config = world.config as ChordConfig | undefined
     this.fingers = config && new FingerCorrectnessTracker(world, this.ring.live, config.bits)
-    this.#keys = new KeyLocationTracker(this.ring, (id) => this.#seen.get(id)?.state.keys)
+    this.keys = new KeyLocationTracker(this.ring, (id) => this.#seen.get(id)?.state.keys)
     this.#applyChanges(world.addresses as readonly DhtId[])
     for (const message of world.messagesInFlight()) this.sent(message as ChordMessage)
   }
 
-  /** Records a sent message, which may carry keys. */
+  /** Records the keys that a newly sent message carries, so that keys in flight are checked too. */
   sent(message: ChordMessage): void {
-    this.#keys.replace(NO_KEYS, keysInMessage(message))
+    this.keys.replace(EMPTY_KEY_VALUE_STORE, keysInMessage(message))
   }
 
-  /** Records that a message was delivered or lost. */
+  /** Records that a message is no longer in flight, so that its keys no longer count as being in the network. */
   ended(message: ChordMessage): void {
-    this.#keys.replace(keysInMessage(message), NO_KEYS)
+    this.keys.replace(keysInMessage(message), EMPTY_KEY_VALUE_STORE)
   }
 
-  /** Processes the nodes that have taken a step since the last update. */
+  /** Checks again the nodes that have taken a step since the last call. */
   update(): void {
     const touched = this.#world.touchedSince(this.#steps) as Iterable<DhtId>
     this.#steps = this.#world.steps
@@ -95,15 +95,6 @@ export class RingPropertyTracker {
     const isLive = this.#world.status(id) === 'up'
     if (before === undefined || isLive !== before.isLive || state.keys !== before.state.keys) return true
     return !hasSamePointers({ state, isLive }, before)
-  }
-
-  get hasKeys(): boolean {
-    return !this.#keys.isEmpty
-  }
-
-  /** Whether some key is missing from the node at which its lookup ends. */
-  get hasUnreachableKey(): boolean {
-    return this.#keys.hasUnreachableKey
   }
 
   /** Whether some node A points to a node B whose successor list skips a live node that is in A's list. */
@@ -140,11 +131,11 @@ export class RingPropertyTracker {
       this.#count(before, -1)
       this.#count(now, 1)
       toRecheck.add(id)
-      const change = this.ring.updateNode(id, now.isLive, now.state)
-      if (change !== undefined || isFirst) changedLists.push(id)
+      const hasListChanged = this.ring.updateNode(id, now.isLive, now.state)
+      if (hasListChanged || isFirst) changedLists.push(id)
       if (now.isLive !== before.isLive && !isFirst) this.#addNeighbors(id, toRecheck)
     }
-    for (const [before, now] of stores) this.#keys.replace(before, now)
+    for (const [before, now] of stores) this.keys.replace(before, now)
     for (const id of toRecheck) this.#comparePointers(id)
     if (changedLists.length > 0) this.#compareLists(changedLists)
   }
@@ -174,28 +165,24 @@ export class RingPropertyTracker {
     const { state, isLive } = this.#seen.get(id) as NodeSnapshot
     const index = live.indexAtOrAfter(id)
     const isAlone = live.size === 1 && state.predecessor === null
-    setMembership(this.wrongSuccessors, id, isLive && state.successor !== live.at(index + 1))
-    setMembership(this.wrongPredecessors, id, isLive && !isAlone && state.predecessor !== live.at(index - 1))
-    const isWrong = () => successorListOf(state).some((entry, i) => entry !== live.at(index + 1 + i))
-    setMembership(this.#wrongLists, id, isLive && isWrong())
+    includeInSetIf(isLive && state.successor !== live.at(index + 1), this.wrongSuccessors, id)
+    includeInSetIf(isLive && !isAlone && state.predecessor !== live.at(index - 1), this.wrongPredecessors, id)
+    const hasWrongList = isLive && successorListOf(state).some((entry, i) => entry !== live.at(index + 1 + i))
+    includeInSetIf(hasWrongList, this.#wrongLists, id)
   }
 
   #compareLists(changed: readonly DhtId[]): void {
     const { ring } = this
     const knowing = new Set(changed)
     for (const id of changed) for (const one of ring.listedBy(id)) knowing.add(one)
-    for (const id of knowing) setMembership(this.#knowSkipped, id, this.#knowsSkipped(id))
+    for (const id of knowing) includeInSetIf(this.#knowsSkipped(id), this.#knowSkipped, id)
     if (this.listLength <= 1) return
     if (!this.hasBase || changed.some((id) => this.#invalidatesBase(id))) this.#base = this.#findBase()
   }
 
   #knowsSkipped(id: DhtId): boolean {
-    const { pointers } = this.ring
     const best = this.ring.bestSuccessor(id)
-    if (best === null) return false
-    const list = [best, ...successorListOf(pointers.get(best) as SuccessorPointers)]
-    const known = successorListOf(pointers.get(id) as SuccessorPointers)
-    return known.some((entry) => pointers.has(entry) && isSkippedBySuccessorList(entry, list))
+    return best !== null && knowsNodeThatSuccessorSkips(id, best, this.ring.pointers)
   }
 
   /**
@@ -214,13 +201,9 @@ export class RingPropertyTracker {
   #findBase(): CircularIdSet {
     const { members, pointers } = this.ring
     const wanted = this.listLength + 1
-    if (members.size < wanted) return new CircularIdSet()
-    const found = findPrincipalNodes({ members: members.ids, states: pointers })
-    if (found.length < wanted) return new CircularIdSet()
-    // Choose evenly spaced nodes, so that a local change affects few of them.
-    return new CircularIdSet(
-      Array.from({ length: wanted }, (_, i) => found[Math.floor((i * found.length) / wanted)] as DhtId),
-    )
+    const principals = members.size < wanted ? [] : findPrincipalNodes({ members: members.ids, states: pointers })
+    // Choose evenly spaced nodes, so that a change in one part of the ring affects few of them.
+    return new CircularIdSet(principals.length < wanted ? [] : sampleIdsEvenly(principals, wanted))
   }
 }
 
@@ -232,9 +215,4 @@ function hasSamePointers(a: NodeSnapshot, b: NodeSnapshot): boolean {
     a.state.predecessor === b.state.predecessor &&
     a.state.backups === b.state.backups
   )
-}
-
-function setMembership(set: Set<DhtId>, id: DhtId, isIn: boolean): void {
-  if (isIn) set.add(id)
-  else set.delete(id)
 }

@@ -1,8 +1,8 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
+import { countIdsBelow, type DhtId, inOpenInterval, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordMessage, ChordState } from '../messages.ts'
-import { type SuccessorPointers, successorListOf } from '../state.ts'
+import { keysInMessage, type SuccessorPointers, successorListOf } from '../state.ts'
 
 /** A snapshot of the ring's structure: the live nodes, their pointers, and the cycles that the pointers form. */
 export interface ChordRingAnalysis {
@@ -10,7 +10,7 @@ export interface ChordRingAnalysis {
   readonly bits: number | undefined
   /** Live nodes in ascending order of identifier. */
   readonly live: readonly DhtId[]
-  /** Live nodes that have joined: Zave's members, ascending. */
+  /** The live nodes that have joined, in ascending order. Zave calls them members. */
   readonly members: readonly DhtId[]
   /** The number of nodes that have joined, including those that have since crashed or left. */
   readonly joined: number
@@ -23,11 +23,14 @@ export interface ChordRingAnalysis {
   readonly cycles: readonly (readonly DhtId[])[]
   /** The length of the longest successor list (r). */
   readonly listLength: number
-  /** The keys that are in flight to another node. */
+  /** The keys in messages that are in flight from one node to another. */
   readonly moving: readonly DhtId[]
   /** The keys stored on nodes that have crashed or left. */
   readonly leftBehind: ReadonlySet<DhtId>
 }
+
+/** The successor pointers of each live node. */
+type LiveNodes = ReadonlyMap<DhtId, SuccessorPointers>
 
 /** Analyzes the whole ring in O(n log n) time. */
 export function analyzeChordRing(world: World<ChordState>): ChordRingAnalysis {
@@ -40,34 +43,29 @@ export function analyzeChordRing(world: World<ChordState>): ChordRingAnalysis {
     if (world.status(address) === 'up') states.set(address as DhtId, state)
     else for (const key in state.keys) leftBehind.add(Number(key))
   }
-  const live = [...states.keys()].sort((a, b) => a - b)
+  const live = sortIdsAscending(states.keys())
   const members = live.filter((id) => states.get(id)?.successor !== null)
   const best = new Map<DhtId, DhtId | null>()
   let listLength = 0
   for (const id of members) {
     const state = states.get(id) as ChordState
-    best.set(id, bestSuccessor(state, states))
+    best.set(id, findBestSuccessor(state, states))
     listLength = Math.max(listLength, 1 + state.backups.length)
   }
   const cycles = findSuccessorCycles(members, best)
-  const moving = keysIn(world.messagesInFlight() as readonly ChordMessage[])
-  const ring = cycles.flat().sort((a, b) => a - b)
+  const messages = world.messagesInFlight() as readonly ChordMessage[]
+  const moving = messages.flatMap((message) => Object.keys(keysInMessage(message)).map(Number))
+  const ring = sortIdsAscending(cycles.flat())
   const bits = (world.config as ChordConfig | undefined)?.bits
   return { bits, live, members, joined, states, best, cycles, moving, leftBehind, listLength, ring }
 }
 
-/** Returns the keys that these messages are transferring. */
-function keysIn(messages: readonly ChordMessage[]): DhtId[] {
-  return messages.flatMap((message) =>
-    message.kind === 'transfer' || message.kind === 'leaving' ? Object.keys(message.keys).map(Number) : [],
-  )
-}
+const isMember = (id: DhtId, states: LiveNodes): boolean => (states.get(id)?.successor ?? null) !== null
 
-/** The first entry of a successor list that is a live member: Zave's best successor. */
-function bestSuccessor(state: ChordState, states: ReadonlyMap<DhtId, ChordState>): DhtId | null {
-  const isMember = (id: DhtId) => (states.get(id)?.successor ?? null) !== null
-  if (state.successor !== null && isMember(state.successor)) return state.successor
-  return state.backups.find(isMember) ?? null
+/** Returns the first entry of a successor list that is a live member. Zave calls it the best successor. */
+export function findBestSuccessor({ successor, backups }: SuccessorPointers, states: LiveNodes): DhtId | null {
+  if (successor !== null && isMember(successor, states)) return successor
+  return backups.find((id) => isMember(id, states)) ?? null
 }
 
 /**
@@ -92,23 +90,23 @@ export function findSuccessorCycles(members: readonly DhtId[], best: ReadonlyMap
   return cycles
 }
 
-/** The members and their successor lists. */
-interface Lists {
-  readonly members: readonly DhtId[]
-  readonly states: ReadonlyMap<DhtId, SuccessorPointers>
+/** Whether node `id` has a live member in its successor list that the list of node `successor` skips. */
+export function knowsNodeThatSuccessorSkips(id: DhtId, successor: DhtId, states: LiveNodes): boolean {
+  const list = extendedSuccessorList(successor, states)
+  const known = successorListOf(states.get(id) as SuccessorPointers)
+  return known.some((entry) => isMember(entry, states) && isSkippedBySuccessorList(entry, list))
 }
 
 /** Whether `id` lies strictly between two consecutive entries of the list. */
-export function isSkippedBySuccessorList(id: DhtId, list: readonly DhtId[]): boolean {
-  for (let i = 0; i + 1 < list.length; i++) {
-    const [a, b] = [list[i] as DhtId, list[i + 1] as DhtId]
-    if (a !== b && inOpenInterval(id, a, b)) return true
-  }
-  return false
+function isSkippedBySuccessorList(id: DhtId, list: readonly DhtId[]): boolean {
+  return list.some((entry, i) => {
+    const next = list[i + 1] ?? entry
+    return entry !== next && inOpenInterval(id, entry, next)
+  })
 }
 
 /** Returns Zave's extended successor list: the member followed by its successor list. */
-export function extendedSuccessorList(id: DhtId, { states }: Lists): DhtId[] {
+function extendedSuccessorList(id: DhtId, states: LiveNodes): DhtId[] {
   return [id, ...successorListOf(states.get(id) as SuccessorPointers)]
 }
 
@@ -116,8 +114,7 @@ export function extendedSuccessorList(id: DhtId, { states }: Lists): DhtId[] {
  * Returns the members that no successor list skips. Zave calls them principals. For example, if node 10 has the list
  * [20, 40], it skips identifiers 11 to 19 and 21 to 39.
  */
-export function findPrincipalNodes(view: Lists): DhtId[] {
-  const { members } = view
+export function findPrincipalNodes({ members, states }: { members: readonly DhtId[]; states: LiveNodes }): DhtId[] {
   const count = members.length
   const indexOf = new Map(members.map((id, i) => [id, i]))
   /** A difference array: the sum of its entries up to index i is the number of lists that skip member i. */
@@ -127,19 +124,18 @@ export function findPrincipalNodes(view: Lists): DhtId[] {
     skips[end] = (skips[end] as number) - 1
   }
   for (const id of members) {
-    const list = extendedSuccessorList(id, view)
+    const list = extendedSuccessorList(id, states)
     for (let i = 0; i + 1 < list.length; i++) {
       const [a, b] = [list[i] as DhtId, list[i + 1] as DhtId]
       // In the common case, `b` is the next member after `a`, so no member is skipped.
       const indexOfA = indexOf.get(a)
       if (indexOfA !== undefined && members[(indexOfA + 1) % count] === b && (a !== b || count === 1)) continue
-      const first = countAtMost(members, a)
-      const end = countBelow(members, b)
-      if (a < b) {
-        if (first < end) skip(first, end)
-      } else {
-        if (first < count) skip(first, count)
-        if (end > 0) skip(0, end)
+      const first = countIdsBelow(a + 1, members)
+      const end = countIdsBelow(b, members)
+      if (a < b) skip(first, end)
+      else {
+        skip(first, count)
+        skip(0, end)
       }
     }
   }
@@ -148,21 +144,4 @@ export function findPrincipalNodes(view: Lists): DhtId[] {
     skipped += skips[i] as number
     return skipped === 0
   })
-}
-
-/** Returns the number of members that are less than or equal to `id`. */
-function countAtMost(members: readonly DhtId[], id: DhtId): number {
-  return countBelow(members, id + 1)
-}
-
-/** Returns the number of members that are less than `id`. */
-function countBelow(members: readonly DhtId[], id: DhtId): number {
-  let low = 0
-  let high = members.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((members[middle] as DhtId) < id) low = middle + 1
-    else high = middle
-  }
-  return low
 }

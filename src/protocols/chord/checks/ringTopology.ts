@@ -1,9 +1,11 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
+import { type DhtId, inHalfOpenInterval, sortIdsAscending } from '../../dht/identifiers.ts'
+import { liveDhtNodes } from '../../dht/liveNodes.ts'
 import type { ChordState } from '../messages.ts'
 import type { SuccessorPointers } from '../state.ts'
-import { CircularIdSet } from './idCircle.ts'
-import { findSuccessorCycles } from './ringSurvey.ts'
+import { successorListOf } from '../state.ts'
+import { CircularIdSet, includeInSetIf } from './idCircle.ts'
+import { findBestSuccessor, findSuccessorCycles } from './ringSurvey.ts'
 
 /**
  * A range of consecutive members, in which each member points to the next one. Only the last member is different: it
@@ -13,8 +15,6 @@ interface Segment {
   readonly first: DhtId
   readonly last: DhtId
 }
-
-const NOBODY: readonly DhtId[] = []
 
 /**
  * Tracks which nodes are alive, which have joined (the members), and which members form a ring. It gives the same
@@ -32,37 +32,31 @@ export class ChordRingTopology {
   readonly #listedBy = new Map<DhtId, Set<DhtId>>()
   readonly #best = new Map<DhtId, DhtId | null>()
   readonly #irregular = new Set<DhtId>()
-  #cutOff = 0
-  /** The number of membership changes so far. */
+  /** The number of members that have no live member in their successor list. */
+  cutOff = 0
+  /** Counts how often a node has become or stopped being a member, so that `signature` changes each time. */
   #changes = 0
-  /** The segments that are part of a cycle, sorted by their last member. */
+  /**
+   * The segments that are part of a ring, sorted by their last member. Undefined after a change, until they are needed
+   * again.
+   */
   #segments: readonly Segment[] | undefined
   #cycles = 0
 
-  /** @param nodes the live nodes. */
-  constructor(nodes: Iterable<readonly [DhtId, SuccessorPointers]>) {
-    const all = [...nodes].sort(([a], [b]) => a - b)
-    const members = all.filter(([, { successor }]) => successor !== null)
-    this.live = new CircularIdSet(all.map(([id]) => id))
-    this.members = new CircularIdSet(members.map(([id]) => id))
-    for (const [id, { successor, backups }] of members) this.pointers.set(id, { successor, backups })
-    for (const [id] of members) {
+  constructor(world: World<ChordState>) {
+    this.live = new CircularIdSet(liveDhtNodes(world))
+    for (const id of this.live.ids) {
+      const { successor, backups } = world.state(id) as ChordState
+      if (successor !== null) this.pointers.set(id, { successor, backups })
+    }
+    this.members = new CircularIdSet(this.pointers.keys())
+    for (const id of this.members.ids) {
       this.#indexList(id)
       this.#updateBestSuccessor(id)
     }
   }
 
-  static of(world: World<ChordState>): ChordRingTopology {
-    const live = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'up')
-    return new ChordRingTopology(live.map((id) => [id, world.state(id) as ChordState]))
-  }
-
-  /** The number of members that have no live member in their successor list. */
-  get cutOff(): number {
-    return this.#cutOff
-  }
-
-  /** The number of rings. */
+  /** The number of separate rings that the successor pointers form. */
   get cycles(): number {
     this.#findSegments()
     return this.#cycles
@@ -74,7 +68,7 @@ export class ChordRingTopology {
   }
 
   listedBy(id: DhtId): Iterable<DhtId> {
-    return this.#listedBy.get(id) ?? NOBODY
+    return this.#listedBy.get(id) ?? []
   }
 
   /** Returns the ring member at or after a key, which is where a lookup around the ring ends. */
@@ -106,31 +100,22 @@ export class ChordRingTopology {
     return `${this.#changes} ${this.#cycles} ${segments.join(' ')}`
   }
 
-  /**
-   * Records a node's current state. Returns whether its membership or its successor list changed, or undefined if
-   * neither did.
-   */
-  updateNode(id: DhtId, isLive: boolean, now: SuccessorPointers): 'membership' | 'list' | undefined {
-    if (isLive !== this.live.has(id)) {
-      if (isLive) this.live.add(id)
-      else this.live.delete(id)
-    }
+  /** Records a node's current state. Returns whether its membership or its successor list changed. */
+  updateNode(id: DhtId, isLive: boolean, now: SuccessorPointers): boolean {
+    if (isLive) this.live.add(id)
+    else this.live.delete(id)
     const before = this.pointers.get(id)
     const isMember = isLive && now.successor !== null
-    if (isMember && before !== undefined && isSame(before, now)) return undefined
-    if (!isMember && before === undefined) return undefined
+    if (before === undefined ? !isMember : isMember && isSame(before, now)) return false
     this.#segments = undefined
-    if (before !== undefined) this.#unindexList(id, before)
+    if (before !== undefined) for (const entry of successorListOf(before)) this.#listedBy.get(entry)?.delete(id)
     if (isMember) {
       this.pointers.set(id, { successor: now.successor, backups: now.backups })
       this.#indexList(id)
     } else this.pointers.delete(id)
-    if (isMember === (before !== undefined)) {
-      this.#updateBestSuccessor(id)
-      return 'list'
-    }
-    this.#updateMembership(id, isMember)
-    return 'membership'
+    if (isMember && before !== undefined) this.#updateBestSuccessor(id)
+    else this.#updateMembership(id, isMember)
+    return true
   }
 
   #updateMembership(id: DhtId, isAdded: boolean): void {
@@ -140,7 +125,7 @@ export class ChordRingTopology {
       this.#updateBestSuccessor(id)
     } else {
       this.members.delete(id)
-      if (this.#best.get(id) === null) this.#cutOff--
+      if (this.#best.get(id) === null) this.cutOff--
       this.#best.delete(id)
       this.#irregular.delete(id)
     }
@@ -150,32 +135,20 @@ export class ChordRingTopology {
   }
 
   #indexList(id: DhtId): void {
-    const { successor, backups } = this.pointers.get(id) as SuccessorPointers
-    for (const one of [successor as DhtId, ...backups]) {
-      const others = this.#listedBy.get(one)
-      if (others === undefined) this.#listedBy.set(one, new Set([id]))
-      else others.add(id)
-    }
+    for (const entry of successorListOf(this.pointers.get(id) as SuccessorPointers))
+      this.#listedBy.set(entry, (this.#listedBy.get(entry) ?? new Set<DhtId>()).add(id))
   }
 
-  #unindexList(id: DhtId, { successor, backups }: SuccessorPointers): void {
-    for (const one of [successor as DhtId, ...backups]) this.#listedBy.get(one)?.delete(id)
-  }
-
-  /** Recomputes the best successor of a member. */
   #updateBestSuccessor(id: DhtId): void {
-    const { successor, backups } = this.pointers.get(id) as SuccessorPointers
-    const isMember = (one: DhtId) => this.pointers.has(one)
-    const best = isMember(successor as DhtId) ? (successor as DhtId) : (backups.find(isMember) ?? null)
-    if (this.#best.get(id) === null) this.#cutOff--
-    if (best === null) this.#cutOff++
+    const best = findBestSuccessor(this.pointers.get(id) as SuccessorPointers, this.pointers)
+    if (this.#best.get(id) === null) this.cutOff--
+    if (best === null) this.cutOff++
     this.#best.set(id, best)
     this.#updateIrregular(id)
   }
 
   #updateIrregular(id: DhtId): void {
-    if (this.#best.get(id) === this.members.after(id)) this.#irregular.delete(id)
-    else this.#irregular.add(id)
+    includeInSetIf(this.#best.get(id) !== this.members.after(id), this.#irregular, id)
   }
 
   #findSegments(): readonly Segment[] {
@@ -188,7 +161,7 @@ export class ChordRingTopology {
       this.#cycles = this.members.size === 0 ? 0 : 1
       return []
     }
-    const ends = new CircularIdSet([...this.#irregular].sort((a, b) => a - b))
+    const ends = new CircularIdSet(sortIdsAscending(this.#irregular))
     /** For each member in `#irregular`, the next such member that is reached by following successor pointers. */
     const next = new Map(
       ends.ids.map((id) => {

@@ -18,13 +18,13 @@ interface AwaitedContext extends ChordContext {
 export function withAwaitedMaintenance(role: ChordRole): ChordRole {
   return {
     ...role,
-    onCommand(n, command, ctx) {
+    onCommand(n, command, ctx: ChordContext) {
       const isMaintenance = CHORD_MAINTENANCE_PROCEDURES.some((verb) => verb === command.do)
       role.onCommand(n, command, markContextAsAwaitedIf(isMaintenance, ctx))
     },
-    onMessage: (n, message, from, ctx) =>
+    onMessage: (n, message, from, ctx: ChordContext) =>
       role.onMessage(n, message, from, markContextAsAwaitedIf(message.isAwaited, ctx)),
-    onTimer: (n, timer, ctx) => role.onTimer(n, timer, markContextAsAwaitedIf(timer.isAwaited, ctx)),
+    onTimer: (n, timer, ctx: ChordContext) => role.onTimer(n, timer, markContextAsAwaitedIf(timer.isAwaited, ctx)),
   }
 }
 

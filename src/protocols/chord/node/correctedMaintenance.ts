@@ -1,5 +1,5 @@
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { ChordContext } from '../facts.ts'
 import type { ChordMaintenanceProcedure, ChordState, DeferredChordRequest, PendingChordRequest } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
@@ -9,21 +9,12 @@ import { beginChordRequest, hasPendingChordRequest } from './requests.ts'
 import type { ChordMaintenanceRules } from './stabilization.ts'
 import { replicateOwnedKeys } from './storage.ts'
 
-/** The requests of the two phases of stabilize. */
+/**
+ * The kinds of request that stabilize sends: first to the successor, then to a possibly closer (`better`) successor.
+ */
 const STABILIZE_REQUESTS: readonly PendingChordRequest['for'][] = ['stabilize', 'better']
 
-export interface CorrectedMaintenanceRules extends ChordMaintenanceRules {
-  /**
-   * Whether the node is in the middle of stabilize. If so, it must `defer` requests for its state until it has
-   * finished.
-   */
-  isBusy(n: ChordState): boolean
-  defer(n: ChordState, question: DeferredChordRequest, ctx: ChordContext): void
-  /** Removes the entries before `successor` from the successor list, because they did not answer a query. */
-  dropUntil(n: ChordState, successor: DhtId, ctx: ChordContext): void
-  /** Abandons an unanswered request without concluding that its receiver is dead. */
-  abandon(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void
-}
+export type CorrectedMaintenanceRules = ReturnType<typeof createCorrectedMaintenanceRules>
 
 /**
  * The maintenance that Zave proves correct ("Reasoning about identifier spaces: how to make Chord correct", 2017):
@@ -38,25 +29,22 @@ export function createCorrectedMaintenanceRules(
   rules: ChordMaintenanceRules,
   settings: ChordSettings,
   resumeJoin: (n: ChordState, joining: DhtId, ctx: ChordContext) => void,
-): CorrectedMaintenanceRules {
+) {
   const { successors: length, size } = settings
   const notifies = settings.code.has('stabilize.notify')
   const checksPredecessor = settings.code.has('rectify.query')
   const isPeriodic = settings.periods !== undefined
 
+  /**
+   * Whether the node is in the middle of stabilize. If so, it must defer requests for its state until it has finished.
+   */
   const isBusy = (n: ChordState) => hasPendingChordRequest(n, STABILIZE_REQUESTS)
 
-  /** Stabilize from the successor: requests the successor's list and predecessor. */
+  /** `n.stabilizeFromSuccessor()`: asks the successor for its successor list and its predecessor. */
   function stabilize(n: ChordState, ctx: ChordContext): void {
     if (isManualMaintenanceContext(ctx)) cancelStabilize(n, ctx)
-    if (n.successor === null || isBusy(n))
-      return ctx.note?.({
-        kind: 'stabilizeRefused',
-        reason: n.successor === null ? 'noSuccessor' : 'busy',
-        isCorrected: true,
-      })
-    ctx.note?.({ kind: 'procedureStarted', procedure: 'stabilize', isPeriodic })
-    query(n, n.successor, 0, ctx)
+    if (n.successor === null || !isBusy(n)) rules.stabilize(n, ctx)
+    else ctx.note?.({ kind: 'stabilizeRefused', reason: 'busy', isCorrected: true })
   }
 
   /**
@@ -68,17 +56,11 @@ export function createCorrectedMaintenanceRules(
     endDhtRequest(n, pending?.request, ctx)
   }
 
-  function query(n: ChordState, successor: DhtId, tries: number, ctx: ChordContext): void {
-    const request = beginChordRequest(n, successor, { for: 'stabilize', tries }, settings, ctx)
-    ctx.send(successor, { kind: 'askPredecessor', request })
-    ctx.note?.({ kind: 'predecessorRequested', successor, isCorrected: true })
-  }
-
-  const onPredecessorReply: ChordMaintenanceRules['onPredecessorReply'] = (n, message, from, ctx) => {
+  const onPredecessorReply: typeof rules.onPredecessorReply = (n, message, from, ctx) => {
     if (endDhtRequest(n, message.request, ctx) === undefined) return
     const x = message.predecessor
     adoptList(n, [from, ...(message.successors ?? [])], 'successor', ctx)
-    const isCloser = x !== null && inOpenInterval(x, dhtIdOfCurrentNode(ctx), from)
+    const isCloser = x !== null && inOpenInterval(x, ctx.self, from)
     ctx.note?.({ kind: 'closerSuccessorTested', x, successor: from, isCloser })
     if (!isCloser) return finish(n, ctx)
     const request = beginChordRequest(n, x, { for: 'better' }, settings, ctx)
@@ -86,10 +68,11 @@ export function createCorrectedMaintenanceRules(
   }
 
   /**
-   * The second phase of stabilize. The successor's predecessor has sent its list, so it is alive and becomes the new
+   * `n.stabilizeFromPredecessor(x)`, the second phase of stabilize. The successor's predecessor has sent its list, so
+   * it is alive and becomes the new
    * successor.
    */
-  const onSuccessorListReply: ChordMaintenanceRules['onSuccessorListReply'] = (n, message, from, ctx) => {
+  const onSuccessorListReply: typeof rules.onSuccessorListReply = (n, message, from, ctx) => {
     if (endDhtRequest(n, message.request, ctx) === undefined) return
     adoptList(n, [from, ...message.successors], 'closerSuccessor', ctx)
     finish(n, ctx)
@@ -115,7 +98,7 @@ export function createCorrectedMaintenanceRules(
   function finish(n: ChordState, ctx: ChordContext): void {
     const successor = n.successor as DhtId
     if (notifies) {
-      ctx.send(successor, { kind: 'notify', node: dhtIdOfCurrentNode(ctx) })
+      ctx.send(successor, { kind: 'notify', node: ctx.self })
       ctx.note?.({ kind: 'rectifyRequested', successor })
     }
     answerDeferred(n, ctx)
@@ -123,7 +106,7 @@ export function createCorrectedMaintenanceRules(
 
   function answerDeferred(n: ChordState, ctx: ChordContext): void {
     const waiting = n.deferred
-    if (waiting === undefined || waiting.length === 0) return
+    if (!waiting?.length) return
     n.deferred = []
     for (const { from, about, request, isAwaited } of waiting) {
       // The scenario waits for this reply only if it was waiting for the deferred request. Whether it waited for the
@@ -143,25 +126,31 @@ export function createCorrectedMaintenanceRules(
     if (request !== undefined) ctx.send(from, { kind: 'wait', request })
   }
 
+  /** Gives up an unanswered request without concluding that its receiver is dead. */
   function abandon(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
     ctx.note?.({ kind: 'requestAbandoned', to: waiting.to })
     answerDeferred(n, ctx)
   }
 
-  const sendPredecessor: ChordMaintenanceRules['sendPredecessor'] = (n, to, request, ctx) => {
-    if (isBusy(n) && to !== ctx.self) defer(n, { from: to, about: 'predecessor', request }, ctx)
-    else rules.sendPredecessor(n, to, request, ctx)
+  /**
+   * Returns a handler for requests about this node's pointers. During stabilize it defers them, and otherwise it calls
+   * `reply`.
+   */
+  function deferIfBusy(
+    about: DeferredChordRequest['about'],
+    reply: ChordMaintenanceRules['sendPredecessor'],
+  ): typeof reply {
+    return (n, from, request, ctx) =>
+      isBusy(n) && from !== ctx.self ? defer(n, { from, about, request }, ctx) : reply(n, from, request, ctx)
   }
 
-  const sendSuccessorList: ChordMaintenanceRules['sendSuccessorList'] = (n, to, request, ctx) => {
-    if (isBusy(n) && to !== ctx.self) defer(n, { from: to, about: 'successors', request }, ctx)
-    else rules.sendSuccessorList(n, to, request, ctx)
-  }
-
-  /** Rectify: adopts the candidate as predecessor if it is closer, or if the current predecessor is dead. */
+  /**
+   * `n.rectify(n′)`, which replaces notify: adopts the candidate as predecessor if it is closer, or if the current
+   * predecessor is dead.
+   */
   function rectify(n: ChordState, candidate: DhtId, ctx: ChordContext): void {
     const { predecessor } = n
-    const isCloser = predecessor === null || inOpenInterval(candidate, predecessor, dhtIdOfCurrentNode(ctx))
+    const isCloser = predecessor === null || inOpenInterval(candidate, predecessor, ctx.self)
     ctx.note?.({ kind: 'candidateTested', candidate, predecessor, isCloser })
     if (isCloser) return rules.adoptPredecessor(n, candidate, ctx)
     if (predecessor === candidate || predecessor === ctx.self || !checksPredecessor)
@@ -193,18 +182,19 @@ export function createCorrectedMaintenanceRules(
     const next = dropHead(n)
     ctx.note?.({ kind: 'deadSuccessorRemoved', dead, list: next })
     // If the list contains a live node, it is found within `length` tries. Further tries could not succeed.
-    if (tries < length) query(n, next[0] as DhtId, tries, ctx)
+    if (tries < length) rules.requestPredecessor(n, next[0] as DhtId, tries, ctx)
     else answerDeferred(n, ctx)
   }
 
   function dropHead(n: ChordState): DhtId[] {
     const list = successorListOf(n)
-    const artificial = ((list[list.length - 1] as DhtId) + 1) % size
+    const artificial = ((list.at(-1) as DhtId) + 1) % size
     const next = [...list.slice(1), artificial]
     setSuccessorList(n, next, length)
     return next
   }
 
+  /** Removes the entries before `successor` from the successor list, because they did not answer a query. */
   function dropUntil(n: ChordState, successor: DhtId, ctx: ChordContext): void {
     const before = successorListOf(n)
     const dead = before.indexOf(successor)
@@ -223,8 +213,8 @@ export function createCorrectedMaintenanceRules(
     reconcile: skipProcedure('reconcile'),
     update: skipProcedure('update'),
     checkPredecessor: skipProcedure('checkPredecessor'),
-    sendPredecessor,
-    sendSuccessorList,
+    sendPredecessor: deferIfBusy('predecessor', rules.sendPredecessor),
+    sendSuccessorList: deferIfBusy('successors', rules.sendSuccessorList),
     onPredecessorReply,
     onSuccessorListReply,
     notify: rectify,

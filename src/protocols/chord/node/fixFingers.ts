@@ -1,5 +1,4 @@
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { ChordContext } from '../facts.ts'
 import type { ChordQuery, ChordState } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
@@ -19,34 +18,30 @@ export function createFixFingersHandlers(
   { bits, size, routing, firstFinger }: ChordSettings,
   findSuccessor: (n: ChordState, query: ChordQuery, ctx: ChordContext) => void,
 ) {
-  /** Rebuilds the whole table, in response to an action. */
-  function fixAll(n: ChordState, ctx: ChordContext): void {
-    fix(n, 0, true, ctx)
-  }
-
-  /** Refreshes the next entry that needs a lookup, in response to the timer. */
-  function fixNext(n: ChordState, ctx: ChordContext): void {
-    fix(n, (n.nextFinger ?? 0) % bits, false, ctx)
-  }
-
-  function fix(n: ChordState, first: number, pass: boolean, ctx: ChordContext): void {
+  /**
+   * Looks up finger `first`.
+   *
+   * @param pass Whether to continue with all later fingers, and so rebuild the whole table.
+   */
+  function fixFingers(n: ChordState, first: number, pass: boolean, ctx: ChordContext): void {
     const { successor } = n
     if (successor === null) return ctx.note?.({ kind: 'fixFingersRefused' })
     const i = first === 0 ? setFingerRun(n, 0, successor, ctx) : Math.min(first, n.fingers.length)
     n.nextFinger = (i + 1) % bits
     if (i >= bits) return
-    const start = fingerStart(dhtIdOfCurrentNode(ctx), i, size)
+    const start = fingerStart(ctx.self, i, size)
     ctx.noteDetail?.({ kind: 'fingerLookupStarted', index: i, start, firstFinger, isContinued: pass || first === 0 })
     const query: ChordQuery = {
       do: 'finger',
       key: start,
       finger: i,
       pass,
-      origin: dhtIdOfCurrentNode(ctx),
+      origin: ctx.self,
       operation: 0,
       path: [],
     }
-    // Always route by fingers here. Routing by successors on a large ring would take millions of messages for all
+    // Route this lookup by fingers, even if the scenario routes by successors. Routing by successors on a large ring
+    // would take millions of messages for all
     // tables.
     findSuccessor(n, routing === 'finger' ? query : { ...query, routing: 'finger' }, ctx)
   }
@@ -56,7 +51,7 @@ export function createFixFingersHandlers(
    * Returns the index of the first entry that was not set.
    */
   function setFingerRun(n: ChordState, i: number, finger: DhtId, ctx: ChordContext): number {
-    const self = dhtIdOfCurrentNode(ctx)
+    const self = ctx.self
     const before = n.fingers
     const table = [...before]
     let next = i
@@ -75,8 +70,8 @@ export function createFixFingersHandlers(
     if (i > n.fingers.length) return ctx.note?.({ kind: 'lateFingerIgnored', index: i, firstFinger })
     const next = setFingerRun(n, i, finger, ctx)
     n.nextFinger = next % bits
-    if (query.pass && next < bits) fix(n, next, true, ctx)
+    if (query.pass && next < bits) fixFingers(n, next, true, ctx)
   }
 
-  return { fixAll, fixNext, onFingerFound }
+  return { fixFingers, onFingerFound }
 }

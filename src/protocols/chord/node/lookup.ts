@@ -1,20 +1,21 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../dht/identifiers.ts'
+import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtLookupResult } from '../../dht/lookupResults.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { ChordContext } from '../facts.ts'
 import type {
   ChordAnswerMessage,
   ChordCommand,
-  ChordMessage,
+  ChordMessageOf,
   ChordOperation,
   ChordQuery,
+  ChordRequestPurpose,
   ChordState,
   PendingChordRequest,
 } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
-import { storeChordKeys } from '../state.ts'
+import { isInOwnKeyRange, storeChordKeys } from '../state.ts'
 import { cancelChordOperationTimeout, startChordOperationTimeout } from './operationTimeout.ts'
 import { addNodeToQueryPath } from './queryPath.ts'
 import { beginChordRequest } from './requests.ts'
@@ -26,7 +27,7 @@ import { traceChordHop } from './traceHop.ts'
  * Handlers for the protocol's internal queries (joins and finger lookups), called once the key's successor has been
  * found.
  */
-export interface InternalQueryHandlers {
+interface InternalQueryHandlers {
   /** Sends a joining node its successor. Runs on the node that precedes the joining node. */
   answerJoin(n: ChordState, query: ChordQuery, successor: DhtId, ctx: ChordContext): void
   /** Delivers the result of a finger lookup to the node that started it. */
@@ -35,7 +36,8 @@ export interface InternalQueryHandlers {
 
 const NONE: readonly DhtId[] = []
 
-type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }>
+/** The details of a query's hop that its sender remembers, so that it can try another node after a timeout. */
+type HopAttempt = Omit<Extract<ChordRequestPurpose, { for: 'hop' }>, 'for'>
 type UserCommand = Extract<ChordCommand, { key: DhtId }>
 
 /**
@@ -51,51 +53,49 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
 
   /** Starts a user's lookup, get or put at this node. */
   function startUserQuery(n: ChordState, command: UserCommand, ctx: ChordContext): void {
-    const { do: verb, key: sought } = command
+    const { do: verb, key } = command
     const routing = command.do === 'lookup' ? command.routing : undefined
-    const asked: ChordOperation = {
-      do: verb,
-      key: sought,
-      from: dhtIdOfCurrentNode(ctx),
-      ...(routing ? { routing } : {}),
-    }
-    const operation = ctx.begin(asked)
+    const operation = ctx.begin({ do: verb, key, from: ctx.self, ...(routing && { routing }) } satisfies ChordOperation)
     startChordOperationTimeout(n, operation, routing ?? settings.routing, settings, ctx)
     const value = command.do === 'put' ? command.value : undefined
-    start(n, { do: verb, key: sought, value, routing, origin: dhtIdOfCurrentNode(ctx), operation, path: [] }, ctx)
+    lookup(n, { do: verb, key, value, routing, origin: ctx.self, operation, path: [] }, ctx)
   }
 
-  /** Starts a query at this node. */
-  function start(n: ChordState, query: ChordQuery, ctx: ChordContext): void {
-    lookup(n, query, false, ctx)
-  }
-
-  function onQuery(n: ChordState, { query, owner, request }: Message<'query'>, from: DhtId, ctx: ChordContext): void {
+  function onQuery(
+    n: ChordState,
+    { query, owner, request }: ChordMessageOf<'query'>,
+    from: DhtId,
+    ctx: ChordContext,
+  ): void {
     if (request !== undefined) ctx.send(from, { kind: 'ack', request })
-    lookup(n, query, owner, ctx)
+    lookup(n, query, ctx, owner)
   }
 
-  /** `n.lookup(key)` (slide 13): the key's owner answers the query, and any other node runs find_successor. */
-  function lookup(n: ChordState, query: ChordQuery, told: boolean, ctx: ChordContext): void {
-    const here = addNodeToQueryPath(query, dhtIdOfCurrentNode(ctx), told)
-    const isOwner = told || (query.do !== 'join' && owns(n, query.key, ctx))
-    if (isOwner) ctx.noteDetail?.({ kind: 'ownerReached', isTold: told })
-    if (!isOwner) findSuccessor(n, here, NONE, ctx)
-    else if (query.do === 'finger') replyWithFinger(n, here, dhtIdOfCurrentNode(ctx), ctx)
-    else serve(n, here, ctx)
+  /**
+   * `n.lookup(key)` (slide 13): the key's owner answers the query, and any other node runs find_successor.
+   *
+   * @param isTold Whether the previous node has decided that this node owns the key (the line `succ.answer(key)`).
+   */
+  function lookup(n: ChordState, arriving: ChordQuery, ctx: ChordContext, isTold = false): void {
+    const query = addNodeToQueryPath(arriving, ctx.self, isTold)
+    const isOwner = isTold || (query.do !== 'join' && owns(n, query.key, ctx))
+    if (!isOwner) return findSuccessor(n, query, NONE, ctx)
+    ctx.noteDetail?.({ kind: 'ownerReached', isTold })
+    if (query.do === 'finger') replyWithFinger(n, query, ctx.self, ctx)
+    else answer(n, query, ctx)
   }
 
-  /** Whether the key lies between this node's predecessor and the node itself. */
-  function owns(n: ChordState, k: DhtId, ctx: ChordContext): boolean {
+  /** The test `key ∈ (pred, n]`: whether the key lies between this node's predecessor and the node itself. */
+  function owns(n: ChordState, key: DhtId, ctx: ChordContext): boolean {
     // With the rule `atMostKey`, a query can arrive at the node that equals its key. That node must answer even if it
     // knows no predecessor, or the query would return to it forever.
-    if (fingerRule === 'atMostKey' && (k === ctx.self || !settings.looksAtItself)) {
-      ctx.noteDetail?.({ kind: 'ownIdTested', key: k })
-      return k === ctx.self
+    if (fingerRule === 'atMostKey' && (key === ctx.self || !settings.looksAtItself)) {
+      ctx.noteDetail?.({ kind: 'ownIdTested', key })
+      return key === ctx.self
     }
     if (!settings.looksAtItself) return false
-    const isOwner = n.predecessor !== null && inHalfOpenInterval(k, n.predecessor, dhtIdOfCurrentNode(ctx))
-    ctx.noteDetail?.({ kind: 'ownRangeTested', key: k, predecessor: n.predecessor, isOwner })
+    const isOwner = isInOwnKeyRange(key, n, ctx.self)
+    ctx.noteDetail?.({ kind: 'ownRangeTested', key, predecessor: n.predecessor, isOwner })
     return isOwner
   }
 
@@ -107,7 +107,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
 
   /** `n.find_successor(id)`: sends the query to the best next hop that is not known to be dead. */
   function findSuccessor(n: ChordState, query: ChordQuery, dead: readonly DhtId[], ctx: ChordContext): void {
-    const self = dhtIdOfCurrentNode(ctx)
+    const { self } = ctx
     const hop = chordNextHop(n, self, query.key, routingOf(query), dead)
     if (hop === null)
       return dead.length === 0 ? ctx.note?.({ kind: 'queryDiscarded', query }) : reportNoRoute(n, query, ctx)
@@ -115,74 +115,51 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     ctx.noteDetail?.({ kind: 'hopChosen', query, hop: trace(n, query, hop, dead, ctx), isAsking })
     if (hop.owner && query.do === 'finger') replyWithFinger(n, query, hop.next, ctx)
     else if (hop.owner && query.do === 'join') internalQueries.answerJoin(n, query, hop.next, ctx)
-    else if (isAsking) askNext(n, query, hop, self, dead, ctx)
-    else send(n, query, hop, self, dead, ctx)
+    else sendHop(n, isAsking ? 'ask' : 'query', hop.next, { query, owner: hop.owner, via: self, dead }, ctx)
   }
 
   function trace(n: ChordState, query: ChordQuery, hop: DhtNextHop, dead: readonly DhtId[], ctx: ChordContext) {
-    return traceChordHop(n, dhtIdOfCurrentNode(ctx), query.key, hop, { ...settings, ...routingOf(query) }, dead)
+    return traceChordHop(n, ctx.self, query.key, hop, { ...settings, ...routingOf(query) }, dead)
   }
 
-  function send(
+  /**
+   * Hands a query over to node `next` (`query`), or only asks that node for the next hop (`ask`, in an iterative
+   * lookup).
+   */
+  function sendHop(
     n: ChordState,
-    query: ChordQuery,
-    hop: DhtNextHop,
-    via: DhtId,
-    dead: readonly DhtId[],
+    kind: 'query' | 'ask',
+    next: DhtId,
+    { query, owner, via, dead }: HopAttempt,
     ctx: ChordContext,
   ): void {
-    const request = awaitHopAck(n, query, hop, via, dead, ctx)
-    ctx.send(hop.next, { kind: 'query', query, owner: hop.owner, request })
-  }
-
-  /** Iterative lookup: asks a node on the path for the next hop. */
-  function askNext(
-    n: ChordState,
-    query: ChordQuery,
-    hop: DhtNextHop,
-    via: DhtId,
-    dead: readonly DhtId[],
-    ctx: ChordContext,
-  ): void {
-    const request = awaitHopAck(n, query, hop, via, dead, ctx)
-    ctx.send(hop.next, { kind: 'ask', query, dead: [...dead], request })
-  }
-
-  function awaitHopAck(
-    n: ChordState,
-    query: ChordQuery,
-    { next, owner }: DhtNextHop,
-    via: DhtId,
-    dead: readonly DhtId[],
-    ctx: ChordContext,
-  ): number | undefined {
-    if (!settings.waits || next === ctx.self) return undefined
-    return beginChordRequest(n, next, { for: 'hop', query, owner, via, dead: [...dead] }, settings, ctx)
+    const request =
+      settings.waits && next !== ctx.self
+        ? beginChordRequest(n, next, { for: 'hop', query, owner, via, dead: [...dead] }, settings, ctx)
+        : undefined
+    ctx.send(next, kind === 'ask' ? { kind, query, dead: [...dead], request } : { kind, query, owner, request })
   }
 
   /** Iterative lookup: answers another node's request for the next hop. */
   function onNextHopRequest(
     n: ChordState,
-    { query, dead, request }: Message<'ask'>,
+    { query, dead, request }: ChordMessageOf<'ask'>,
     from: DhtId,
     ctx: ChordContext,
   ): void {
-    const k = query.key
-    const isOwner = owns(n, k, ctx)
-    const hop = isOwner
-      ? { next: dhtIdOfCurrentNode(ctx), owner: true }
-      : chordNextHop(n, dhtIdOfCurrentNode(ctx), k, routingOf(query), dead)
+    const { key } = query
+    const isOwner = owns(n, key, ctx)
+    const hop = isOwner ? { next: ctx.self, owner: true } : chordNextHop(n, ctx.self, key, routingOf(query), dead)
     if (hop === null) {
-      ctx.note?.({ kind: 'noHopToSuggest', key: k, to: from })
-      ctx.send(from, { kind: 'failed', query, request })
-      return
+      ctx.note?.({ kind: 'noHopToSuggest', key, to: from })
+      return ctx.send(from, { kind: 'failed', query, request })
     }
     ctx.send(from, { kind: 'next', query, next: hop.next, owner: hop.owner, request })
     ctx.noteDetail?.({ kind: 'hopSuggested', query, hop: trace(n, query, hop, dead, ctx), to: from, isOwner })
   }
 
   /** Iterative lookup: handles the reply that names the next hop. */
-  function onNextHopReply(n: ChordState, message: Message<'next'>, from: DhtId, ctx: ChordContext): void {
+  function onNextHopReply(n: ChordState, message: ChordMessageOf<'next'>, from: DhtId, ctx: ChordContext): void {
     const waiting = endDhtRequest(n, message.request, ctx)
     if (message.request !== undefined && waiting?.for !== 'hop') return ignoreLateReply(from, ctx)
     const asked = waiting?.for === 'hop' ? waiting : undefined
@@ -192,27 +169,10 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     // If the same node is asked again, keep all known dead nodes. Otherwise that node could suggest two dead nodes in
     // turn forever. If the lookup has moved on to a new node, forget the dead nodes that it has already passed.
     const told = asked?.dead ?? NONE
-    const dead = isAskedAgain ? told : told.filter((id) => inOpenInterval(id, from, dhtIdOfCurrentNode(ctx)))
-    if (owner && query.do === 'finger') {
-      internalQueries.onFingerFound(n, query, next, ctx)
-      return
-    }
-    if (owner) send(n, query, { next, owner }, from, dead, ctx)
-    else askNext(n, query, { next, owner }, from, dead, ctx)
+    const dead = isAskedAgain ? told : told.filter((id) => inOpenInterval(id, from, ctx.self))
+    if (owner && query.do === 'finger') return internalQueries.onFingerFound(n, query, next, ctx)
+    sendHop(n, owner ? 'query' : 'ask', next, { query, owner, via: from, dead }, ctx)
     ctx.noteDetail?.({ kind: 'hopLearned', query, from, next, owner })
-  }
-
-  /** Handles the acknowledgment of a request, and returns the request that it ends. */
-  function onAck(
-    n: ChordState,
-    { request }: Message<'ack'>,
-    from: DhtId,
-    ctx: ChordContext,
-  ): PendingChordRequest | undefined {
-    const waiting = endDhtRequest(n, request, ctx)
-    if (waiting === undefined) ignoreLateReply(from, ctx)
-    else ctx.note?.({ kind: 'requestAcknowledged', request: waiting, from })
-    return waiting
   }
 
   /** Handles a timeout of the next hop by trying the next best node. */
@@ -225,7 +185,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     const adviser = via === ctx.self || via === to ? undefined : via
     ctx.note?.({ kind: 'hopTimedOut', to, timeout_us, adviser })
     if (adviser === undefined) findSuccessor(n, counted, dead, ctx)
-    else askNext(n, counted, { next: via, owner: false }, via, dead, ctx)
+    else sendHop(n, 'ask', via, { query: counted, owner: false, via, dead }, ctx)
   }
 
   /** Fails a query for which no next hop is left. */
@@ -239,11 +199,11 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   function onOperationTimeout(n: ChordState, operation: OperationId, ctx: ChordContext): void {
     if (n.unanswered?.[operation] === undefined) return
     cancelChordOperationTimeout(n, operation, ctx)
-    ctx.reply(operation, { owner: null, path: [dhtIdOfCurrentNode(ctx)], value: null } satisfies DhtLookupResult)
+    ctx.reply(operation, { owner: null, path: [ctx.self], value: null } satisfies DhtLookupResult)
     ctx.note?.({ kind: 'operationTimedOut' })
   }
 
-  function onFailed(n: ChordState, { query, request }: Message<'failed'>, from: DhtId, ctx: ChordContext): void {
+  function onFailed(n: ChordState, { query, request }: ChordMessageOf<'failed'>, from: DhtId, ctx: ChordContext): void {
     const isLate = request !== undefined && endDhtRequest(n, request, ctx) === undefined
     if (isLate) ignoreLateReply(from, ctx)
     else fail(n, query, true, ctx)
@@ -251,24 +211,22 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
 
   function fail(n: ChordState, query: ChordQuery, isReported: boolean, ctx: ChordContext): void {
     if (query.do !== 'finger') ctx.note?.({ kind: 'queryFailed', query, isReported })
-    if (query.operation === 0) return
-    cancelChordOperationTimeout(n, query.operation, ctx)
-    ctx.reply(query.operation, answerOf(query, null, null))
+    if (query.operation !== 0) replyToUser(n, query, null, null, ctx)
   }
 
-  /** Executes a query at the key's owner, and replies to the origin. */
-  function serve(n: ChordState, query: ChordQuery, ctx: ChordContext): void {
-    const k = query.key
-    const oldValue = n.keys[k]
-    if (query.do === 'put') storeChordKeys(n, { [k]: query.value as string })
-    const value = n.keys[k] ?? null
-    const answer: ChordAnswerMessage = { kind: 'answer', query, owner: dhtIdOfCurrentNode(ctx), value }
-    ctx.note?.({ kind: 'queryServed', answer, oldValue, predecessor: n.predecessor })
-    if (query.origin === ctx.self) finish(n, answer, ctx)
-    else ctx.send(query.origin, answer)
-    if (query.do !== 'put') return
-    replicateChordKeys(n, { [k]: query.value as string }, settings, ctx)
-    forwardKeyToOwner(n, k, settings, ctx)
+  /** `n.answer(key)`: the key's owner executes the query, and replies to the node where the query started. */
+  function answer(n: ChordState, query: ChordQuery, ctx: ChordContext): void {
+    const { key } = query
+    const oldValue = n.keys[key]
+    const written = query.do === 'put' && { [key]: query.value as string }
+    if (written) storeChordKeys(n, written)
+    const reply: ChordAnswerMessage = { kind: 'answer', query, owner: ctx.self, value: n.keys[key] ?? null }
+    ctx.note?.({ kind: 'queryServed', answer: reply, oldValue, predecessor: n.predecessor })
+    if (query.origin === ctx.self) onAnswer(n, reply, ctx)
+    else ctx.send(query.origin, reply)
+    if (!written) return
+    replicateChordKeys(n, written, settings, ctx)
+    forwardKeyToOwner(n, key, settings, ctx)
   }
 
   function replyWithFinger(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void {
@@ -277,9 +235,11 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     ctx.noteDetail?.({ kind: 'fingerSent', query, finger })
   }
 
-  function onAnswer(n: ChordState, answer: ChordAnswerMessage, ctx: ChordContext): void {
-    if (answer.query.do === 'finger') internalQueries.onFingerFound(n, answer.query, answer.owner, ctx)
-    else finish(n, answer, ctx)
+  function onAnswer(n: ChordState, reply: ChordAnswerMessage, ctx: ChordContext): void {
+    const { query, owner, value } = reply
+    if (query.do === 'finger') return internalQueries.onFingerFound(n, query, owner, ctx)
+    replyToUser(n, query, owner, value, ctx)
+    ctx.note?.({ kind: 'queryAnswered', answer: reply })
   }
 
   function ignoreLateReply(from: DhtId, ctx: ChordContext): void {
@@ -288,11 +248,11 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
 
   return {
     startUserQuery,
-    start,
+    lookup,
     onQuery,
     onNextHopRequest,
     onNextHopReply,
-    onAck,
+
     onAnswer,
     onFailed,
     onOperationTimeout,
@@ -301,14 +261,15 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 }
 
-function finish(n: ChordState, answer: ChordAnswerMessage, ctx: ChordContext): void {
-  const { query, owner, value } = answer
-  cancelChordOperationTimeout(n, query.operation, ctx)
-  ctx.reply(query.operation, answerOf(query, owner, value))
-  ctx.note?.({ kind: 'queryAnswered', answer })
-}
-
-function answerOf(query: ChordQuery, owner: DhtId | null, value: string | null): DhtLookupResult {
-  const { path, skipped, timeouts, lastTimeouts } = query
-  return { owner, path, value, skipped, timeouts, lastTimeouts }
+/** Ends a user's operation. `owner` is null if the lookup has failed. */
+function replyToUser(
+  n: ChordState,
+  query: ChordQuery,
+  owner: DhtId | null,
+  value: string | null,
+  ctx: ChordContext,
+): void {
+  const { operation, path, skipped, timeouts, lastTimeouts } = query
+  cancelChordOperationTimeout(n, operation, ctx)
+  ctx.reply(operation, { owner, path, value, skipped, timeouts, lastTimeouts } satisfies DhtLookupResult)
 }

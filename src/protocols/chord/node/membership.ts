@@ -1,7 +1,6 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { ChordContext, ChordFact } from '../facts.ts'
-import type { ChordKeyValueStore, ChordMessage, ChordQuery, ChordState } from '../messages.ts'
+import type { ChordKeyValueStore, ChordMessageOf, ChordQuery, ChordState } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import {
   clearChordPointers,
@@ -16,11 +15,10 @@ import { chordNextHop, routingSettingsForJoin } from './routing.ts'
 import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
 import { traceChordHop } from './traceHop.ts'
 
-type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }>
-
 /**
- * Returns the successor for a node that joins directly after `self`. After a crash, the joining node may still be in
- * the list of `self`. It is skipped there, so that it does not become its own successor. If the chosen node is too far
+ * Returns the successor for a node that joins directly after `self`. A node that rejoins after a crash may still be in
+ * the successor list of `self`. That entry is skipped, so that the node does not become its own successor. If the
+ * chosen node is too far
  * ahead, stabilize corrects this later.
  */
 function successorForJoiner(n: ChordState, joining: DhtId, self: DhtId): DhtId {
@@ -34,20 +32,16 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
   function create(n: ChordState, ctx: ChordContext): void {
     clearChordPointers(n)
     // In the `corrected` variant, the successor list is full from the start.
-    const entries = corrected === undefined ? 1 : length
-    setSuccessorList(
-      n,
-      Array.from({ length: entries }, () => dhtIdOfCurrentNode(ctx)),
-      length,
-    )
-    if (corrected !== undefined) n.predecessor = dhtIdOfCurrentNode(ctx)
+    const entries = corrected ? length : 1
+    setSuccessorList(n, Array<DhtId>(entries).fill(ctx.self), length)
+    if (corrected) n.predecessor = ctx.self
     ctx.note?.({ kind: 'ringCreated' })
   }
 
   /** `n.join(n′)` (slides 15 and 16): the joining node asks a known node to find its successor. */
   function join(n: ChordState, via: DhtId, ctx: ChordContext): void {
     clearChordPointers(n)
-    const id = dhtIdOfCurrentNode(ctx)
+    const id = ctx.self
     if (settings.waits) {
       const query: ChordQuery = { do: 'join', key: id, origin: id, operation: 0, path: [id] }
       const request = beginChordRequest(n, via, { for: 'join' }, settings, ctx)
@@ -58,7 +52,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
 
   /** `n.find_successor(id)`: routes a join request to the node that precedes the new node. */
   function routeJoin(n: ChordState, joining: DhtId, ctx: ChordContext): void {
-    const self = dhtIdOfCurrentNode(ctx)
+    const { self } = ctx
     const rules = routingSettingsForJoin(settings)
     const hop = chordNextHop(n, self, joining, rules)
     if (hop === null) return ctx.note?.({ kind: 'queryDiscarded', query: { do: 'join', key: joining } })
@@ -66,8 +60,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
     ctx.note?.({ kind: 'joinRangeTested', joining, successor, isInside: hop.owner })
     if (hop.owner) {
       ctx.send(joining, { kind: 'joined', successor })
-      ctx.note?.({ kind: 'joinAnswered', joining, successor, includesList: false })
-      return
+      return ctx.note?.({ kind: 'joinAnswered', joining, successor, includesList: false })
     }
     ctx.send(hop.next, { kind: 'join', node: joining })
     ctx.noteDetail?.({ kind: 'joinForwarded', hop: traceChordHop(n, self, joining, hop, { ...settings, ...rules }) })
@@ -79,21 +72,21 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
    */
   function answerJoin(n: ChordState, { key: joining }: ChordQuery, found: DhtId, ctx: ChordContext): void {
     if (corrected?.isBusy(n)) return corrected.defer(n, { from: joining, about: 'join' }, ctx)
-    if (corrected !== undefined) corrected.dropUntil(n, found, ctx)
+    corrected?.dropUntil(n, found, ctx)
     const list = successorListOf(n).filter((id) => id !== joining)
-    const successor = found === joining ? successorForJoiner(n, joining, dhtIdOfCurrentNode(ctx)) : found
+    const successor = found === joining ? successorForJoiner(n, joining, ctx.self) : found
     if (corrected === undefined) ctx.send(joining, { kind: 'joined', successor })
     else {
       const full = list.length === 0 ? [successor] : list
-      while (full.length < length) full.push(((full[full.length - 1] as DhtId) + 1) % size)
+      while (full.length < length) full.push(((full.at(-1) as DhtId) + 1) % size)
       const [first, ...backups] = full as [DhtId, ...DhtId[]]
-      ctx.send(joining, { kind: 'joined', successor: first, backups, predecessor: dhtIdOfCurrentNode(ctx) })
+      ctx.send(joining, { kind: 'joined', successor: first, backups, predecessor: ctx.self })
     }
     ctx.note?.({ kind: 'joinAnswered', joining, successor, includesList: corrected !== undefined })
   }
 
   /** Handles the reply to a join request. Returns whether the join is now complete. */
-  function onJoinReply(n: ChordState, message: Message<'joined'>, ctx: ChordContext): boolean {
+  function onJoinReply(n: ChordState, message: ChordMessageOf<'joined'>, ctx: ChordContext): boolean {
     const { successor, backups = [], predecessor } = message
     if (n.successor !== null || hasPendingChordRequest(n, ['takeOver'])) {
       ctx.note?.({ kind: 'repeatedJoinReplyIgnored' })
@@ -111,7 +104,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
     return true
   }
 
-  /** Completes a join by copying the successor's list, as in the authors' simulator. */
+  /** Completes a join by copying the successor's list, as in the simulator of Chord's authors. */
   function adoptSuccessorList(
     n: ChordState,
     successor: DhtId,
@@ -121,11 +114,6 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
     const others = successorsList.filter((id) => id !== successor && id !== ctx.self)
     setSuccessorList(n, [successor, ...others], length)
     ctx.note?.({ kind: 'joinedWithList', list: successorListOf(n) })
-  }
-
-  /** Fails a join because the successor is dead. The node stays outside the ring and may try again. */
-  function failJoin(successor: DhtId, ctx: ChordContext): void {
-    ctx.note?.({ kind: 'joinTimedOut', successor })
   }
 
   /**
@@ -141,26 +129,26 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
 
   function transferAllKeys(n: ChordState, successor: DhtId, ctx: ChordContext): void {
     const keys = { ...n.keys }
-    const waiting = { for: 'leave', keys: { ...keys } } as const
-    const request = settings.waits ? beginChordRequest(n, successor, waiting, settings, ctx) : undefined
+    const request = settings.waits
+      ? beginChordRequest(n, successor, { for: 'leave', keys: { ...keys } }, settings, ctx)
+      : undefined
     // Zave's protocol has no leave message; other nodes detect the departure as a failure. Only the keys are
     // transferred.
-    if (corrected === undefined) ctx.send(successor, { ...leaveMessage(n, ctx), keys, request })
-    else ctx.send(successor, { kind: 'transfer', keys, request })
+    ctx.send(successor, corrected ? { kind: 'transfer', keys, request } : { ...leaveMessage(n, ctx), keys, request })
     ctx.note?.({ kind: 'leaveSentToSuccessor', successor, hasOnlyKeys: corrected !== undefined })
   }
 
   function leaveMessage({ predecessor, successor, backups }: ChordState, ctx: ChordContext) {
     const others = length > 1 ? [...backups] : undefined
-    return { kind: 'leaving', node: dhtIdOfCurrentNode(ctx), predecessor, successor, backups: others } as const
+    return { kind: 'leaving', node: ctx.self, predecessor, successor, backups: others } as const
   }
 
   /** Retries the transfer with the next successor, because the first one is dead or is also leaving. */
   function retryLeave(n: ChordState, dead: DhtId, ctx: ChordContext): void {
     ctx.note?.({ kind: 'requestTimedOut', to: dead })
-    const next = successorListOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
-    if (next === undefined) return depart(n, ctx)
     const list = successorListOf(n)
+    const next = list.find((id, i) => i > list.indexOf(dead) && id !== ctx.self)
+    if (next === undefined) return depart(n, ctx)
     setSuccessorList(n, list.slice(list.indexOf(next)), length)
     transferAllKeys(n, next, ctx)
   }
@@ -186,7 +174,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
     ctx.stop()
   }
 
-  function onNeighborLeave(n: ChordState, message: Message<'leaving'>, ctx: ChordContext): void {
+  function onNeighborLeave(n: ChordState, message: ChordMessageOf<'leaving'>, ctx: ChordContext): void {
     const changes: Extract<ChordFact, { kind: 'neighborLeft' }>['changes'] = {}
     const { node: gone, backups = [] } = message
     if (gone === n.predecessor) {
@@ -219,7 +207,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
     answerJoin,
     onJoinReply,
     adoptSuccessorList,
-    failJoin,
+
     leave,
     retryLeave,
     departAfter,

@@ -12,14 +12,9 @@ const MAX_TIMEOUTS_PER_HOP = 8
 const MAX_SUCCESSOR_HOPS = 20_000
 
 /**
- * Returns the worst-case duration of a lookup, in request timeouts. A lookup by fingers takes at most one hop per
- * identifier bit.
+ * Starts a timeout for a user's whole operation. Timeouts of single hops are not enough, because a node may acknowledge
+ * the query and then crash.
  */
-function maxTimeouts(routing: ChordRoutingMethod, { bits, size }: ChordSettings): number {
-  return routing === 'finger' ? MAX_TIMEOUTS_PER_HOP * bits : Math.min(size, MAX_SUCCESSOR_HOPS)
-}
-
-/** Starts the overall timeout of a user's operation, because a node may crash after it has accepted the query. */
 export function startChordOperationTimeout(
   n: ChordState,
   operation: OperationId,
@@ -28,8 +23,10 @@ export function startChordOperationTimeout(
   ctx: ChordContext,
 ): void {
   if (!settings.waits) return
-  const delay_us = maxTimeouts(routing, settings) * settings.timeout_us
-  const timer = ctx.setTimer({ kind: 'unanswered', operation }, delay_us, 'foreground')
+  const { bits, size, timeout_us } = settings
+  // Wait as long as the slowest lookup can take. A lookup by fingers takes at most one hop per identifier bit.
+  const maxTimeouts = routing === 'finger' ? MAX_TIMEOUTS_PER_HOP * bits : Math.min(size, MAX_SUCCESSOR_HOPS)
+  const timer = ctx.setTimer({ kind: 'unanswered', operation }, maxTimeouts * timeout_us, 'foreground')
   n.unanswered = { ...n.unanswered, [operation]: timer }
 }
 
@@ -38,5 +35,5 @@ export function cancelChordOperationTimeout(n: ChordState, operation: OperationI
   const timer = n.unanswered?.[operation]
   if (timer === undefined) return
   ctx.cancelTimer(timer)
-  delete (n.unanswered as Record<OperationId, unknown>)[operation]
+  delete n.unanswered?.[operation]
 }

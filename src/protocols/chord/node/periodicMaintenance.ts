@@ -1,11 +1,10 @@
 import { fromMilliseconds } from '../../../engine/kernel/time.ts'
+import { typedKeys } from '../../../engine/text/collections.ts'
 import type { ChordContext } from '../facts.ts'
 import type { ChordState } from '../messages.ts'
-import type { ChordSettings, MaintenanceInterval } from '../settings.ts'
+import type { ChordSettings, MaintenanceInterval, PeriodicChordProcedure } from '../settings.ts'
 
-type Kind = 'stabilize' | 'fixFingers' | 'checkPredecessor'
-
-/** Shared timer objects, because a million nodes may each have a timer. */
+/** All nodes share these timer objects to save memory, because a ring may have a million nodes. */
 const TIMERS = {
   stabilize: Object.freeze({ kind: 'stabilize' }),
   fixFingers: Object.freeze({ kind: 'fixFingers' }),
@@ -14,7 +13,7 @@ const TIMERS = {
 
 /** Manages the timers that repeat each maintenance procedure (the scenario's `config.maintenance`). */
 export function createMaintenanceTimers({ periods }: ChordSettings) {
-  const kinds = Object.keys(periods ?? {}) as Kind[]
+  const kinds = typedKeys(TIMERS).filter((kind) => periods?.[kind] !== undefined)
 
   return {
     /** Starts each timer at a random point of its period, so that nodes that start together do not run in lockstep. */
@@ -22,27 +21,18 @@ export function createMaintenanceTimers({ periods }: ChordSettings) {
       if (kinds.length === 0 || n.periodic) return
       n.periodic = true
       for (const kind of kinds) {
-        const period_ms = longest(periods?.[kind] as MaintenanceInterval)
+        const interval = periods?.[kind] as MaintenanceInterval
+        const period_ms = typeof interval === 'number' ? interval : interval.max
         ctx.setTimer(TIMERS[kind], fromMilliseconds(1 + ctx.choose(Math.ceil(period_ms))), 'background')
       }
       ctx.note?.({ kind: 'timersStarted' })
     },
 
-    reschedule(kind: Kind, ctx: ChordContext): void {
-      ctx.setTimer(
-        TIMERS[kind],
-        fromMilliseconds(randomInterval(periods?.[kind] as MaintenanceInterval, ctx)),
-        'background',
-      )
+    reschedule(kind: PeriodicChordProcedure, ctx: ChordContext): void {
+      const interval = periods?.[kind] as MaintenanceInterval
+      const delay_ms =
+        typeof interval === 'number' ? interval : interval.min + ctx.choose(Math.floor(interval.max - interval.min) + 1)
+      ctx.setTimer(TIMERS[kind], fromMilliseconds(delay_ms), 'background')
     },
   }
-}
-
-function longest(interval: MaintenanceInterval): number {
-  return typeof interval === 'number' ? interval : interval.max
-}
-
-function randomInterval(interval: MaintenanceInterval, ctx: ChordContext): number {
-  if (typeof interval === 'number') return interval
-  return interval.min + ctx.choose(Math.floor(interval.max - interval.min) + 1)
 }

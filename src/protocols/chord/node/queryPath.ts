@@ -30,7 +30,7 @@ export function addNodeToQueryPath(arriving: ChordQuery, id: DhtId, isOwner = fa
 /** Returns the path with one more node. Preallocating the array takes half as long as a spread. */
 function extended(path: readonly DhtId[], id: DhtId): DhtId[] {
   const { length } = path
-  // oxlint-disable-next-line unicorn/no-new-array -- a list of that length is what is wanted
+  // oxlint-disable-next-line unicorn/no-new-array -- the argument is the length of the array, not its only element
   const longer = new Array<DhtId>(length + 1)
   for (let i = 0; i < length; i++) longer[i] = path[i] as DhtId
   longer[length] = id

@@ -66,7 +66,7 @@ export function replaceRequestTimer(n: ChordState, waiting: PendingChordRequest,
   )
 }
 
-/** Clears all pending requests after a crash, because their timers are lost. */
+/** Clears all pending requests after a crash. The crash canceled their timers, so they could never time out. */
 export function clearChordRequests(n: ChordState): void {
   if (n.waiting !== undefined) n.waiting = []
   if (n.unanswered !== undefined) n.unanswered = {}

@@ -1,8 +1,8 @@
 import type { DhtId } from '../../dht/identifiers.ts'
 import { endDhtRequest, findPendingRequest } from '../../dht/pendingRequests.ts'
 import type { ChordContext, ChordRole } from '../facts.ts'
-import type { ChordMessage, ChordState, PendingChordRequest } from '../messages.ts'
-import type { ChordSettings } from '../settings.ts'
+import type { ChordMessage, ChordMessageOf, ChordState, PendingChordRequest } from '../messages.ts'
+import type { ChordSettings, PeriodicChordProcedure } from '../settings.ts'
 import { createCorrectedMaintenanceRules } from './correctedMaintenance.ts'
 import { createFixFingersHandlers } from './fixFingers.ts'
 import { createLookupHandlers } from './lookup.ts'
@@ -12,7 +12,10 @@ import { clearChordRequests, hasPendingChordRequest, replaceRequestTimer, timerK
 import { createChordMaintenanceRules } from './stabilization.ts'
 import { deleteReplicasOfKeys, deleteTransferredKeys, receiveTransferredKeys, storeReplicasOfKeys } from './storage.ts'
 
-/** With timeouts, a node that has not joined a ring ignores these requests, so other nodes treat it as dead. */
+/**
+ * If the protocol uses timeouts, a node that has not joined a ring ignores these requests. The senders then time out
+ * and treat the node as dead.
+ */
 const MEMBER_ONLY_MESSAGES = new Set<ChordMessage['kind']>(['query', 'ask', 'askPredecessor', 'askSuccessors', 'ping'])
 
 /** After a `wait` reply, a node waits at least this many times the normal request timeout for the real reply. */
@@ -29,24 +32,19 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
     settings.variant === 'corrected' ? createCorrectedMaintenanceRules(standardRules, settings, resumeJoin) : undefined
   const rules = corrected ?? standardRules
   const members = createJoinAndLeaveHandlers(settings, corrected)
-  const lookup = createLookupHandlers(settings, {
+  const queries = createLookupHandlers(settings, {
     answerJoin: members.answerJoin,
     onFingerFound: (n, query, id, ctx) => fingers.onFingerFound(n, query, id, ctx),
   })
-  const fingers = createFixFingersHandlers(settings, lookup.start)
+  const fingers = createFixFingersHandlers(settings, queries.lookup)
   const periodic = createMaintenanceTimers(settings)
 
   function resumeJoin(n: ChordState, joining: DhtId, ctx: ChordContext): void {
-    lookup.start(n, { do: 'join', key: joining, origin: joining, operation: 0, path: [] }, ctx)
+    queries.lookup(n, { do: 'join', key: joining, origin: joining, operation: 0, path: [] }, ctx)
   }
 
   /** Acknowledges a key transfer, unless this node is leaving too. Returns whether the node accepts the keys. */
-  function acceptKeys(
-    n: ChordState,
-    { request }: { readonly request?: number },
-    from: DhtId,
-    ctx: ChordContext,
-  ): boolean {
+  function acceptKeys(n: ChordState, { request }: ChordMessage, from: DhtId, ctx: ChordContext): boolean {
     if (request === undefined) return true
     const leaves = hasPendingChordRequest(n, ['leave'])
     if (leaves) ctx.note?.({ kind: 'keysRefused' })
@@ -54,29 +52,31 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
     return !leaves
   }
 
-  /** Completes a key transfer or a departure once the keys are acknowledged. */
-  function onTransferAcknowledged(n: ChordState, waiting: PendingChordRequest | undefined, ctx: ChordContext): void {
-    if (waiting?.for === 'handOver') deleteTransferredKeys(n, waiting.keys)
-    if (waiting?.for === 'leave') members.departAfter(n, waiting.keys, ctx)
+  /** Ends an acknowledged request. If the request carried keys, this completes a key transfer or a departure. */
+  function onAck(n: ChordState, request: number | undefined, from: DhtId, ctx: ChordContext): void {
+    const waiting = endDhtRequest(n, request, ctx)
+    if (waiting === undefined) return queries.ignoreLateReply(from, ctx)
+    ctx.note?.({ kind: 'requestAcknowledged', request: waiting, from })
+    if (waiting.for === 'handOver') deleteTransferredKeys(n, waiting.keys)
+    if (waiting.for === 'leave') members.departAfter(n, waiting.keys, ctx)
   }
 
-  function onRequestTimeout(n: ChordState, request: number, ctx: ChordContext): void {
-    const waiting = endDhtRequest(n, request, ctx)
-    if (waiting?.for === 'hop') lookup.onHopTimeout(n, waiting, ctx)
-    else if (waiting?.for === 'leave') members.retryLeave(n, waiting.to, ctx)
-    else if (waiting?.for === 'takeOver') members.failJoin(waiting.to, ctx)
-    else if (waiting !== undefined) rules.onTimeout(n, waiting, ctx)
+  function onRequestTimeout(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
+    if (waiting.for === 'hop') queries.onHopTimeout(n, waiting, ctx)
+    else if (waiting.for === 'leave') members.retryLeave(n, waiting.to, ctx)
+    else if (waiting.for === 'takeOver') ctx.note?.({ kind: 'joinTimedOut', successor: waiting.to })
+    else rules.onTimeout(n, waiting, ctx)
   }
 
   /** Extends the timeout of a request whose receiver is alive but will reply later. */
   function onReplyDeferred(n: ChordState, request: number | undefined, from: DhtId, ctx: ChordContext): void {
     const waiting = findPendingRequest(n, request)
-    if (waiting === undefined) return lookup.ignoreLateReply(from, ctx)
+    if (waiting === undefined) return queries.ignoreLateReply(from, ctx)
     ctx.cancelTimer(waiting.timer)
     // Randomize the delay, so that nodes that wait for each other in a cycle do not all give up at once.
     const delay_us = settings.timeout_us * (DEFERRED_REPLY_TIMEOUTS + ctx.choose(DEFERRED_REPLY_TIMEOUTS))
     const kind = timerKindForRequest(waiting, settings)
-    const timer = ctx.setTimer({ kind: 'patience', request: request as number }, delay_us, kind)
+    const timer = ctx.setTimer({ kind: 'patience', request: waiting.request }, delay_us, kind)
     replaceRequestTimer(n, waiting, timer)
     ctx.note?.({ kind: 'timeoutExtended', by: from })
   }
@@ -85,12 +85,7 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
    * Handles a received successor list. A joining node adopts it and stabilizes immediately; otherwise it is part of
    * maintenance.
    */
-  function onSuccessorList(
-    n: ChordState,
-    message: Extract<ChordMessage, { kind: 'successors' }>,
-    from: DhtId,
-    ctx: ChordContext,
-  ): void {
+  function onSuccessorList(n: ChordState, message: ChordMessageOf<'successors'>, from: DhtId, ctx: ChordContext): void {
     const waiting = findPendingRequest(n, message.request)
     if (waiting?.for !== 'takeOver') return rules.onSuccessorListReply(n, message, from, ctx)
     endDhtRequest(n, message.request, ctx)
@@ -99,24 +94,15 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
     periodic.start(n, ctx)
   }
 
-  function onDeferredReplyTimeout(n: ChordState, request: number, ctx: ChordContext): void {
-    const waiting = endDhtRequest(n, request, ctx)
-    if (waiting !== undefined) corrected?.abandon(n, waiting, ctx)
-  }
-
-  function runMaintenance(
-    n: ChordState,
-    subject: 'stabilize' | 'fixFingers' | 'checkPredecessor',
-    ctx: ChordContext,
-  ): void {
-    if (subject === 'fixFingers') return fingers.fixNext(n, ctx)
-    rules[subject](n, ctx)
+  function runMaintenance(n: ChordState, procedure: PeriodicChordProcedure, ctx: ChordContext): void {
+    if (procedure === 'fixFingers') return fingers.fixFingers(n, (n.nextFinger ?? 0) % settings.bits, false, ctx)
+    rules[procedure](n, ctx)
     // The paper's stabilize does not copy the successor list, so run Zave's reconcile together with it.
-    if (subject === 'stabilize' && settings.variant === 'paper') rules.reconcile(n, ctx)
+    if (procedure === 'stabilize' && settings.variant === 'paper') rules.reconcile(n, ctx)
   }
 
   return {
-    onCommand(n, command, ctx) {
+    onCommand(n, command, ctx: ChordContext) {
       switch (command.do) {
         case 'create':
           members.create(n, ctx)
@@ -129,25 +115,24 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
         case 'checkPredecessor':
           return rules[command.do](n, ctx)
         case 'fixFingers':
-          return fingers.fixAll(n, ctx)
+          return fingers.fixFingers(n, 0, true, ctx)
         case 'start':
           return periodic.start(n, ctx)
         case 'leave':
           return members.leave(n, ctx)
         default:
-          return lookup.startUserQuery(n, command, ctx)
+          return queries.startUserQuery(n, command, ctx)
       }
     },
 
-    onMessage(n, message, sender, ctx) {
-      const from = sender as DhtId
+    onMessage(n, message, from: DhtId, ctx: ChordContext) {
       if (n.successor === null && settings.waits && MEMBER_ONLY_MESSAGES.has(message.kind))
         return ctx.note?.({ kind: 'ignoredBeforeJoin', message })
       switch (message.kind) {
         case 'query':
-          return lookup.onQuery(n, message, from, ctx)
+          return queries.onQuery(n, message, from, ctx)
         case 'answer':
-          return lookup.onAnswer(n, message, ctx)
+          return queries.onAnswer(n, message, ctx)
         case 'join':
           return members.routeJoin(n, message.node, ctx)
         case 'joined':
@@ -164,17 +149,18 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
         case 'successors':
           return onSuccessorList(n, message, from, ctx)
         case 'ping':
-          return rules.pong(from, message.request, ctx)
+          ctx.send(from, { kind: 'ack', request: message.request })
+          return ctx.note?.({ kind: 'pingAnswered', from })
         case 'ack':
-          return onTransferAcknowledged(n, lookup.onAck(n, message, from, ctx), ctx)
+          return onAck(n, message.request, from, ctx)
         case 'wait':
           return onReplyDeferred(n, message.request, from, ctx)
         case 'ask':
-          return lookup.onNextHopRequest(n, message, from, ctx)
+          return queries.onNextHopRequest(n, message, from, ctx)
         case 'next':
-          return lookup.onNextHopReply(n, message, from, ctx)
+          return queries.onNextHopReply(n, message, from, ctx)
         case 'failed':
-          return lookup.onFailed(n, message, from, ctx)
+          return queries.onFailed(n, message, from, ctx)
         case 'transfer':
           if (!acceptKeys(n, message, from, ctx)) return
           return receiveTransferredKeys(n, message.keys, from, settings, ctx)
@@ -188,21 +174,23 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
       }
     },
 
-    onTimer(n, timer, ctx) {
+    onTimer(n, timer, ctx: ChordContext) {
       switch (timer.kind) {
         case 'timeout':
-          return onRequestTimeout(n, timer.request, ctx)
-        case 'patience':
-          return onDeferredReplyTimeout(n, timer.request, ctx)
+        case 'patience': {
+          const waiting = endDhtRequest(n, timer.request, ctx)
+          if (waiting === undefined) return
+          return timer.kind === 'timeout' ? onRequestTimeout(n, waiting, ctx) : corrected?.abandon(n, waiting, ctx)
+        }
         case 'unanswered':
-          return lookup.onOperationTimeout(n, timer.operation, ctx)
+          return queries.onOperationTimeout(n, timer.operation, ctx)
         default:
           periodic.reschedule(timer.kind, ctx)
           if (n.successor !== null) runMaintenance(n, timer.kind, ctx)
       }
     },
 
-    onRecover(n, ctx) {
+    onRecover(n, ctx: ChordContext) {
       clearChordRequests(n)
       if (n.periodic) n.periodic = false
       periodic.start(n, ctx)

@@ -51,9 +51,8 @@ export function chordNextHop(
 function firstLiveSuccessor(n: Readonly<ChordState>, dead: readonly DhtId[]): DhtId | null {
   const { successor, backups, fingers } = n
   if (successor === null || dead.length === 0 || !dead.includes(successor)) return successor
-  for (const backup of backups) if (!dead.includes(backup)) return backup
-  for (const finger of fingers) if (!dead.includes(finger)) return finger
-  return null
+  const isLive = (id: DhtId) => !dead.includes(id)
+  return backups.find(isLive) ?? fingers.find(isLive) ?? null
 }
 
 /**
@@ -72,7 +71,7 @@ function closestPrecedingNode(
   const limit = fingerRule === 'atMostKey' ? id + 1 : id
   for (let i = Math.min(fingers.length - 1, furthestFinger(self, limit, bits)); i >= 0; i--) {
     const finger = fingers[i] as DhtId
-    if (isAllowedFingerHop(finger, self, id, fingerRule) && (dead.length === 0 || !dead.includes(finger))) {
+    if (isAllowedFingerHop(finger, self, id, fingerRule) && !dead.includes(finger)) {
       best = finger
       break
     }
@@ -80,14 +79,14 @@ function closestPrecedingNode(
   if (fingerRule === 'atMostKey' && best === id) return best
   for (let i = backups.length - 1; i >= 0; i--) {
     const backup = backups[i] as DhtId
-    if (!isAllowedFingerHop(backup, best, id, fingerRule)) continue
-    if (dead.length === 0 || !dead.includes(backup)) return backup
+    if (isAllowedFingerHop(backup, best, id, fingerRule) && !dead.includes(backup)) return backup
   }
   return best
 }
 
 /**
- * Returns the index of the highest finger that can precede the key, or -1 if none can. Finger i is at least 2^i away.
+ * Returns the index of the highest finger that can lie before the key, or -1 if none can. Higher fingers need no test,
+ * because finger i is at least 2^i identifiers away from the node.
  */
 function furthestFinger(self: DhtId, key: DhtId, bits: number): number {
   // Finger i can precede the key only if 2^i ≤ key - self - 1, so the result is the position of that number's highest 1

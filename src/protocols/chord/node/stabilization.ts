@@ -1,7 +1,13 @@
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { ChordContext } from '../facts.ts'
-import type { ChordMaintenanceProcedure, ChordRequestPurpose, ChordState, PendingChordRequest } from '../messages.ts'
+import type {
+  ChordMaintenanceProcedure,
+  ChordMessageOf,
+  ChordRequestPurpose,
+  ChordState,
+  PendingChordRequest,
+} from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import { setSuccessorList, successorListOf } from '../state.ts'
 import { beginChordRequest } from './requests.ts'
@@ -18,6 +24,7 @@ import { replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
 export function createChordMaintenanceRules(settings: ChordSettings) {
   const { variant, successors: length, waits, code } = settings
   const isPeriodic = settings.periods !== undefined
+  const isCorrected = variant === 'corrected'
   const options = {
     adopts: code.has('stabilize.adopt'),
     adoptsItself: code.formOf('stabilize.if') === 'withSelf',
@@ -28,16 +35,19 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   const adoptsOnlyIfNil = code.formOf('notify.if') === 'nilOnly'
   const clearsDeadPredecessor = code.has('check.nil')
 
-  /** `n.stabilize()` (slide 14; Stoica et al. 2003, figure 6). `x = successor.predecessor` is a request and a reply. */
+  /**
+   * `n.stabilize()` (slide 14; Stoica et al. 2003, figure 6). The line `x = succ.pred` needs a request and a reply, so
+   * `finishStabilize` runs the remaining lines.
+   */
   function stabilize(n: ChordState, ctx: ChordContext): void {
-    if (n.successor === null) return ctx.note?.({ kind: 'stabilizeRefused', reason: 'noSuccessor' })
+    if (n.successor === null) return ctx.note?.({ kind: 'stabilizeRefused', reason: 'noSuccessor', isCorrected })
     ctx.note?.({ kind: 'procedureStarted', procedure: 'stabilize', isPeriodic })
     requestPredecessor(n, n.successor, 0, ctx)
   }
 
-  /** The rest of `n.stabilize()`, once x has arrived. `rest` is the successor's own successor list (slide 30). */
+  /** Continues `n.stabilize()` when the successor has sent its predecessor `x` and its own successor list `rest`. */
   function finishStabilize(n: ChordState, x: DhtId | null, rest: readonly DhtId[], ctx: ChordContext): void {
-    const self = dhtIdOfCurrentNode(ctx)
+    const { self } = ctx
     const { successor, backups } = n
     if (successor === null) return
     const isBetween = x !== null && (inOpenInterval(x, self, successor) || (options.adoptsItself && x === self))
@@ -51,11 +61,13 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     if (adoptsX || isListChanged) replicateOwnedKeys(n, settings, ctx)
   }
 
-  /** `n.notify(n′)` (slide 14; Stoica et al. 2003, figure 6): `candidate`, or n′, thinks that it is the predecessor. */
+  /**
+   * `n.notify(n′)` (slide 14; Stoica et al. 2003, figure 6). Node n′, here `candidate`, believes that it is this node's
+   * predecessor.
+   */
   function notify(n: ChordState, candidate: DhtId, ctx: ChordContext): void {
-    const self = dhtIdOfCurrentNode(ctx)
     const { predecessor } = n
-    const isCloser = predecessor === null || (!adoptsOnlyIfNil && inOpenInterval(candidate, predecessor, self))
+    const isCloser = predecessor === null || (!adoptsOnlyIfNil && inOpenInterval(candidate, predecessor, ctx.self))
     ctx.note?.({ kind: 'notified', candidate, predecessor, isCloser, adoptsOnlyIfNil, isPeriodic })
     if (isCloser) adoptPredecessor(n, candidate, ctx)
   }
@@ -63,7 +75,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   /**
    * Makes `candidate` the predecessor, and transfers to it the keys that it now owns.
    *
-   * @param isOldDead whether the old predecessor timed out. It is only reported, and changes nothing.
+   * @param isOldDead whether the old predecessor timed out. Only the narration uses this value.
    */
   function adoptPredecessor(n: ChordState, candidate: DhtId, ctx: ChordContext, isOldDead = false): void {
     ctx.note?.({ kind: 'predecessorChanged', from: n.predecessor, to: candidate, isOldDead })
@@ -75,7 +87,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   function requestPredecessor(n: ChordState, successor: DhtId, tries: number, ctx: ChordContext): void {
     const request = waits ? beginChordRequest(n, successor, { for: 'stabilize', tries }, settings, ctx) : undefined
     ctx.send(successor, { kind: 'askPredecessor', request })
-    ctx.note?.({ kind: 'predecessorRequested', successor })
+    ctx.note?.({ kind: 'predecessorRequested', successor, isCorrected })
   }
 
   function sendPredecessor(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
@@ -85,7 +97,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     ctx.note?.({ kind: 'predecessorSent', to, predecessor, list, isPeriodic })
   }
 
-  /** `n.reconcile()`: copies the successor's list, shifted by one (Zave 2012). */
+  /** `n.reconcile()` (Zave 2012): the successor list becomes the successor, followed by the successor's own list. */
   function reconcile(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null || length === 1) return skipProcedure('reconcile', ctx)
     ctx.note?.({ kind: 'procedureStarted', procedure: 'reconcile', isPeriodic })
@@ -95,7 +107,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   function requestSuccessorList(
     n: ChordState,
     successor: DhtId,
-    request: Extract<ChordRequestPurpose, { for: 'reconcile' }>,
+    request: ChordRequestPurpose,
     ctx: ChordContext,
   ): void {
     ctx.send(successor, { kind: 'askSuccessors', request: beginChordRequest(n, successor, request, settings, ctx) })
@@ -118,7 +130,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     if (isChanged) replicateOwnedKeys(n, settings, ctx)
   }
 
-  /** `n.update()`: drops dead successors from the head of the list (Zave 2012). */
+  /** `n.update()`: removes dead successors from the start of the successor list (Zave 2012). */
   function update(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null) return skipProcedure('update', ctx)
     ctx.note?.({ kind: 'procedureStarted', procedure: 'update', isPeriodic })
@@ -130,36 +142,26 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     ctx.note?.({ kind: 'successorPinged', successor })
   }
 
-  /** `n.check_predecessor()` (Stoica et al. 2003, figure 6). */
+  /** `n.check_predecessor()` (Stoica et al. 2003, figure 6): pings the predecessor, and forgets it after a timeout. */
   function checkPredecessor(n: ChordState, ctx: ChordContext): void {
     if (n.predecessor === null || n.predecessor === ctx.self) return skipProcedure('checkPredecessor', ctx)
     ping(n, n.predecessor, { for: 'checkPredecessor' }, ctx)
     ctx.note?.({ kind: 'predecessorPinged', predecessor: n.predecessor, isPeriodic })
   }
 
-  function ping(
-    n: ChordState,
-    to: DhtId,
-    request: { for: 'update' } | { for: 'checkPredecessor' } | { for: 'rectify'; candidate: DhtId },
-    ctx: ChordContext,
-  ): void {
+  function ping(n: ChordState, to: DhtId, request: ChordRequestPurpose, ctx: ChordContext): void {
     ctx.send(to, { kind: 'ping', request: beginChordRequest(n, to, request, settings, ctx) })
-  }
-
-  function pong(from: DhtId, request: number | undefined, ctx: ChordContext): void {
-    ctx.send(from, { kind: 'ack', request })
-    ctx.note?.({ kind: 'pingAnswered', from })
   }
 
   /** Replaces a successor that timed out with the next entry in the list. Returns whether the successor changed. */
   function dropHead(n: ChordState, dead: DhtId, ctx: ChordContext): boolean {
     const [next, ...rest] = n.backups
-    if (n.successor !== dead) {
-      ctx.note?.({ kind: 'requestTimedOut', to: dead, outcome: 'noLongerSuccessor' })
-      return false
-    }
-    if (next === undefined) {
-      ctx.note?.({ kind: 'requestTimedOut', to: dead, outcome: 'noBackup' })
+    if (n.successor !== dead || next === undefined) {
+      ctx.note?.({
+        kind: 'requestTimedOut',
+        to: dead,
+        outcome: n.successor === dead ? 'noBackup' : 'noLongerSuccessor',
+      })
       return false
     }
     setSuccessorList(n, [next, ...rest], length)
@@ -211,7 +213,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   /** Handles the reply to `askPredecessor`. A reply that arrives after its timeout is ignored. */
   function onPredecessorReply(
     n: ChordState,
-    message: { readonly predecessor: DhtId | null; readonly successors?: readonly DhtId[]; readonly request?: number },
+    message: ChordMessageOf<'predecessor'>,
     from: DhtId,
     ctx: ChordContext,
   ): void {
@@ -222,7 +224,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
 
   function onSuccessorListReply(
     n: ChordState,
-    message: { readonly successors: readonly DhtId[]; readonly request?: number },
+    message: ChordMessageOf<'successors'>,
     from: DhtId,
     ctx: ChordContext,
   ): void {
@@ -243,6 +245,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     reconcile,
     update,
     checkPredecessor,
+    requestPredecessor,
     sendPredecessor,
     sendSuccessorList,
     onPredecessorReply,
@@ -250,7 +253,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     notify,
     adoptPredecessor,
     ping,
-    pong,
+
     onTimeout,
   }
 }

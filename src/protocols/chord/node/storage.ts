@@ -1,9 +1,8 @@
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { ChordContext } from '../facts.ts'
 import type { ChordKeyValueStore, ChordState } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
-import { isKeyValueStoreEmpty, storeChordKeys, successorListOf } from '../state.ts'
+import { isInOwnKeyRange, isKeyValueStoreEmpty, storeChordKeys, successorListOf } from '../state.ts'
 import { beginChordRequest } from './requests.ts'
 
 /**
@@ -17,11 +16,7 @@ export function transferKeysToPredecessor(
   ctx: ChordContext,
 ): void {
   if (!settings.code.has('notify.transfer')) return
-  const transferred: Record<DhtId, string> = {}
-  for (const text in n.keys) {
-    const k = Number(text)
-    if (!inHalfOpenInterval(k, predecessor, dhtIdOfCurrentNode(ctx))) transferred[k] = n.keys[k] as string
-  }
+  const transferred = selectKeys(n, (key) => !inHalfOpenInterval(key, predecessor, ctx.self))
   if (isKeyValueStoreEmpty(transferred)) return
   transferKeys(n, predecessor, transferred, settings, ctx)
   ctx.note?.({ kind: 'keysTransferred', keys: transferred, to: predecessor, cause: 'newOwner' })
@@ -44,7 +39,7 @@ function transferKeys(
 
 /** Deletes keys that were transferred, except those whose values have changed since. */
 export function deleteTransferredKeys(n: ChordState, keys: ChordKeyValueStore): void {
-  for (const text in keys) if (n.keys[Number(text)] === keys[Number(text)]) delete n.keys[Number(text)]
+  for (const key in keys) if (n.keys[key] === keys[key]) delete n.keys[key]
 }
 
 /**
@@ -53,8 +48,7 @@ export function deleteTransferredKeys(n: ChordState, keys: ChordKeyValueStore): 
  */
 export function forwardKeyToOwner(n: ChordState, k: DhtId, settings: ChordSettings, ctx: ChordContext): void {
   const { predecessor } = n
-  if (predecessor === null || predecessor === ctx.self || inHalfOpenInterval(k, predecessor, dhtIdOfCurrentNode(ctx)))
-    return
+  if (predecessor === null || predecessor === ctx.self || inHalfOpenInterval(k, predecessor, ctx.self)) return
   const keys = { [k]: n.keys[k] as string }
   transferKeys(n, predecessor, keys, settings, ctx)
   ctx.note?.({ kind: 'keysTransferred', keys, to: predecessor, cause: 'put' })
@@ -75,27 +69,23 @@ export function receiveTransferredKeys(
   if (n.predecessor !== null && n.predecessor !== from) transferKeysToPredecessor(n, n.predecessor, settings, ctx)
 }
 
-/** Returns the nodes that store replicas of this node's keys: the next `replicas` - 1 successors (slide 31). */
-function replicaHolders(n: ChordState, settings: ChordSettings, self: DhtId): DhtId[] {
-  const others = successorListOf(n).filter((id) => id !== self)
-  return others.slice(0, settings.replicas - 1)
-}
-
 /**
  * Restores the replicas of this node's keys after its predecessor or its successors have changed. Sends the keys to the
  * successors that should store replicas. Tells the first successor after those to delete its replicas.
  */
 export function replicateOwnedKeys(n: ChordState, settings: ChordSettings, ctx: ChordContext): void {
   if (settings.replicas === 1 || n.predecessor === null) return
-  const own: Record<DhtId, string> = {}
-  for (const text in n.keys) {
-    if (inHalfOpenInterval(Number(text), n.predecessor, dhtIdOfCurrentNode(ctx)))
-      own[Number(text)] = n.keys[Number(text)] as string
-  }
+  const own = selectKeys(n, (key) => isInOwnKeyRange(key, n, ctx.self))
   replicateChordKeys(n, own, settings, ctx)
 }
 
-/** Sends `keys`, which this node owns, to the replica holders. */
+function selectKeys(n: ChordState, isSelected: (key: DhtId) => boolean): ChordKeyValueStore {
+  const selected: Record<string, string> = {}
+  for (const key in n.keys) if (isSelected(Number(key))) selected[key] = n.keys[key] as string
+  return selected
+}
+
+/** Sends replicas of `keys`, which this node owns, to its next `replicas` - 1 successors (slide 31). */
 export function replicateChordKeys(
   n: ChordState,
   keys: ChordKeyValueStore,
@@ -104,7 +94,8 @@ export function replicateChordKeys(
 ): void {
   const names = Object.keys(keys)
   if (names.length === 0 || settings.replicas === 1) return
-  const to = replicaHolders(n, settings, dhtIdOfCurrentNode(ctx))
+  const others = successorListOf(n).filter((id) => id !== ctx.self)
+  const to = others.slice(0, settings.replicas - 1)
   for (const holder of to) ctx.send(holder, { kind: 'replicate', keys: { ...keys } })
   const beyond = successorListOf(n)[settings.replicas - 1]
   if (beyond !== undefined && beyond !== ctx.self && !to.includes(beyond)) {
@@ -121,11 +112,7 @@ export function storeReplicasOfKeys(n: ChordState, keys: ChordKeyValueStore, fro
 
 /** Deletes replicas that their owner no longer needs on this node. */
 export function deleteReplicasOfKeys(n: ChordState, keys: readonly DhtId[], from: DhtId, ctx: ChordContext): void {
-  const dropped = keys.filter(
-    (key) =>
-      n.keys[key] !== undefined &&
-      !(n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, dhtIdOfCurrentNode(ctx))),
-  )
+  const dropped = keys.filter((key) => n.keys[key] !== undefined && !isInOwnKeyRange(key, n, ctx.self))
   for (const key of dropped) delete n.keys[key]
   ctx.note?.({ kind: 'replicasReleased', dropped, from })
 }

@@ -14,16 +14,16 @@ export interface TestedFinger {
 export interface TracedChordHop extends DhtNextHop, Pick<ChordSettings, 'fingerRule' | 'firstFinger'> {
   readonly key: DhtId
   readonly successor: DhtId
-  /** The index of the last finger that points to `next`, or -1. */
+  /** The index of the last finger that points to the chosen node, or -1 if no finger does. */
   readonly fingerIndex: number
-  /** Whether an earlier choice has timed out. */
+  /** Whether the node chooses again, because the node that it chose before did not reply. */
   readonly isRetry: boolean
   /**
    * The distinct fingers that were tested, farthest first. If no finger passes and the query goes to the successor, the
    * successor is the last entry. Undefined if the node did not search its fingers.
    */
   readonly tested?: readonly TestedFinger[]
-  /** The index of the finger that passed the test, if one did. */
+  /** The index of the farthest live finger that lies before the key. Undefined if there is none. */
   readonly passedIndex?: number
 }
 

@@ -1,9 +1,9 @@
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
-import { handleQueryMessage, handleQueryTimeout, sendOverlayJoinQuery, startOverlayQuery } from '../forwarding.ts'
+import { sendOverlayJoinQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
-import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
+import { createOverlayPeer, EMPTY_LIST, idsOfOverlayNodes } from '../peer.ts'
 import type { OverlaySettings } from '../settings.ts'
-import { handleZoneGrantedOnJoin, queryForwarderForCan, transferKeysToZoneOwners } from './join.ts'
+import { handleZoneGrantedOnJoin, queryHandlersForCan, transferKeysToZoneOwners } from './join.ts'
 import { pseudocodeForCan } from './listing.ts'
 import { getCanNeighborIds, handleCanZoneUpdate } from './neighbors.ts'
 import {
@@ -30,8 +30,8 @@ export const overlayAlgorithmForCan: OverlayAlgorithm<CanNodeState> = {
   readsAnyReplica: false,
   parameters: ({ dimensions }) => ({ dimensions: `d = ${dimensions}` }),
   initialState: (rules) => ({ ...createOverlayPeer(rules), zones: EMPTY_LIST, neighbours: EMPTY_LIST }),
-  computeStates,
-  startTask: (n, task, ctx) => startOverlayQuery(queryForwarderForCan, n, task, ctx),
+  computeTables,
+  startTask: queryHandlersForCan.start,
   join: sendOverlayJoinQuery,
   repair: startCanZoneRepair,
   receive(n, message, from, ctx) {
@@ -48,11 +48,11 @@ export const overlayAlgorithmForCan: OverlayAlgorithm<CanNodeState> = {
       case 'takeover':
         return handleCanTakeover(n, message, from, ctx)
       default:
-        return handleQueryMessage(queryForwarderForCan, n, message, from, ctx)
+        return queryHandlersForCan.receive(n, message, from, ctx)
     }
   },
   onTimeout(n, waiting, ctx) {
-    if (waiting.for === 'hop' || waiting.for === 'answer') handleQueryTimeout(queryForwarderForCan, n, waiting, ctx)
+    if (waiting.for === 'hop' || waiting.for === 'answer') queryHandlersForCan.onTimeout(n, waiting, ctx)
     else handleCanZoneRepairTimeout(n, waiting, ctx)
   },
   contacts: getCanNeighborIds,
@@ -82,7 +82,7 @@ export const overlayAlgorithmForCan: OverlayAlgorithm<CanNodeState> = {
 }
 
 /** Computes the zones and neighbors that result when the nodes join in the given order. */
-function* computeStates(ids: readonly DhtId[], rules: OverlaySettings): Generator<readonly [DhtId, CanNodeState]> {
+function computeTables(ids: readonly DhtId[], rules: OverlaySettings): (id: DhtId) => Partial<CanNodeState> {
   const tree = CanZoneTree.of([], rules.dimensions)
   const holdings = new Map<DhtId, NodeWithCanZones>()
   const assignZone = (id: DhtId, zone: CanZone) => {
@@ -108,15 +108,9 @@ function* computeStates(ids: readonly DhtId[], rules: OverlaySettings): Generato
       neighbours: tree.findNeighbors(holding).map((other) => holdings.get(other) as NodeWithCanZones),
     })
   }
-  for (const { id, zones, neighbours } of views.values()) {
-    yield [
-      id,
-      {
-        ...createOverlayPeer(rules),
-        isMember: true,
-        zones,
-        neighbours: Object.freeze(neighbours.map((other) => views.get(other.id) as CanNeighbor)),
-      },
-    ]
+  const viewOf = (id: DhtId) => views.get(id) as CanNeighbor
+  return (id) => {
+    const { zones, neighbours } = viewOf(id)
+    return { zones, neighbours: Object.freeze(idsOfOverlayNodes(neighbours).map(viewOf)) }
   }
 }

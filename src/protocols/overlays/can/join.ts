@@ -1,20 +1,17 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
-import { type QueryForwarder, serveOverlayQuery, transferKeysToOwners } from '../forwarding.ts'
+import { createQueryHandlers } from '../forwarding.ts'
 import type { OverlayMessageOf } from '../messages.ts'
 import type { OverlayQuery } from '../peer.ts'
+import { idsOfOverlayNodes } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { getAdvertisedCanNodeInfo, getCanNeighborIds, sendCanZoneUpdate, setCanZones } from './neighbors.ts'
 import { chooseCanNextHop } from './routing.ts'
 import type { CanNodeState } from './state.ts'
 import { anyZoneContains, type CanZone, idToCanPoint, splitZoneAroundPoint, zoneContains } from './zones.ts'
 
-export const queryForwarderForCan: QueryForwarder<CanNodeState> = {
-  chooseNextHop: chooseCanNextHop,
-  deliver: (n, query, ctx) =>
-    query.errand.do === 'join' ? splitZone(n, query, ctx) : serveOverlayQuery(n, query, ctx),
-}
+export const queryHandlersForCan = createQueryHandlers({ chooseNextHop: chooseCanNextHop, acceptJoin: splitZone })
 
 /**
  * Handles a join request at the node that owns the new node's point. This node gives the new node the half of its zone
@@ -33,18 +30,13 @@ function splitZone(n: CanNodeState, { origin, request }: OverlayQuery, ctx: Over
   ctx.send(origin, {
     kind: 'zone',
     zone,
-    neighbours: [...otherNeighbors, { id: dhtIdOfCurrentNode(ctx), ...getAdvertisedCanNodeInfo(n) }],
+    neighbours: [...otherNeighbors, { id: ctx.self, ...getAdvertisedCanNodeInfo(n) }],
     request,
   })
   const splitAxis = zone === whole ? undefined : whole.code.length % n.rules.dimensions
   ctx.note?.({ kind: 'zoneGiven', to: origin, splitAxis })
   if (isOverlayCodeLineEnabled(n.rules, 'split.update'))
-    sendCanZoneUpdate(
-      n,
-      otherNeighbors.map(({ id }) => id),
-      'split',
-      ctx,
-    )
+    sendCanZoneUpdate(n, idsOfOverlayNodes(otherNeighbors), 'split', ctx)
 }
 
 export function handleZoneGrantedOnJoin(
@@ -71,5 +63,5 @@ export function transferKeysToZoneOwners(n: CanNodeState, ctx: OverlayContext, i
     const point = idToCanPoint(one, n.rules)
     return !anyZoneContains(n.zones, point) && (into === undefined || anyZoneContains(into, point))
   }
-  transferKeysToOwners(queryForwarderForCan, n, isForeign, ctx)
+  queryHandlersForCan.transferKeys(n, isForeign, ctx)
 }

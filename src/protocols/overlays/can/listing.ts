@@ -1,6 +1,6 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
-import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE, QUERY_REPLY_PSEUDOCODE } from '../forwarding.ts'
+import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE } from '../forwarding.ts'
 
 /** Based on Ratnasamy et al. 2001, sections 2.1 to 2.3, which describe the algorithm in prose only. */
 export const pseudocodeForCan: readonly PseudocodeProcedure[] = [
@@ -10,8 +10,7 @@ export const pseudocodeForCan: readonly PseudocodeProcedure[] = [
     nearest: 'next = neighbor closest to key',
     ...QUERY_FORWARDING_PSEUDOCODE,
   }),
-  QUERY_DELIVERY_PSEUDOCODE,
-  QUERY_REPLY_PSEUDOCODE,
+  ...QUERY_DELIVERY_PSEUDOCODE,
   defineProcedure('join', 'n.join(a)', {
     ask: 'a.route(n, join)',
     zone: 'n.zone = the zone in the reply',

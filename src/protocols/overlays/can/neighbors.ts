@@ -1,12 +1,11 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { CanZoneUpdateCause, OverlayContext } from '../facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
-import { EMPTY_LIST } from '../peer.ts'
+import { EMPTY_LIST, idsOfOverlayNodes } from '../peer.ts'
 import type { AdvertisedCanNodeInfo, CanNeighbor, CanNodeState, NodeWithCanZones } from './state.ts'
 import { anyZonesOverlap, anyZonesTouch, areZonesEqual, type CanZone, splitZoneInHalf, subtractZone } from './zones.ts'
 
-export const getCanNeighborIds = (n: CanNodeState): DhtId[] => n.neighbours.map(({ id }) => id)
+export const getCanNeighborIds = (n: CanNodeState): DhtId[] => idsOfOverlayNodes(n.neighbours)
 
 export const getAdvertisedCanNodeInfo = ({ zones, version = 0, neighbours }: CanNodeState): AdvertisedCanNodeInfo => ({
   zones,
@@ -63,7 +62,7 @@ export function mergeAdvertisedNeighborInfo(
   const known = n.neighbours.find(({ id }) => id === from)
   const latest = known !== undefined && known.version > view.version ? known : { id: from, ...view }
   setCanNeighbors(n, [...n.neighbours.filter((neighbour) => neighbour !== known), latest])
-  const kept = resolveZoneConflict({ id: dhtIdOfCurrentNode(ctx), zones: n.zones }, latest)
+  const kept = resolveZoneConflict({ id: ctx.self, zones: n.zones }, latest)
   if (!areZonesEqual(kept, n.zones)) {
     const previousNeighbors = getCanNeighborIds(n)
     setCanZones(n, kept)
@@ -91,9 +90,8 @@ function resolveZoneConflict(own: NodeWithCanZones, other: NodeWithCanZones): re
       zones.flatMap((zone) => {
         if (zone.code !== theirs.code)
           return zone.code.length < theirs.code.length ? subtractZone(zone, theirs) : [zone]
-        const otherHasOneZone = other.zones.length === 1
-        if (zones.length > 1) return otherHasOneZone || own.id > other.id ? [] : [zone]
-        return otherHasOneZone || own.id > other.id ? [splitZoneInHalf(zone)[own.id < other.id ? 0 : 1]] : [zone]
+        if (other.zones.length > 1 && own.id <= other.id) return [zone]
+        return zones.length > 1 ? [] : [splitZoneInHalf(zone)[own.id < other.id ? 0 : 1]]
       }),
     own.zones,
   )
@@ -121,10 +119,5 @@ export function handleCanZoneUpdate(
   const unknownNeighbors = view.neighbours.filter(
     ({ id, zones }) => !known.includes(id) && anyZonesTouch(zones, n.zones),
   )
-  sendCanZoneUpdate(
-    n,
-    unknownNeighbors.map(({ id }) => id),
-    'correction',
-    ctx,
-  )
+  sendCanZoneUpdate(n, idsOfOverlayNodes(unknownNeighbors), 'correction', ctx)
 }

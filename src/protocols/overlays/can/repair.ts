@@ -1,8 +1,14 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayProbeReason } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
-import { EMPTY_LIST, hasPendingRequestFor, type PendingOverlayRequest, registerPendingRequest } from '../peer.ts'
+import {
+  EMPTY_LIST,
+  hasPendingRequestFor,
+  idsOfOverlayNodes,
+  type PendingOverlayRequest,
+  registerPendingRequest,
+} from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { transferKeysToZoneOwners } from './join.ts'
 import {
@@ -29,7 +35,7 @@ import { CanZoneTree } from './zoneTree.ts'
 export function startCanZoneRepair(n: CanNodeState, besides: readonly DhtId[], ctx: OverlayContext, turns = 0): void {
   const hearsay = n.neighbours.flatMap(({ neighbours }) => neighbours)
   n.upkeep = Object.freeze({
-    asked: [dhtIdOfCurrentNode(ctx)],
+    asked: [ctx.self],
     alive: EMPTY_LIST,
     dead: EMPTY_LIST,
     hearsay,
@@ -87,7 +93,7 @@ export function handleCanProbeReply(
   updateRepairState(n, {
     alive: [...alive.filter(({ id }) => id !== from), { id: from, zones: view.zones }],
     hearsay: [...hearsay, ...view.neighbours],
-    hasRival: hasRival || (isRepairing && from < dhtIdOfCurrentNode(ctx)),
+    hasRival: hasRival || (isRepairing && from < ctx.self),
   })
   if (waiting.for === 'takeover') assignVacantZones(n, ctx)
   else probeNextRing(n, ctx)
@@ -107,7 +113,7 @@ export function handleCanZoneRepairTimeout(n: CanNodeState, waiting: PendingOver
 }
 
 const getKnownOwners = (n: CanNodeState, ctx: OverlayContext): NodeWithCanZones[] => [
-  { id: dhtIdOfCurrentNode(ctx), zones: n.zones },
+  { id: ctx.self, zones: n.zones },
   ...getRepairState(n).alive,
 ]
 
@@ -122,7 +128,7 @@ function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
   if (hole.length > 0 && hasRival) {
     // Two nodes that repair the same area would assign its zones twice, so this node waits. Each wait is longer,
     // because repairing a large area takes time.
-    registerPendingRequest(n, dhtIdOfCurrentNode(ctx), { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
+    registerPendingRequest(n, ctx.self, { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
     return ctx.note?.({ kind: 'repairPostponed' })
   }
   const done = new Set(asked)
@@ -134,17 +140,13 @@ function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
     hearsay,
     vacant: ring.length === 0 && isOverlayCodeLineEnabled(n.rules, 'repair.takeover') ? hole : EMPTY_LIST,
   })
-  if (ring.length > 0)
-    probe(
-      n,
-      ring.map(({ id }) => id),
-      'fartherAway',
-      ctx,
-    )
+  if (ring.length > 0) probe(n, idsOfOverlayNodes(ring), 'fartherAway', ctx)
   else assignVacantZones(n, ctx)
 }
 
-/** Assigns the vacant zones one at a time, from the edge of the unowned area inward. */
+/**
+ * Finds a new owner for each zone that has none. It handles one zone at a time, starting with those next to this node.
+ */
 function assignVacantZones(n: CanNodeState, ctx: OverlayContext): void {
   const { vacant, dead } = getRepairState(n)
   const [zone, ...later] = vacant
@@ -152,7 +154,7 @@ function assignVacantZones(n: CanNodeState, ctx: OverlayContext): void {
   updateRepairState(n, { vacant: later })
   const around = getKnownOwners(n, ctx).filter(({ zones }) => anyZonesTouch(zones, [zone]))
   const [newOwner] = around.toSorted((a, b) => totalVolumeOfZones(a.zones) - totalVolumeOfZones(b.zones) || a.id - b.id)
-  const vacancy = { zone, around: around.map(({ id }) => id), dead }
+  const vacancy = { zone, around: idsOfOverlayNodes(around), dead }
   if (newOwner === undefined) return assignVacantZones(n, ctx)
   ctx.send(newOwner.id, {
     kind: 'takeover',
@@ -176,7 +178,7 @@ export function handleCanTakeover(
     setCanZones(n, addAndMergeZone(n.zones, zone))
     removeReplacedNeighbors(n, dead, [zone])
     ctx.note?.({ kind: 'zoneTakenOver', zone })
-    sendCanZoneUpdate(n, [...live.map(({ id }) => id), ...around], 'takeover', ctx, { dead })
+    sendCanZoneUpdate(n, [...idsOfOverlayNodes(live), ...around], 'takeover', ctx, { dead })
   }
   if (from !== ctx.self) reply(n, from, request, ctx)
   else if (endDhtRequest(n, request, ctx) !== undefined) assignVacantZones(n, ctx)

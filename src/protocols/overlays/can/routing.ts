@@ -1,5 +1,4 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext } from '../facts.ts'
 import type { OverlayQuery } from '../peer.ts'
@@ -37,7 +36,7 @@ export function chooseCanNextHop(
   { errand, dead, path }: OverlayQuery,
   ctx: OverlayContext,
 ): DhtNextHop | null {
-  const hop = getCanNextHop(n, dhtIdOfCurrentNode(ctx), errand.key, dead, path)
+  const hop = getCanNextHop(n, ctx.self, errand.key, dead, path)
   ctx.noteDetail?.({ kind: 'canHopChosen', task: errand, point: idToCanPoint(errand.key, n.rules), hop })
   return hop
 }

@@ -23,13 +23,13 @@ export type CanNeighbor = NodeWithCanZones & AdvertisedCanNodeInfo
 
 export interface CanNodeState extends OverlayPeer {
   zones: readonly CanZone[]
-  /** Sorted by ID. */
+  /** The nodes whose zones touch this node's zones, sorted by ID. */
   neighbours: readonly CanNeighbor[]
   version?: number
   upkeep?: ZoneRepairProgress
 }
 
-/** The progress of a node's repair. */
+/** The data that a CAN node collects while it probes other nodes to find zones without a live owner. */
 export interface ZoneRepairProgress {
   readonly asked: readonly DhtId[]
   readonly alive: readonly NodeWithCanZones[]
@@ -51,7 +51,10 @@ export interface ZoneRepairProgress {
   readonly vacant: readonly CanZone[]
 }
 
-/** A zone to take over, with the live nodes around it. */
+/**
+ * A zone whose owner has failed. `around` lists the live nodes next to it, and `dead` the nodes that did not answer a
+ * probe.
+ */
 export interface VacantCanZone {
   readonly zone: CanZone
   readonly around: readonly DhtId[]

@@ -15,7 +15,7 @@ export interface CanZone {
    */
   readonly code: string
   readonly low: CanPoint
-  /** The upper corner, exclusive. */
+  /** The corner with the highest coordinates. Points on the upper borders do not belong to the zone. */
   readonly high: CanPoint
 }
 
@@ -93,14 +93,12 @@ export function distanceToZones(zones: readonly CanZone[], point: CanPoint): num
     const squares = point.reduce((sum, at, axis) => {
       const below = (low[axis] as number) - at
       const above = at - (high[axis] as number)
-      const gap =
-        below <= 0 && above <= 0
-          ? 0
-          : Math.min(
-              (below + COORDINATE_SPACE_WIDTH) % COORDINATE_SPACE_WIDTH,
-              (above + COORDINATE_SPACE_WIDTH) % COORDINATE_SPACE_WIDTH,
-            )
-      return sum + gap * gap
+      if (below <= 0 && above <= 0) return sum
+      const distance = Math.min(
+        (below + COORDINATE_SPACE_WIDTH) % COORDINATE_SPACE_WIDTH,
+        (above + COORDINATE_SPACE_WIDTH) % COORDINATE_SPACE_WIDTH,
+      )
+      return sum + distance * distance
     }, 0)
     minSquared = Math.min(minSquared, squares)
   }

@@ -13,7 +13,7 @@ export interface KademliaNodeState extends OverlayPeer {
   /** The replacement cache: for each bucket, the most recent contact that did not fit. */
   spares: Readonly<Record<number, DhtId>>
   underWay?: readonly KademliaLookup[]
-  /** The remaining lookups of a join or a repair. */
+  /** The lookups that the current join or repair still has to run. */
   upkeep?: readonly KademliaMaintenanceTask[]
 }
 
@@ -37,8 +37,8 @@ export interface KademliaLookup {
 export interface KademliaCandidate {
   readonly id: DhtId
   /**
-   * The node that first reported this candidate. For a candidate from the searching node's own buckets, that node
-   * itself.
+   * The node that first reported this candidate. It is the searching node itself if the candidate came from that node's
+   * own buckets.
    */
   readonly via: DhtId
   readonly status: 'heard' | 'asked' | 'answered' | 'silent'
@@ -46,7 +46,10 @@ export interface KademliaCandidate {
 
 export const xorDistance = (a: DhtId, b: DhtId): number => (a ^ b) >>> 0
 
-/** Returns the index of the highest bit in which two IDs differ. */
+/**
+ * Returns the bucket of node `self` in which node `other` belongs: the position of the highest bit in which their IDs
+ * differ.
+ */
 export const getBucketIndex = (self: DhtId, other: DhtId): number => 31 - Math.clz32(self ^ other)
 
 /** Returns the range of IDs that a node's bucket i covers. */

@@ -1,3 +1,4 @@
+import { integersBetween } from '../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, isInIdRange, listIdsInRange, sampleIdsInRange } from '../idRanges.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
@@ -30,15 +31,12 @@ export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
     buckets: Object.freeze(Array.from({ length: rules.bits }, () => EMPTY_LIST)),
     spares: Object.freeze({}),
   }),
-  *computeStates(ids, rules, random) {
+  computeTables(ids, rules, random) {
     const sorted = sortIdsAscending(ids)
-    const empty = kademliaOverlayAlgorithm.initialState(rules)
-    for (const id of ids) {
+    return (id) => {
       const subtree = nearestSubtreeOf(id, sorted, rules)
-      const buckets = Object.freeze(
-        empty.buckets.map((_, i) => subtree[i] ?? sampleIdsInRange(sorted, getBucketRange(id, i), rules.k, random)),
-      )
-      yield [id, { ...empty, isMember: true, buckets }]
+      const bucketAt = (i: number) => subtree[i] ?? sampleIdsInRange(sorted, getBucketRange(id, i), rules.k, random)
+      return { buckets: Object.freeze(integersBetween(0, rules.bits - 1).map(bucketAt)) }
     }
   },
   startTask(n, task, ctx) {
@@ -84,7 +82,7 @@ export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
   },
 }
 
-/** Whether a node violates `BucketsInRange`. */
+/** Whether a node has a contact outside the ID range of its bucket, or a bucket with more contacts than allowed. */
 export function hasContactInWrongBucket(n: KademliaNodeState, self: DhtId): boolean {
   return n.buckets.some((bucket, i) => {
     if (bucket.length === 0) return false

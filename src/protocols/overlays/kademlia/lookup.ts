@@ -1,11 +1,11 @@
 import type { DhtId } from '../../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../../dht/lookupResults.ts'
-import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
 import {
   deleteKeyAfterTransfer,
   EMPTY_LIST,
+  idsOfOverlayNodes,
   type OverlayKeyOperation,
   type OverlayStoredValue,
   registerPendingRequest,
@@ -29,11 +29,6 @@ const getClosestCandidates = ({ candidates }: KademliaLookup, k: number): Kademl
 export const isMaintenanceLookup = ({ errand }: KademliaLookup): boolean =>
   errand.do === 'refresh' || errand.do === 'republish'
 
-export const findKademliaLookup = (n: KademliaNodeState, number: number): KademliaLookup | undefined =>
-  n.underWay?.find((item) => item.number === number)
-
-const idsOf = (candidates: readonly KademliaCandidate[]): DhtId[] => candidates.map(({ id }) => id)
-
 /**
  * Starts `n.lookup(key)`. This function and the other lookup steps return the lookup if it has finished, and otherwise
  * undefined.
@@ -44,12 +39,12 @@ export function startKademliaLookup(
   chore: KademliaMaintenanceTask | undefined,
   ctx: OverlayContext,
 ): KademliaLookup | undefined {
-  const self = dhtIdOfCurrentNode(ctx)
+  const { self } = ctx
   // A join or a refresh searches for other nodes, so this node is not a candidate. In a search for a key, this node may
   // itself be among the closest, so it is a candidate.
   const seeksOthers = task.do === 'join' || task.do === 'refresh'
   const candidates: KademliaCandidate[] = seeksOthers ? [] : [{ id: self, via: self, status: 'answered' }]
-  // A lookup is identified by the number of its first request.
+  // The lookup needs a unique number, so it takes the number that its first request will get.
   const lookup = addCandidates(
     { number: (n.requests ?? 0) + 1, errand: task, chore, candidates },
     findClosestContacts(n, self, task.key),
@@ -57,7 +52,7 @@ export function startKademliaLookup(
   )
   const own = task.do === 'get' ? n.keys[task.key] : undefined
   if (own !== undefined) return finishLookup(n, lookup, self, own.value, ctx)
-  ctx.noteDetail?.({ kind: 'candidatesChosen', closest: idsOf(getClosestCandidates(lookup, n.rules.k)) })
+  ctx.noteDetail?.({ kind: 'candidatesChosen', closest: idsOfOverlayNodes(getClosestCandidates(lookup, n.rules.k)) })
   return advance(n, lookup, ctx)
 }
 
@@ -78,12 +73,10 @@ function withCandidateStatus(
   ids: readonly DhtId[],
   status: KademliaCandidate['status'],
 ): KademliaLookup {
-  return {
-    ...lookup,
-    candidates: lookup.candidates.map((candidate) =>
-      ids.includes(candidate.id) ? { ...candidate, status } : candidate,
-    ),
-  }
+  const candidates = lookup.candidates.map((candidate) =>
+    ids.includes(candidate.id) ? { ...candidate, status } : candidate,
+  )
+  return { ...lookup, candidates }
 }
 
 function replaceLookup(n: KademliaNodeState, number: number, ...lookup: KademliaLookup[]): undefined {
@@ -96,10 +89,10 @@ function advance(n: KademliaNodeState, lookup: KademliaLookup, ctx: OverlayConte
   if (best.every(({ status }) => status === 'answered')) {
     return errand.item === undefined
       ? finishLookup(n, lookup, best[0]?.id, null, ctx)
-      : storeAt(n, lookup, idsOf(best), errand.item, ctx)
+      : storeAt(n, lookup, idsOfOverlayNodes(best), errand.item, ctx)
   }
   const free = n.rules.alpha - candidates.filter(({ status }) => status === 'asked').length
-  const next = idsOf(best.filter(({ status }) => status === 'heard').slice(0, free))
+  const next = idsOfOverlayNodes(best.filter(({ status }) => status === 'heard').slice(0, free))
   const kind = errand.do === 'get' ? 'find_value' : 'find_node'
   for (const id of next)
     ctx.send(id, {
@@ -129,13 +122,16 @@ export function handleKademliaLookupReply(
   const merged = addCandidates(withCandidateStatus(lookup, [from], 'answered'), message.nodes, from)
   if (ctx.noteDetail !== undefined) {
     const best = getClosestCandidates(merged, n.rules.k)
-    const learned = idsOf(best.filter(({ via }) => via === from))
-    ctx.noteDetail({ kind: 'candidatesMerged', from, closest: idsOf(best), learned })
+    const learned = idsOfOverlayNodes(best.filter(({ via }) => via === from))
+    ctx.noteDetail({ kind: 'candidatesMerged', from, closest: idsOfOverlayNodes(best), learned })
   }
   return advance(n, merged, ctx)
 }
 
-/** Marks a candidate as unresponsive. Contacts that were not among the k closest can take its place. */
+/**
+ * Marks a candidate as unresponsive. The lookup then adds the node's next closest contacts, so that it still has k
+ * candidates.
+ */
 export function handleKademliaLookupTimeout(
   n: KademliaNodeState,
   lookup: KademliaLookup,
@@ -143,19 +139,12 @@ export function handleKademliaLookupTimeout(
   ctx: OverlayContext,
 ): KademliaLookup | undefined {
   const without = withCandidateStatus(lookup, [unresponsiveId], 'silent')
-  return advance(
-    n,
-    addCandidates(
-      without,
-      findClosestContacts(n, dhtIdOfCurrentNode(ctx), lookup.errand.key, getUnresponsiveIds(without)),
-      dhtIdOfCurrentNode(ctx),
-    ),
-    ctx,
-  )
+  const contacts = findClosestContacts(n, ctx.self, lookup.errand.key, getUnresponsiveIds(without))
+  return advance(n, addCandidates(without, contacts, ctx.self), ctx)
 }
 
 const getUnresponsiveIds = ({ candidates }: KademliaLookup): DhtId[] =>
-  idsOf(candidates.filter(({ status }) => status === 'silent'))
+  idsOfOverlayNodes(candidates.filter(({ status }) => status === 'silent'))
 
 function storeAt(
   n: KademliaNodeState,
@@ -177,7 +166,7 @@ function storeAt(
       request: registerPendingRequest(n, id, { for: 'store', search: number }, ctx),
     })
   if (others.length > 0) ctx.note?.({ kind: 'storesSent', key: errand.key, closest: nearest, to: others })
-  return handleKademliaStoreResult(n, lookup, isReplicaHolder ? [dhtIdOfCurrentNode(ctx)] : EMPTY_LIST, ctx)
+  return handleKademliaStoreResult(n, lookup, isReplicaHolder ? [ctx.self] : EMPTY_LIST, ctx)
 }
 
 /** Handles the end of a STORE request. `holders` are the nodes that confirmed it, and is empty after a timeout. */
@@ -192,7 +181,7 @@ export function handleKademliaStoreResult(
   if (n.waiting?.some((item) => item.for === 'store' && item.search === number))
     return replaceLookup(n, number, { ...lookup, stored })
   // Delete the local replica once k closer nodes have the key. In the paper, such a replica expires instead.
-  const isSurplus = stored.length === n.rules.k && !stored.includes(dhtIdOfCurrentNode(ctx))
+  const isSurplus = stored.length === n.rules.k && !stored.includes(ctx.self)
   if (isSurplus && deleteKeyAfterTransfer(n, errand)) ctx.note?.({ kind: 'ownReplicaDeleted' })
   return finishLookup(n, lookup, closestByXor(stored, errand.key, 1)[0], null, ctx)
 }
@@ -213,7 +202,7 @@ function finishLookup(
       : {
           owner,
           value,
-          path: getReferralPath(owner, lookup, dhtIdOfCurrentNode(ctx)),
+          path: getReferralPath(owner, lookup, ctx.self),
           timeouts: getUnresponsiveIds(lookup).length,
         }
   ctx.reply(errand.operation, answer)

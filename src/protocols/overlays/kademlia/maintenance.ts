@@ -1,6 +1,5 @@
 import { createSilentDhtContext } from '../../dht/forwardingContext.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
 import { isInIdRange } from '../idRanges.ts'
 import {
@@ -23,7 +22,7 @@ import {
 import { startKademliaLookup } from './lookup.ts'
 
 export function startKademliaJoin(n: KademliaNodeState, via: DhtId, ctx: OverlayContext): void {
-  recordKademliaContact(n, dhtIdOfCurrentNode(ctx), via)
+  recordKademliaContact(n, ctx.self, via)
   ctx.note?.({ kind: 'kademliaJoinStarted', via })
   n.upkeep = Object.freeze([{ do: 'findSelf' }])
   runKademliaMaintenance(n, ctx)
@@ -33,7 +32,7 @@ export function startKademliaRepair(n: KademliaNodeState, extraContacts: readonl
   const contacts = [...new Set([...n.buckets.flat(), ...extraContacts])]
   n.upkeep = Object.freeze([
     { do: 'findSelf' },
-    ...getKeysStoredOnPeer(n).map((item): KademliaMaintenanceTask => ({ do: 'republish', key: item })),
+    ...getKeysStoredOnPeer(n).map((key): KademliaMaintenanceTask => ({ do: 'republish', key })),
   ])
   pingKademliaContacts(n, contacts, ctx)
   runKademliaMaintenance(n, ctx)
@@ -54,7 +53,7 @@ export function continueMaintenanceAfterLookup(
   ctx: OverlayContext,
 ): void {
   if (lookup?.chore === undefined) return
-  n.upkeep = Object.freeze([...getFollowUpTasks(n, lookup, dhtIdOfCurrentNode(ctx)), ...(n.upkeep ?? EMPTY_LIST)])
+  n.upkeep = Object.freeze([...getFollowUpTasks(n, lookup, ctx.self), ...(n.upkeep ?? EMPTY_LIST)])
   runKademliaMaintenance(n, ctx)
 }
 
@@ -83,7 +82,7 @@ function createLookupTask(
   switch (chore.do) {
     case 'findSelf':
       if (n.isMember) ctx.note?.({ kind: 'ownIdRefreshed' })
-      return { do: n.isMember ? 'refresh' : 'join', key: dhtIdOfCurrentNode(ctx) }
+      return { do: n.isMember ? 'refresh' : 'join', key: ctx.self }
     case 'refresh': {
       const id = chore.range.low + ctx.choose(chore.range.size)
       ctx.note?.({ kind: 'bucketRefreshed', id })

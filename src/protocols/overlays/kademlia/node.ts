@@ -1,5 +1,5 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
 import type { OverlayMessage, OverlayMessageOf } from '../messages.ts'
 import {
@@ -20,7 +20,6 @@ import {
   recordKademliaContact,
 } from './buckets.ts'
 import {
-  findKademliaLookup,
   handleKademliaLookupReply,
   handleKademliaLookupTimeout,
   handleKademliaStoreResult,
@@ -28,7 +27,7 @@ import {
 } from './lookup.ts'
 import { continueMaintenanceAfterLookup, pingKademliaContacts, runKademliaMaintenance } from './maintenance.ts'
 
-/** Handles a message. Every message also records its sender in a k-bucket. */
+/** Handles a message. A Kademlia node first records the sender of every message in a k-bucket. */
 export function handleKademliaMessage(
   n: KademliaNodeState,
   message: OverlayMessage,
@@ -37,7 +36,7 @@ export function handleKademliaMessage(
 ): void {
   const { keys, spares, buckets } = n
   n.isMember = true
-  const isNew = recordKademliaContact(n, dhtIdOfCurrentNode(ctx), from)
+  const isNew = recordKademliaContact(n, ctx.self, from)
   if (isNew) {
     ctx.note?.({ kind: 'contactAdded', contact: from, before: buckets, after: n.buckets, k: n.rules.k })
     shareKeys(n, from, ctx)
@@ -81,18 +80,18 @@ function handle(n: KademliaNodeState, message: OverlayMessage, from: DhtId, ctx:
 
 function handleFind(
   n: KademliaNodeState,
-  { kind, key: target, request }: OverlayMessageOf<'find_node' | 'find_value'>,
+  { kind, key, request }: OverlayMessageOf<'find_node' | 'find_value'>,
   from: DhtId,
   ctx: OverlayContext,
 ): void {
-  const value = kind === 'find_value' ? n.keys[target]?.value : undefined
+  const value = kind === 'find_value' ? n.keys[key]?.value : undefined
   if (value !== undefined) {
     ctx.send(from, { kind: 'value', value, request })
-    return ctx.note?.({ kind: 'valueReturned', key: target, value, to: from })
+    return ctx.note?.({ kind: 'valueReturned', key, value, to: from })
   }
-  const nodes = findClosestContacts(n, dhtIdOfCurrentNode(ctx), target, [from])
+  const nodes = findClosestContacts(n, ctx.self, key, [from])
   ctx.send(from, { kind: 'nodes', nodes, request })
-  ctx.note?.({ kind: 'contactsReturned', key: target, contacts: nodes })
+  ctx.note?.({ kind: 'contactsReturned', key, contacts: nodes })
 }
 
 function handleLookupReply(
@@ -125,7 +124,7 @@ function findActiveLookup(
   waiting: PendingOverlayRequest | undefined,
 ): KademliaLookup | undefined {
   if (waiting?.for !== 'find' && waiting?.for !== 'store') return undefined
-  const lookup = findKademliaLookup(n, waiting.search)
+  const lookup = n.underWay?.find(({ number }) => number === waiting.search)
   return waiting.for === 'find' && lookup?.stored !== undefined ? undefined : lookup
 }
 
@@ -135,25 +134,25 @@ function findActiveLookup(
  * 2.5).
  */
 function shareKeys(n: KademliaNodeState, newcomer: DhtId, ctx: OverlayContext): void {
-  const self = dhtIdOfCurrentNode(ctx)
+  const { self } = ctx
   const shared = getKeysStoredOnPeer(n).filter((item) => {
     const nearest = closestByXor([self, ...findClosestContacts(n, self, item)], item, n.rules.k)
     return nearest.includes(newcomer) && nearest.find((id) => id !== newcomer) === self
   })
-  for (const one of shared) ctx.send(newcomer, { kind: 'store', key: one, item: n.keys[one] as OverlayStoredValue })
+  for (const key of shared) ctx.send(newcomer, { kind: 'store', key, item: n.keys[key] as OverlayStoredValue })
   if (shared.length > 0) ctx.note?.({ kind: 'replicasShared', keys: shared, to: newcomer })
 }
 
 export function handleKademliaTimeout(n: KademliaNodeState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
   const { to } = waiting
-  const i = getBucketIndex(dhtIdOfCurrentNode(ctx), to)
+  const i = getBucketIndex(ctx.self, to)
   const spare = n.spares[i]
   // One timeout during a lookup does not prove that the contact is dead, because this node may be the disconnected one.
   // So such a timeout evicts the contact only if a replacement is available (Kademlia paper, section 4.1).
   const isConsideredDead = spare !== undefined || waiting.for === 'probe' || !n.isMember
   const evicts =
     isConsideredDead && n.buckets[i]?.includes(to) === true && isOverlayCodeLineEnabled(n.rules, 'repair.forget')
-  if (evicts) evictKademliaContact(n, dhtIdOfCurrentNode(ctx), to)
+  if (evicts) evictKademliaContact(n, ctx.self, to)
   ctx.note?.({ kind: 'contactTimedOut', to, wasPinged: waiting.for === 'probe', isEvicted: evicts, spare })
   if (waiting.for === 'probe') {
     if (evicts && spare !== undefined) pingKademliaContacts(n, [spare], ctx)

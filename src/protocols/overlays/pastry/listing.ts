@@ -1,6 +1,6 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
-import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE, QUERY_REPLY_PSEUDOCODE } from '../forwarding.ts'
+import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE } from '../forwarding.ts'
 import { createTableRepairPseudocode } from '../prefix/repair.ts'
 
 /** Based on Rowstron and Druschel 2001: routing follows table 1, and node arrival and departure follow section 2.4. */
@@ -14,8 +14,7 @@ export const pastryPseudocode: readonly PseudocodeProcedure[] = [
     deliver: 'if next = n: deliver(key, msg)',
     ...QUERY_FORWARDING_PSEUDOCODE,
   }),
-  QUERY_DELIVERY_PSEUDOCODE,
-  QUERY_REPLY_PSEUDOCODE,
+  ...QUERY_DELIVERY_PSEUDOCODE,
   defineProcedure('join', 'n.join(a)', {
     ask: 'a.route(n, join)',
     rows: 'R = rows from nodes on the path',

@@ -1,47 +1,41 @@
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
-import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, transferKeysToOwners } from '../forwarding.ts'
+import { createQueryHandlers } from '../forwarding.ts'
 import type { OverlayMessage } from '../messages.ts'
-import { EMPTY_LIST } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
-import {
-  addLiveContact,
-  announcePeerArrival,
-  copyTableEntries,
-  handleLivenessProbe,
-  handleLivenessProbeReply,
-  type RoutingTableMaintainer,
-} from '../prefix/repair.ts'
+import { createRoutingTableHandlers } from '../prefix/repair.ts'
 import { withNodeInRoutingTable, withoutNodeInRoutingTable } from '../prefix/table.ts'
 import { getLeafSetRange, getPastryContacts, getPastryNextHop, type PastryNodeState, selectLeafSet } from './routing.ts'
 
-export const queryForwarderForPastry: QueryForwarder<PastryNodeState> = {
+export const pastryQueryHandlers = createQueryHandlers<PastryNodeState>({
   chooseNextHop(n, { errand, dead, path, origin }, ctx) {
-    const hop = getPastryNextHop(n, dhtIdOfCurrentNode(ctx), errand.key, dead, path)
+    const hop = getPastryNextHop(n, ctx.self, errand.key, dead, path)
     ctx.noteDetail?.({ kind: 'pastryHopChosen', task: errand, hop, leafRange: getLeafSetRange(n), digits: n.rules })
     if (errand.do === 'join' && !hop.owner) {
       // Send the joining node the table rows that it can reuse. If both IDs share l leading digits, these are rows 0 to
       // l.
-      const rows = n.table.slice(0, sharedPrefixLength(dhtIdOfCurrentNode(ctx), origin, n.rules) + 1)
+      const rows = n.table.slice(0, sharedPrefixLength(ctx.self, origin, n.rules) + 1)
       ctx.send(origin, { kind: 'state', nodes: rows.flat(2) })
       ctx.note?.({ kind: 'tableRowsSent', to: origin })
     }
     return hop
   },
-  deliver(n, query, ctx) {
-    if (query.errand.do !== 'join') return serveOverlayQuery(n, query, ctx)
-    ctx.send(query.origin, { kind: 'welcome', nodes: getPastryContacts(n), request: query.request })
-    ctx.note?.({ kind: 'leafSetAndTableSent', to: query.origin })
+  acceptJoin(n, { origin, request }, ctx) {
+    ctx.send(origin, { kind: 'welcome', nodes: getPastryContacts(n), request })
+    ctx.note?.({ kind: 'leafSetAndTableSent', to: origin })
   },
-}
+})
 
 function isNewLeaf(n: PastryNodeState, self: DhtId, other: DhtId): boolean {
   const range = getLeafSetRange(n)
   return other !== self && (range === undefined || inOpenInterval(other, ...range)) && !n.leaves.includes(other)
 }
 
-export const pastryTableMaintainer: RoutingTableMaintainer<PastryNodeState> = {
+function transferKeysToCloserNodes(n: PastryNodeState, ctx: OverlayContext): void {
+  pastryQueryHandlers.transferKeys(n, (key) => !getPastryNextHop(n, ctx.self, key).owner, ctx)
+}
+
+export const pastryTableHandlers = createRoutingTableHandlers<PastryNodeState>({
   contacts: getPastryContacts,
   canAdd: (n, self, other) =>
     isNewLeaf(n, self, other) || withNodeInRoutingTable(n.table, self, other, 1, n.rules) !== n.table,
@@ -55,15 +49,8 @@ export const pastryTableMaintainer: RoutingTableMaintainer<PastryNodeState> = {
     n.leaves = Object.freeze(n.leaves.filter((id) => id !== other))
     n.table = withoutNodeInRoutingTable(n.table, other)
   },
-  repairKeys(n, ctx) {
-    transferKeysToOwners(
-      queryForwarderForPastry,
-      n,
-      (one) => !getPastryNextHop(n, dhtIdOfCurrentNode(ctx), one, EMPTY_LIST, EMPTY_LIST).owner,
-      ctx,
-    )
-  },
-}
+  repairKeys: transferKeysToCloserNodes,
+})
 
 export function handlePastryMessage(
   n: PastryNodeState,
@@ -73,20 +60,17 @@ export function handlePastryMessage(
 ): void {
   switch (message.kind) {
     case 'state':
-      return copyTableEntries(pastryTableMaintainer, n, from, message.nodes, 'tableRows', ctx)
+      return pastryTableHandlers.copyEntries(n, from, message.nodes, 'tableRows', ctx)
     case 'welcome':
-      endDhtRequest(n, message.request, ctx)
-      copyTableEntries(pastryTableMaintainer, n, from, message.nodes, 'leafSet', ctx)
-      return announcePeerArrival(pastryTableMaintainer, n, ctx)
+      return pastryTableHandlers.completeJoin(n, message, from, 'leafSet', ctx)
     case 'arrived':
-      if (addLiveContact(pastryTableMaintainer, n, from, 'pastryArrival', ctx)) pastryTableMaintainer.repairKeys(n, ctx)
-      else ctx.note?.({ kind: 'nothingChanged' })
-      return
+      if (pastryTableHandlers.addLiveContact(n, from, 'pastryArrival', ctx)) return transferKeysToCloserNodes(n, ctx)
+      return ctx.note?.({ kind: 'nothingChanged' })
     case 'probe':
-      return handleLivenessProbe(pastryTableMaintainer, n, message, from, ctx)
+      return pastryTableHandlers.onProbe(n, message, from, ctx)
     case 'alive':
-      return handleLivenessProbeReply(pastryTableMaintainer, n, message, from, ctx)
+      return pastryTableHandlers.onProbeReply(n, message, from, ctx)
     default:
-      return handleQueryMessage(queryForwarderForPastry, n, message, from, ctx)
+      return pastryQueryHandlers.receive(n, message, from, ctx)
   }
 }

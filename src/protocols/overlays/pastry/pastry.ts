@@ -1,12 +1,11 @@
 import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
-import { handleQueryTimeout, sendOverlayJoinQuery, startOverlayQuery } from '../forwarding.ts'
+import { sendOverlayJoinQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
-import { handleLivenessProbeTimeout, startRoutingTableRepair } from '../prefix/repair.ts'
 import { computePrefixRoutingTable } from '../prefix/table.ts'
 import type { OverlaySettings } from '../settings.ts'
 import { pastryPseudocode } from './listing.ts'
-import { handlePastryMessage, pastryTableMaintainer, queryForwarderForPastry } from './node.ts'
+import { handlePastryMessage, pastryQueryHandlers, pastryTableHandlers } from './node.ts'
 import {
   findNumericallyClosestId,
   getPastryContacts,
@@ -24,27 +23,21 @@ export const pastryOverlayAlgorithm: OverlayAlgorithm<PastryNodeState> = {
   readsAnyReplica: false,
   parameters: ({ digitBits, leaves }) => ({ digitBits: `b = ${digitBits}`, leaves: `leaf set of ${leaves}` }),
   initialState: (rules) => ({ ...createOverlayPeer(rules), table: EMPTY_LIST, leaves: EMPTY_LIST }),
-  *computeStates(ids, rules, random) {
+  computeTables(ids, rules, random) {
     const sorted = sortIdsAscending(ids)
-    for (const id of ids) {
-      yield [
-        id,
-        {
-          ...createOverlayPeer(rules),
-          isMember: true,
-          table: computePrefixRoutingTable(id, sorted, 1, rules, random),
-          leaves: computeLeafSet(id, sorted, rules),
-        },
-      ]
-    }
+    return (id) => ({
+      table: computePrefixRoutingTable(id, sorted, 1, rules, random),
+      leaves: computeLeafSet(id, sorted, rules),
+    })
   },
-  startTask: (n, task, ctx) => startOverlayQuery(queryForwarderForPastry, n, task, ctx),
+
+  startTask: pastryQueryHandlers.start,
   join: sendOverlayJoinQuery,
-  repair: (n, extraContacts, ctx) => startRoutingTableRepair(pastryTableMaintainer, n, extraContacts, ctx),
+  repair: pastryTableHandlers.startRepair,
   receive: handlePastryMessage,
   onTimeout(n, waiting, ctx) {
-    if (waiting.for === 'probe') handleLivenessProbeTimeout(pastryTableMaintainer, n, waiting.to, ctx)
-    else handleQueryTimeout(queryForwarderForPastry, n, waiting, ctx)
+    if (waiting.for === 'probe') pastryTableHandlers.onProbeTimeout(n, waiting.to, ctx)
+    else pastryQueryHandlers.onTimeout(n, waiting, ctx)
   },
   contacts: getPastryContacts,
   tables: ({ leaves, table }) => ({ leaves, table }),

@@ -1,5 +1,6 @@
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
+import { EMPTY_LIST } from '../peer.ts'
 import { getIdDigit, sharedPrefixLength } from '../prefix/digits.ts'
 import type { PrefixRoutingPeer } from '../prefix/repair.ts'
 import { getRoutingTableEntry } from '../prefix/table.ts'
@@ -13,8 +14,10 @@ export interface PastryNodeState extends PrefixRoutingPeer {
   leaves: readonly DhtId[]
 }
 
-/** A hop with the routing case that chose it (table 1 of the Pastry paper). */
-export interface PastryHop extends DhtNextHop {
+/**
+ * A next hop. `by` names the rule that chose it: the leaf set, the routing table, or the paper's "rare case" (table 1).
+ */
+interface PastryHop extends DhtNextHop {
   readonly by: 'leaves' | 'table' | 'rare'
 }
 
@@ -57,8 +60,8 @@ export function getPastryNextHop(
   n: PastryNodeState,
   self: DhtId,
   key: DhtId,
-  dead: readonly DhtId[],
-  visited: readonly DhtId[],
+  dead: readonly DhtId[] = EMPTY_LIST,
+  visited: readonly DhtId[] = EMPTY_LIST,
 ): PastryHop {
   const { rules } = n
   const closest = (ids: readonly DhtId[], by: PastryHop['by']): PastryHop => {

@@ -1,7 +1,7 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { CopiedEntriesSource, LiveContactSource, OverlayContext, OverlayProbeReason } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
 import { EMPTY_LIST, hasPendingRequestFor, type OverlayPeer, registerPendingRequest } from '../peer.ts'
@@ -9,7 +9,7 @@ import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { sharedPrefixLength } from './digits.ts'
 import type { PrefixRoutingTable } from './table.ts'
 
-/** A node of Pastry or Tapestry. */
+/** The state that Pastry and Tapestry nodes have in common. */
 export interface PrefixRoutingPeer extends OverlayPeer {
   table: PrefixRoutingTable
   upkeep?: RepairState
@@ -26,7 +26,7 @@ interface RepairState {
 }
 
 /** The protocol-specific operations on the routing tables of a Pastry or Tapestry node. */
-export interface RoutingTableMaintainer<S> {
+interface RoutingTableMaintainer<S> {
   contacts(n: S): readonly DhtId[]
   canAdd(n: S, self: DhtId, other: DhtId): boolean
   /** Adds a node to the tables where it fits. Returns whether it was added. */
@@ -36,7 +36,10 @@ export interface RoutingTableMaintainer<S> {
   repairKeys(n: S, ctx: OverlayContext): void
 }
 
-/** @param keys The pseudocode of the last line of `repair`, which handles the stored keys. */
+/**
+ * Returns the pseudocode of repair in Pastry and Tapestry. Only its last line differs between them, and `keys` is that
+ * line.
+ */
 export const createTableRepairPseudocode = (keys: string): PseudocodeProcedure[] => [
   defineProcedure('repair', 'n.repair()', {
     probe: 'probe every known node',
@@ -51,134 +54,107 @@ export const createTableRepairPseudocode = (keys: string): PseudocodeProcedure[]
   }),
 ]
 
-/**
- * Starts a repair, as in the Pastry and Tapestry papers. The node probes its contacts and removes those that time out.
- * It finds replacements in the replies of the other contacts, and adds a replacement only after probing it too.
- */
-export function startRoutingTableRepair<S extends PrefixRoutingPeer>(
-  maintainer: RoutingTableMaintainer<S>,
-  n: S,
-  extraContacts: readonly DhtId[],
-  ctx: OverlayContext,
-): void {
-  n.upkeep = Object.freeze({ asked: EMPTY_LIST, dead: EMPTY_LIST, hasGaps: false })
-  probe(n, [...maintainer.contacts(n), ...extraContacts], 'known', ctx)
-  continueRepair(maintainer, n, ctx)
-}
-
-function probe(n: PrefixRoutingPeer, ids: readonly DhtId[], reason: OverlayProbeReason, ctx: OverlayContext): void {
-  const upkeep = n.upkeep as RepairState
-  const fresh = [...new Set(ids)].filter((id) => !upkeep.asked.includes(id))
-  if (fresh.length === 0) return
-  n.upkeep = Object.freeze({ ...upkeep, asked: [...upkeep.asked, ...fresh] })
-  for (const id of fresh) ctx.send(id, { kind: 'probe', request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
-  ctx.note?.({ kind: 'probesSent', to: fresh, reason })
-}
-
-export function handleLivenessProbe<S extends PrefixRoutingPeer>(
-  maintainer: RoutingTableMaintainer<S>,
-  n: S,
-  { request }: OverlayMessageOf<'probe'>,
-  from: DhtId,
-  ctx: OverlayContext,
-): void {
-  // Reply first, and add the sender afterward. Adding the sender may push another node out of the tables, and the
-  // sender needs to learn about that node.
-  ctx.send(from, { kind: 'alive', nodes: maintainer.contacts(n), request })
-  if (!addLiveContact(maintainer, n, from, 'probe', ctx)) ctx.note?.({ kind: 'nothingChanged' })
-  ctx.note?.({ kind: 'probeAnswered' })
-}
-
-export function handleLivenessProbeReply<S extends PrefixRoutingPeer>(
-  maintainer: RoutingTableMaintainer<S>,
-  n: S,
-  { nodes, request }: OverlayMessageOf<'alive'>,
-  from: DhtId,
-  ctx: OverlayContext,
-): void {
-  if (endDhtRequest(n, request, ctx) === undefined)
-    return ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'alive' })
-  const { requests } = n
-  const isAdded = addLiveContact(maintainer, n, from, 'probeReply', ctx)
-  probe(
-    n,
-    nodes.filter((id) => maintainer.canAdd(n, dhtIdOfCurrentNode(ctx), id)),
-    'candidates',
-    ctx,
-  )
-  continueRepair(maintainer, n, ctx)
-  if (!isAdded && n.requests === requests) ctx.note?.({ kind: 'nothingChanged' })
-}
-
-export function handleLivenessProbeTimeout<S extends PrefixRoutingPeer>(
-  maintainer: RoutingTableMaintainer<S>,
-  n: S,
-  deadNode: DhtId,
-  ctx: OverlayContext,
-): void {
-  const { asked, dead, hasGaps } = n.upkeep as RepairState
-  const forgets = maintainer.contacts(n).includes(deadNode) && isOverlayCodeLineEnabled(n.rules, 'repair.forget')
-  if (forgets) maintainer.remove(n, deadNode)
-  n.upkeep = Object.freeze({ asked, dead: [...dead, deadNode], hasGaps: hasGaps || forgets })
-  ctx.note?.({ kind: 'probeTimedOut', to: deadNode, isRemoved: forgets })
-  continueRepair(maintainer, n, ctx)
-}
-
-function continueRepair<S extends PrefixRoutingPeer>(
-  maintainer: RoutingTableMaintainer<S>,
-  n: S,
-  ctx: OverlayContext,
-): void {
-  if (hasPendingRequestFor(n, 'probe')) return
-  const { dead, hasGaps } = n.upkeep as RepairState
-  if (hasGaps) {
-    n.upkeep = Object.freeze({ asked: dead, dead, hasGaps: false })
-    probe(n, maintainer.contacts(n), 'known', ctx)
-    return continueRepair(maintainer, n, ctx)
+/** Returns the handlers that fill and repair the routing tables of a Pastry or Tapestry node. */
+export function createRoutingTableHandlers<S extends PrefixRoutingPeer>(maintainer: RoutingTableMaintainer<S>) {
+  /**
+   * Starts a repair, as in the Pastry and Tapestry papers. The node probes its contacts and removes those that time out.
+   * It finds replacements in the replies of the other contacts, and adds a replacement only after probing it too.
+   */
+  function startRepair(n: S, extraContacts: readonly DhtId[], ctx: OverlayContext): void {
+    n.upkeep = Object.freeze({ asked: EMPTY_LIST, dead: EMPTY_LIST, hasGaps: false })
+    probe(n, [...maintainer.contacts(n), ...extraContacts], 'known', ctx)
+    continueRepair(n, ctx)
   }
-  delete n.upkeep
-  ctx.note?.({ kind: 'probingFinished' })
-  maintainer.repairKeys(n, ctx)
-}
 
-/** Adds a node that is known to be alive. Returns whether a table changed. */
-export function addLiveContact<S extends PrefixRoutingPeer>(
-  maintainer: RoutingTableMaintainer<S>,
-  n: S,
-  other: DhtId,
-  source: LiveContactSource,
-  ctx: OverlayContext,
-): boolean {
-  const { table } = n
-  const isAdded = maintainer.add(n, dhtIdOfCurrentNode(ctx), other)
-  const row = n.table === table ? undefined : sharedPrefixLength(dhtIdOfCurrentNode(ctx), other, n.rules)
-  ctx.note?.({ kind: 'liveContactLearned', contact: other, source, isAdded, row })
-  return isAdded
-}
+  function probe(n: PrefixRoutingPeer, ids: readonly DhtId[], reason: OverlayProbeReason, ctx: OverlayContext): void {
+    const upkeep = n.upkeep as RepairState
+    const fresh = [...new Set(ids)].filter((id) => !upkeep.asked.includes(id))
+    if (fresh.length === 0) return
+    n.upkeep = Object.freeze({ ...upkeep, asked: [...upkeep.asked, ...fresh] })
+    for (const id of fresh)
+      ctx.send(id, { kind: 'probe', request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
+    ctx.note?.({ kind: 'probesSent', to: fresh, reason })
+  }
 
-/** Adds the member `from` and the nodes that it sent to a joining node's tables, where they fit. */
-export function copyTableEntries<S extends PrefixRoutingPeer>(
-  maintainer: RoutingTableMaintainer<S>,
-  n: S,
-  from: DhtId,
-  nodes: readonly DhtId[],
-  source: CopiedEntriesSource,
-  ctx: OverlayContext,
-): void {
-  const added = [from, ...nodes].filter((id) => maintainer.add(n, dhtIdOfCurrentNode(ctx), id))
-  ctx.note?.({ kind: 'entriesCopied', from, source, added })
-}
+  function onProbe(n: S, { request }: OverlayMessageOf<'probe'>, from: DhtId, ctx: OverlayContext): void {
+    // Reply first, and add the sender afterward. Adding the sender may push another node out of the tables, and the
+    // sender needs to learn about that node.
+    ctx.send(from, { kind: 'alive', nodes: maintainer.contacts(n), request })
+    if (!addLiveContact(n, from, 'probe', ctx)) ctx.note?.({ kind: 'nothingChanged' })
+    ctx.note?.({ kind: 'probeAnswered' })
+  }
 
-/** Makes a joining node a member and announces its arrival to all its contacts. */
-export function announcePeerArrival<S extends PrefixRoutingPeer>(
-  maintainer: RoutingTableMaintainer<S>,
-  n: S,
-  ctx: OverlayContext,
-): void {
-  n.isMember = true
-  ctx.note?.({ kind: 'tableBuilt' })
-  if (!isOverlayCodeLineEnabled(n.rules, 'join.announce')) return
-  const known = maintainer.contacts(n)
-  for (const id of known) ctx.send(id, { kind: 'arrived' })
-  ctx.note?.({ kind: 'arrivalAnnounced', to: known })
+  function onProbeReply(n: S, { nodes, request }: OverlayMessageOf<'alive'>, from: DhtId, ctx: OverlayContext): void {
+    if (endDhtRequest(n, request, ctx) === undefined)
+      return ctx.note?.({ kind: 'lateReplyIgnored', from, reply: 'alive' })
+    const { requests } = n
+    const isAdded = addLiveContact(n, from, 'probeReply', ctx)
+    const candidates = nodes.filter((id) => maintainer.canAdd(n, ctx.self, id))
+    probe(n, candidates, 'candidates', ctx)
+    continueRepair(n, ctx)
+    if (!isAdded && n.requests === requests) ctx.note?.({ kind: 'nothingChanged' })
+  }
+
+  function onProbeTimeout(n: S, deadNode: DhtId, ctx: OverlayContext): void {
+    const { asked, dead, hasGaps } = n.upkeep as RepairState
+    const forgets = maintainer.contacts(n).includes(deadNode) && isOverlayCodeLineEnabled(n.rules, 'repair.forget')
+    if (forgets) maintainer.remove(n, deadNode)
+    n.upkeep = Object.freeze({ asked, dead: [...dead, deadNode], hasGaps: hasGaps || forgets })
+    ctx.note?.({ kind: 'probeTimedOut', to: deadNode, isRemoved: forgets })
+    continueRepair(n, ctx)
+  }
+
+  function continueRepair(n: S, ctx: OverlayContext): void {
+    if (hasPendingRequestFor(n, 'probe')) return
+    const { dead, hasGaps } = n.upkeep as RepairState
+    if (hasGaps) {
+      n.upkeep = Object.freeze({ asked: dead, dead, hasGaps: false })
+      probe(n, maintainer.contacts(n), 'known', ctx)
+      return continueRepair(n, ctx)
+    }
+    delete n.upkeep
+    ctx.note?.({ kind: 'probingFinished' })
+    maintainer.repairKeys(n, ctx)
+  }
+
+  /** Adds a node that is known to be alive. Returns whether a table changed. */
+  function addLiveContact(n: S, other: DhtId, source: LiveContactSource, ctx: OverlayContext): boolean {
+    const { table } = n
+    const isAdded = maintainer.add(n, ctx.self, other)
+    const row = n.table === table ? undefined : sharedPrefixLength(ctx.self, other, n.rules)
+    ctx.note?.({ kind: 'liveContactLearned', contact: other, source, isAdded, row })
+    return isAdded
+  }
+
+  /** Adds the member `from` and the nodes that it sent to a joining node's tables, where they fit. */
+  function copyEntries(
+    n: S,
+    from: DhtId,
+    nodes: readonly DhtId[],
+    source: CopiedEntriesSource,
+    ctx: OverlayContext,
+  ): void {
+    const added = [from, ...nodes].filter((id) => maintainer.add(n, ctx.self, id))
+    ctx.note?.({ kind: 'entriesCopied', from, source, added })
+  }
+
+  /** Completes a join with the nodes that member `from` has sent, and announces the new member to all its contacts. */
+  function completeJoin(
+    n: S,
+    { nodes, request }: OverlayMessageOf<'welcome'>,
+    from: DhtId,
+    source: CopiedEntriesSource,
+    ctx: OverlayContext,
+  ): void {
+    endDhtRequest(n, request, ctx)
+    copyEntries(n, from, nodes, source, ctx)
+    n.isMember = true
+    ctx.note?.({ kind: 'tableBuilt' })
+    if (!isOverlayCodeLineEnabled(n.rules, 'join.announce')) return
+    const known = maintainer.contacts(n)
+    for (const id of known) ctx.send(id, { kind: 'arrived' })
+    ctx.note?.({ kind: 'arrivalAnnounced', to: known })
+  }
+
+  return { startRepair, onProbe, onProbeReply, onProbeTimeout, addLiveContact, copyEntries, completeJoin }
 }

@@ -1,6 +1,6 @@
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
-import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE, QUERY_REPLY_PSEUDOCODE } from '../forwarding.ts'
+import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE } from '../forwarding.ts'
 import { createTableRepairPseudocode } from '../prefix/repair.ts'
 
 /** Based on Zhao et al. 2004, section III: NextHop, object publication and location, and node insertion. */
@@ -21,8 +21,7 @@ export const tapestryPseudocode: readonly PseudocodeProcedure[] = [
     here: 'if n stores key: deliver(key, get)',
     pointer: 'if n has a pointer: next = server',
   }),
-  QUERY_DELIVERY_PSEUDOCODE,
-  QUERY_REPLY_PSEUDOCODE,
+  ...QUERY_DELIVERY_PSEUDOCODE,
   defineProcedure('join', 'n.join(a)', {
     ask: 'surrogate = a.route(n, join)',
     copy: 'R = the surrogate’s routing table',

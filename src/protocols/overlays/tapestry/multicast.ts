@@ -1,5 +1,5 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
+import { endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
 import { EMPTY_LIST, registerPendingRequest } from '../peer.ts'
@@ -23,13 +23,13 @@ export function startJoinMulticast(
   ctx: OverlayContext,
 ): void {
   if (findMulticast(n, newcomer) !== undefined) return
-  replaceMulticast(n, newcomer, { newcomer, parent, reached: [dhtIdOfCurrentNode(ctx)] })
+  replaceMulticast(n, newcomer, { newcomer, parent, reached: [ctx.self] })
   const entries = isOverlayCodeLineEnabled(n.rules, 'insert.multicast') ? n.table.slice(level).flat() : []
   sendToChildren(n, newcomer, entries, ctx)
   finishIfAcknowledged(n, newcomer, ctx)
 }
 
-/** Sends the multicast to the first node of each entry. */
+/** Sends the multicast to the first node of each routing table entry in `entries`, skipping the joining node. */
 function sendToChildren(
   n: TapestryNodeState,
   newcomer: DhtId,
@@ -38,8 +38,8 @@ function sendToChildren(
 ): void {
   const children = entries.flatMap((entry) => entry.find((id) => id !== newcomer) ?? [])
   for (const child of children) {
-    const level = sharedPrefixLength(dhtIdOfCurrentNode(ctx), child, n.rules) + 1
-    // Wait longer than the child waits for its own children.
+    const level = sharedPrefixLength(ctx.self, child, n.rules) + 1
+    // The receiver acknowledges only after its own receivers have replied or timed out, so wait longer than it does.
     const timeouts = 2 * (getIdDigitCount(n.rules) - level) + 1
     ctx.send(child, {
       kind: 'multicast',
@@ -65,14 +65,14 @@ export function handleTapestryMulticastAck(
   finishIfAcknowledged(n, state.newcomer, ctx)
 }
 
-/** Resends the multicast to the next node in the same entry when a child times out. */
+/** If a receiver of the multicast times out, sends the multicast to the next node in the same routing table entry. */
 export function handleTapestryMulticastTimeout(
   n: TapestryNodeState,
   newcomer: DhtId,
   deadNode: DhtId,
   ctx: OverlayContext,
 ): void {
-  const { row, digit } = findRoutingTablePosition(dhtIdOfCurrentNode(ctx), deadNode, n.rules)
+  const { row, digit } = findRoutingTablePosition(ctx.self, deadNode, n.rules)
   const entry = getRoutingTableEntry(n.table, row, digit)
   ctx.note?.({ kind: 'multicastTimedOut', to: deadNode })
   sendToChildren(n, newcomer, [entry.slice(entry.indexOf(deadNode) + 1)], ctx)

@@ -1,42 +1,32 @@
 import { createSilentDhtContext } from '../../dht/forwardingContext.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext } from '../facts.ts'
-import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, startOverlayQuery } from '../forwarding.ts'
+import { createQueryHandlers } from '../forwarding.ts'
 import type { OverlayMessage } from '../messages.ts'
 import { getKeysStoredOnPeer, type OverlayKeyOperation, storeOverlayKey } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
-import {
-  addLiveContact,
-  announcePeerArrival,
-  copyTableEntries,
-  handleLivenessProbe,
-  handleLivenessProbeReply,
-  type RoutingTableMaintainer,
-} from '../prefix/repair.ts'
+import { createRoutingTableHandlers } from '../prefix/repair.ts'
 import { type PrefixRoutingTable, withNodeInRoutingTable, withoutNodeInRoutingTable } from '../prefix/table.ts'
 import { handleTapestryMulticastAck, startJoinMulticast } from './multicast.ts'
 import { chooseTapestryNextHop, sendObjectPointers, storeObjectPointers } from './objects.ts'
 import type { TapestryNodeState } from './routing.ts'
 
-export const queryForwarderForTapestry: QueryForwarder<TapestryNodeState> = {
+export const tapestryQueryHandlers = createQueryHandlers<TapestryNodeState>({
   chooseNextHop: chooseTapestryNextHop,
-  deliver(n, query, ctx) {
-    if (query.errand.do !== 'join') return serveOverlayQuery(n, query, ctx)
-    const { origin, request } = query
+  acceptJoin(n, { origin, request }, ctx) {
     ctx.send(origin, { kind: 'welcome', nodes: n.table.flat(2), request })
     ctx.note?.({ kind: 'surrogateReached' })
     insert(n, origin, ctx)
     // This node is the surrogate: the member at which the join was delivered. Notify all nodes that share at least as
     // many digits with the joining node as this node does. Each has an empty table entry that the joining node fills.
-    startJoinMulticast(n, origin, sharedPrefixLength(dhtIdOfCurrentNode(ctx), origin, n.rules), null, ctx)
+    startJoinMulticast(n, origin, sharedPrefixLength(ctx.self, origin, n.rules), null, ctx)
   },
-}
+})
 
 const tableWith = (n: TapestryNodeState, self: DhtId, other: DhtId): PrefixRoutingTable =>
   withNodeInRoutingTable(n.table, self, other, 1 + n.rules.backups, n.rules)
 
-export const tapestryTableMaintainer: RoutingTableMaintainer<TapestryNodeState> = {
+export const tapestryTableHandlers = createRoutingTableHandlers<TapestryNodeState>({
   contacts: (n) => n.table.flat(2),
   canAdd: (n, self, other) => tableWith(n, self, other) !== n.table,
   add(n, self, other) {
@@ -48,12 +38,11 @@ export const tapestryTableMaintainer: RoutingTableMaintainer<TapestryNodeState> 
     n.table = withoutNodeInRoutingTable(n.table, other)
   },
   repairKeys(n, ctx) {
-    const objects = getKeysStoredOnPeer(n)
-    for (const object of objects)
-      startOverlayQuery(queryForwarderForTapestry, n, { do: 'republish', key: object }, createSilentDhtContext(ctx))
-    if (objects.length > 0) ctx.note?.({ kind: 'objectsRepublished', keys: objects })
+    const keys = getKeysStoredOnPeer(n)
+    for (const key of keys) tapestryQueryHandlers.start(n, { do: 'republish', key }, createSilentDhtContext(ctx))
+    if (keys.length > 0) ctx.note?.({ kind: 'objectsRepublished', keys })
   },
-}
+})
 
 /** Starts a lookup, get or put. An object stays on the node that puts it, and only its location is published. */
 export function startTapestryKeyOperation(
@@ -65,11 +54,11 @@ export function startTapestryKeyOperation(
     storeOverlayKey(n, errand.key, item)
     ctx.note?.({ kind: 'objectPublished', key: errand.key, value: item.value })
   }
-  startOverlayQuery(queryForwarderForTapestry, n, errand, ctx)
+  tapestryQueryHandlers.start(n, errand, ctx)
 }
 
 function insert(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): boolean {
-  const isAdded = addLiveContact(tapestryTableMaintainer, n, newcomer, 'tapestryInsertion', ctx)
+  const isAdded = tapestryTableHandlers.addLiveContact(n, newcomer, 'tapestryInsertion', ctx)
   if (isAdded) sendObjectPointers(n, newcomer, ctx)
   return isAdded
 }
@@ -82,11 +71,9 @@ export function handleTapestryMessage(
 ): void {
   switch (message.kind) {
     case 'welcome':
-      endDhtRequest(n, message.request, ctx)
-      copyTableEntries(tapestryTableMaintainer, n, from, message.nodes, 'surrogateTable', ctx)
-      return announcePeerArrival(tapestryTableMaintainer, n, ctx)
+      return tapestryTableHandlers.completeJoin(n, message, from, 'surrogateTable', ctx)
     case 'state':
-      return copyTableEntries(tapestryTableMaintainer, n, from, message.nodes, 'multicast', ctx)
+      return tapestryTableHandlers.copyEntries(n, from, message.nodes, 'multicast', ctx)
     case 'arrived':
       if (!insert(n, from, ctx)) ctx.note?.({ kind: 'nothingChanged' })
       return
@@ -98,10 +85,10 @@ export function handleTapestryMessage(
     case 'pointers':
       return storeObjectPointers(n, message, from, ctx)
     case 'probe':
-      return handleLivenessProbe(tapestryTableMaintainer, n, message, from, ctx)
+      return tapestryTableHandlers.onProbe(n, message, from, ctx)
     case 'alive':
-      return handleLivenessProbeReply(tapestryTableMaintainer, n, message, from, ctx)
+      return tapestryTableHandlers.onProbeReply(n, message, from, ctx)
     default:
-      return handleQueryMessage(queryForwarderForTapestry, n, message, from, ctx)
+      return tapestryQueryHandlers.receive(n, message, from, ctx)
   }
 }

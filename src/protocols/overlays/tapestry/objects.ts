@@ -1,5 +1,4 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext } from '../facts.ts'
 import type { OverlayMessageOf } from '../messages.ts'
@@ -16,24 +15,25 @@ export function chooseTapestryNextHop(
   { errand, origin, dead, path }: OverlayQuery,
   ctx: OverlayContext,
 ): DhtNextHop {
-  const self = dhtIdOfCurrentNode(ctx)
+  const { self } = ctx
+  const { key } = errand
   if (errand.do === 'get') {
-    if (n.keys[errand.key] !== undefined) {
-      ctx.note?.({ kind: 'objectFound', key: errand.key })
+    if (n.keys[key] !== undefined) {
+      ctx.note?.({ kind: 'objectFound', key })
       return { next: self, owner: true }
     }
-    const server = n.pointers[errand.key]?.find((id) => !dead.includes(id))
+    const server = n.pointers[key]?.find((id) => !dead.includes(id))
     if (server !== undefined) {
-      ctx.note?.({ kind: 'pointerFound', key: errand.key, server })
+      ctx.note?.({ kind: 'pointerFound', key, server })
       return { next: server, owner: false }
     }
   }
-  const hop = getTapestryNextHop(n, self, errand.key, dead, path)
+  const hop = getTapestryNextHop(n, self, key, dead, path)
   ctx.noteDetail?.({ kind: 'tapestryHopChosen', task: errand, hop, digits: n.rules })
   const publishes = errand.do === 'put' || errand.do === 'republish'
   if (publishes && origin !== self && isOverlayCodeLineEnabled(n.rules, 'publish.pointer')) {
-    addPointers(n, errand.key, [origin])
-    ctx.note?.({ kind: 'pointerStored', key: errand.key, server: origin })
+    addPointers(n, key, [origin])
+    ctx.note?.({ kind: 'pointerStored', key, server: origin })
   }
   return hop
 }
@@ -49,10 +49,10 @@ function addPointers(n: TapestryNodeState, object: DhtId, servers: readonly DhtI
  * node is now the next hop toward the object's root.
  */
 export function sendObjectPointers(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): void {
-  const self = dhtIdOfCurrentNode(ctx)
+  const { self } = ctx
   const objects = Object.keys({ ...n.pointers, ...n.keys })
     .map(Number)
-    .filter((object) => getTapestryNextHop(n, self, object, EMPTY_LIST, EMPTY_LIST).next === newcomer)
+    .filter((object) => getTapestryNextHop(n, self, object).next === newcomer)
   if (objects.length === 0) return
   const serversOf = (object: DhtId) => [...(n.pointers[object] ?? EMPTY_LIST), ...(object in n.keys ? [self] : [])]
   ctx.send(newcomer, {

@@ -1,6 +1,7 @@
 import { type DhtId, findKeyOwner } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import { countIdsInRange } from '../idRanges.ts'
+import { EMPTY_LIST } from '../peer.ts'
 import {
   getIdDigit,
   getIdRangeWithPrefix,
@@ -30,22 +31,18 @@ export interface JoinMulticastState {
 
 /**
  * Returns the next hop toward a key (NextHop in Zhao et al. 2004). It matches the key one digit at a time. If no node
- * has the key's digit, it uses the next higher digit that some node has (surrogate routing). `findRoutingTablePosition`
- * gives the table entry that was used.
+ * has the key's digit, it uses the next higher digit that some node has (surrogate routing).
  */
 export function getTapestryNextHop(
   { table, rules }: TapestryNodeState,
   self: DhtId,
   key: DhtId,
-  dead: readonly DhtId[],
-  visited: readonly DhtId[],
+  dead: readonly DhtId[] = EMPTY_LIST,
+  visited: readonly DhtId[] = EMPTY_LIST,
 ): DhtNextHop {
   const previous = visited.at(-1)
-  for (
-    let level = previous === undefined ? 0 : sharedPrefixLength(previous, self, rules) + 1;
-    level < table.length;
-    level++
-  ) {
+  const firstLevel = previous === undefined ? 0 : sharedPrefixLength(previous, self, rules) + 1
+  for (let level = firstLevel; level < table.length; level++) {
     const own = getIdDigit(self, level, rules)
     for (let d = getIdDigit(key, level, rules); d !== own; d = (d + 1) % getRadixOfIdDigits(rules)) {
       const next = getRoutingTableEntry(table, level, d).find((id) => !dead.includes(id))

@@ -1,19 +1,18 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
-import { handleQueryTimeout, sendOverlayJoinQuery } from '../forwarding.ts'
+import { sendOverlayJoinQuery } from '../forwarding.ts'
 import { countIdsInRange } from '../idRanges.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST, getKeysStoredOnPeer } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
-import { handleLivenessProbeTimeout, startRoutingTableRepair } from '../prefix/repair.ts'
 import { computePrefixRoutingTable, getIdRangesOfTableEntries, getRoutingTableEntry } from '../prefix/table.ts'
 import { tapestryPseudocode } from './listing.ts'
 import { handleTapestryMulticastTimeout } from './multicast.ts'
 import {
   handleTapestryMessage,
-  queryForwarderForTapestry,
   startTapestryKeyOperation,
-  tapestryTableMaintainer,
+  tapestryQueryHandlers,
+  tapestryTableHandlers,
 } from './node.ts'
 import { findTapestryRoot, getTapestryNextHop, type TapestryNodeState } from './routing.ts'
 
@@ -32,28 +31,20 @@ export const tapestryOverlayAlgorithm: OverlayAlgorithm<TapestryNodeState> = {
     backups: `${formatCount(backups, 'backup')} per entry`,
   }),
   initialState: (rules) => ({ ...createOverlayPeer(rules), table: EMPTY_LIST, pointers: Object.freeze({}) }),
-  *computeStates(ids, rules, random) {
+  computeTables(ids, rules, random) {
     const sorted = sortIdsAscending(ids)
-    for (const id of ids)
-      yield [
-        id,
-        {
-          ...tapestryOverlayAlgorithm.initialState(rules),
-          isMember: true,
-          table: computePrefixRoutingTable(id, sorted, 1 + rules.backups, rules, random),
-        },
-      ]
+    return (id) => ({ table: computePrefixRoutingTable(id, sorted, 1 + rules.backups, rules, random) })
   },
   startTask: startTapestryKeyOperation,
   join: sendOverlayJoinQuery,
-  repair: (n, extraContacts, ctx) => startRoutingTableRepair(tapestryTableMaintainer, n, extraContacts, ctx),
+  repair: tapestryTableHandlers.startRepair,
   receive: handleTapestryMessage,
   onTimeout(n, waiting, ctx) {
-    if (waiting.for === 'probe') handleLivenessProbeTimeout(tapestryTableMaintainer, n, waiting.to, ctx)
+    if (waiting.for === 'probe') tapestryTableHandlers.onProbeTimeout(n, waiting.to, ctx)
     else if (waiting.for === 'multicast') handleTapestryMulticastTimeout(n, waiting.newcomer, waiting.to, ctx)
-    else handleQueryTimeout(queryForwarderForTapestry, n, waiting, ctx)
+    else tapestryQueryHandlers.onTimeout(n, waiting, ctx)
   },
-  contacts: (n) => tapestryTableMaintainer.contacts(n),
+  contacts: (n) => n.table.flat(2),
   tables: ({ table, pointers }) => ({ table, pointers }),
   groundTruthInput: (n) => n.keys,
   pointers: (n) => n.pointers,
@@ -79,7 +70,7 @@ export const tapestryOverlayAlgorithm: OverlayAlgorithm<TapestryNodeState> = {
       const dead = tapestryOverlayAlgorithm.contacts(n).filter((id) => !members.has(id))
       return objects.some((object) => {
         const root = findTapestryRoot(object, sorted, rules) as DhtId
-        const { next } = getTapestryNextHop(n, self, object, dead, EMPTY_LIST)
+        const { next } = getTapestryNextHop(n, self, object, dead)
         return next !== root && sharedPrefixLength(next, root, rules) <= sharedPrefixLength(self, root, rules)
       })
     }
