@@ -62,7 +62,10 @@ function checkRefusals(
   }
 }
 
-/** Says what the client knows about an unsuccessful put. A silent node may have stored it, because acks get lost too. */
+/**
+ * Says which replicas stored the value of an unsuccessful put. A node that did not reply may have stored it too,
+ * because its ack may have been lost.
+ */
 function describePartialWrite({ replicas, standIns, acks, refused, newerAt = [] }: QuorumPutState): Sentence {
   const stored = acks.filter((name) => !newerAt.includes(name))
   const asked = [...replicas, ...standIns.map(({ node }) => node)]
@@ -72,12 +75,13 @@ function describePartialWrite({ replicas, standIns, acks, refused, newerAt = [] 
   return say`. Still, ${replicasInSentence(stored)} stored the value${others}`
 }
 
-/** Returns a get's repair with the phrases that describe it. */
+/** Returns the fields of a get's read repair, together with phrases that the sentences about this repair share. */
 function describeRepair({ repair, votes }: QuorumGetState) {
-  const { copy, acks, need, isSuperseded } = repair as ReadRepairState
+  const state = repair as ReadRepairState
+  const { copy, acks, need, isSuperseded } = state
   const value = formatReplicaValue(copy)
   return {
-    ...(repair as ReadRepairState),
+    ...state,
     value,
     /** The value on the replicas that acknowledged the repair, as far as the client knows. */
     confirmed: `the value ${value}${isSuperseded ? ' or a newer one' : ''}`,
@@ -89,10 +93,8 @@ function describeRepair({ repair, votes }: QuorumGetState) {
 
 export const quorumClientSentences: FactSentences<QuorumClientFact> = {
   putStarted({ op, level }, self) {
-    const {
-      replicas,
-      version: { clock },
-    } = op
+    const { replicas } = op
+    const { clock } = op.version
     const withClock = clock ? ` ${level ? 'and' : 'with'} vector clock ${formatVectorClock(clock)}` : ''
     return {
       line: 'put.send',
@@ -154,7 +156,7 @@ export const quorumClientSentences: FactSentences<QuorumClientFact> = {
     sends: say`sends the write to ${replicasInSentence(fallbacks.map(({ node }) => node))} as a fallback, with a hint (sloppy quorum)`,
   }),
   hintsRequested({ value, homes, holder }, self) {
-    // A replica that refused the write also needs a hint, but it did reply.
+    // Say "no acknowledgment" instead of "no reply", because `homes` includes the replicas that replied with a refusal.
     const says = describeMissingReplies(self, homes, 'acknowledgment')
     return holder === undefined
       ? { line: 'put.hint', says: say`${says}, so no replica can store a hint` }

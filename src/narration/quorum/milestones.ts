@@ -7,18 +7,21 @@ import { listSiblingValues, type ReplicaValue } from '../../protocols/quorum/ver
 import type { FactMarks } from '../narrateFacts.ts'
 import { formatReplyProgress } from './phrases.ts'
 
-/** A get returns no value (NIL), one value, or several siblings. */
+/**
+ * Formats the result of a get: NIL if there is no value, or else its concurrent values (siblings) separated by " | ".
+ */
 const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL' : values.join(' | '))
 
+const formatPut = (value: string) => `put(${truncateQuorumLabel(value)})`
+
 const milestones = defineMilestones({
-  putSent: (value: string) => `put(${truncateQuorumLabel(value)}) sent`,
-  putOk: (value: string, acks: number) => `put(${truncateQuorumLabel(value)}) ok, ${formatCount(acks, 'ack')}`,
+  putSent: (value: string) => `${formatPut(value)} sent`,
+  putOk: (value: string, acks: number) => `${formatPut(value)} ok, ${formatCount(acks, 'ack')}`,
   putOkBelowQuorum: (value: string, acks: number, needed: number) =>
-    `put(${truncateQuorumLabel(value)}) ok, ${formatReplyProgress(acks, needed, 'ack')}`,
-  putOkViaLeader: (value: string, replicas: number) =>
-    `put(${truncateQuorumLabel(value)}) ok, ${formatCount(replicas, 'ack')}`,
-  putFailed: (value: string) => `put(${truncateQuorumLabel(value)}) fails`,
-  putUnavailable: (value: string) => `put(${truncateQuorumLabel(value)}) unavailable`,
+    `${formatPut(value)} ok, ${formatReplyProgress(acks, needed, 'ack')}`,
+  putOkViaLeader: (value: string, replicas: number) => `${formatPut(value)} ok, ${formatCount(replicas, 'ack')}`,
+  putFailed: (value: string) => `${formatPut(value)} fails`,
+  putUnavailable: (value: string) => `${formatPut(value)} unavailable`,
   putSloppy: () => 'Write uses a fallback node',
   putHint: () => 'Write is stored as a hint',
   getSent: (client: Address) => `Read by ${truncateQuorumLabel(String(client))}`,

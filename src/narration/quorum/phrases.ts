@@ -11,22 +11,21 @@ import {
 import { formatCount } from '../../engine/text/plural.ts'
 import type { IncomingReplicaWrite } from '../../protocols/quorum/facts.ts'
 import { formatReplicaValue, type QuorumOperationState, type QuorumRequest } from '../../protocols/quorum/messages.ts'
-import type { ReplicaValue } from '../../protocols/quorum/versions.ts'
-import { countVotes, type ReplicaVotes } from '../../protocols/quorum/votes.ts'
+import type { ReplicaValue, ReplicaValueOrNil } from '../../protocols/quorum/versions.ts'
+import type { QuorumSizeInVotes } from '../../protocols/quorum/votes.ts'
+import { countVotes } from '../../protocols/quorum/votes.ts'
+import { joinSentences } from '../joinSentences.ts'
 
-/** More names than these make a sentence too long. */
+/** A sentence names at most this many replicas. For a longer list, it gives only the count. */
 const MAX_NAMES = 5
 
 /** Returns "N1, N3 and N4" with each name drawn as a node, or only the count if there are many. */
 export function replicasInSentence(names: readonly Address[]): Sentence {
   if (names.length > MAX_NAMES) return [`${names.length} replicas`]
-  return names.flatMap((name, i): Sentence => {
-    const before = i === 0 ? '' : i === names.length - 1 ? ' and ' : ', '
-    return before === '' ? [nodeInSentence(name)] : [before, nodeInSentence(name)]
-  })
+  return joinSentences(names.map((name) => [nodeInSentence(name)]))
 }
 
-/** Clients that are named after their role take an article. */
+/** Client names that describe a role. A sentence says "the writer" for such a name, not "client writer". */
 const ROLE_NAMES: ReadonlySet<Address> = new Set(['writer', 'reader', 'client'])
 /**
  * The name of the client in the lab that combines all systems. Sentences call it "the store client", because "the
@@ -51,33 +50,31 @@ export function formatReplyProgress(have: number, need: number, noun: string): s
   return `${have} of ${formatCount(need, noun)}`
 }
 
-interface QuorumTarget {
-  readonly need: number
-  readonly votes?: ReplicaVotes | undefined
-}
-
 /** Formats the progress that replies from `senders` make: "1 of 2 acks", or "3 of 4 votes" with weighted voting. */
-export function formatQuorumProgress(senders: readonly string[], { need, votes }: QuorumTarget, noun: string): string {
+export function formatQuorumProgress(
+  senders: readonly string[],
+  { need, votes }: QuorumSizeInVotes,
+  noun: string,
+): string {
   if (votes === undefined) return formatReplyProgress(senders.length, need, noun)
   const have = countVotes(senders, votes)
   return have > need ? `${have} votes (${need} needed)` : formatReplyProgress(have, need, 'vote')
 }
 
 /** Formats the size of a quorum: "2 acks", or "4 votes" with weighted voting. */
-export const formatQuorumSize = ({ need, votes }: QuorumTarget, noun: string): string =>
+export const formatQuorumSize = ({ need, votes }: QuorumSizeInVotes, noun: string): string =>
   formatCount(need, votes === undefined ? noun : 'vote')
 
-export const replicaValueInSentence = (copy: ReplicaValue | null | undefined) =>
-  messageInSentence(formatReplicaValue(copy))
+export const replicaValueInSentence = (copy: ReplicaValueOrNil) => messageInSentence(formatReplicaValue(copy))
 
-/** Returns "key x from V1 to V2". */
+/** Describes how a write changes a stored value: "key x from V1 to V2". */
 export const keyUpdateInSentence = ({ key, old, copy }: IncomingReplicaWrite): Sentence =>
   say`${keyInSentence(key)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`
 
 export const formatVersionCheck = ({ old, copy }: IncomingReplicaWrite): string =>
   `${formatReplicaValue(copy)} newer than ${formatReplicaValue(old)}`
 
-/** Returns "put(x, V1)" or "get(x)". */
+/** Names an operation in a sentence: "put(x, V1)" or "get(x)". */
 export const quorumCallInSentence = (op: QuorumRequest) =>
   messageInSentence(op.do === 'put' ? `put(${op.key}, ${op.value})` : `get(${op.key})`)
 

@@ -20,7 +20,9 @@ import {
   replicaValueInSentence,
 } from './phrases.ts'
 
-/** The check with which a replica begins every write that it does not refuse. */
+/**
+ * Highlights the pseudocode line "if write fails" as false. Every write that a replica accepts starts with this note.
+ */
 export const WRITE_ACCEPTED_NOTE: StepExplanation = { line: 'write.refuse', value: 'write fails', outcome: false }
 
 export const quorumReplicaSentences: FactSentences<QuorumReplicaFact> = {

@@ -5,7 +5,8 @@ import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { findClientOperation } from '../../protocols/quorum/client/operations.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { didOperationSucceed } from '../../protocols/quorum/invariants/checkOperation.ts'
+import { didOperationSucceed, quorumRequestOf } from '../../protocols/quorum/invariants/checkOperation.ts'
+import { compareLiveReplicas } from '../../protocols/quorum/invariants/invariantInput.ts'
 import type {
   HandoffHint,
   QuorumClientState,
@@ -16,13 +17,9 @@ import type {
   QuorumReplicaState,
   QuorumRequest,
 } from '../../protocols/quorum/messages.ts'
-import {
-  hasVersionOrNewer,
-  haveSameVersions,
-  listVersions,
-  mergeNewestVersions,
-  type ReplicaValue,
-} from '../../protocols/quorum/versions.ts'
+import { valueStoredOnReplica } from '../../protocols/quorum/messages.ts'
+import { replicasOfUsedKeys } from '../../protocols/quorum/result.ts'
+import { hasNewerVersion, hasVersionOrNewer, listVersions } from '../../protocols/quorum/versions.ts'
 import { clientInSentence, quorumCallInSentence, replicasInSentence, replicaValueInSentence } from './phrases.ts'
 
 type QuorumWorld = World<QuorumNodeState>
@@ -55,11 +52,11 @@ export function findUnfinishedQuorumWork(world: QuorumWorld, { config, actions }
  */
 function findUnsuccessfulOperations({ operations }: QuorumWorld): UserOperation[] {
   return operations.filter((one, i) => {
-    const request = one.description as QuorumRequest
+    const request = quorumRequestOf(one)
     return (
       !didOperationSucceed(one) &&
       !operations.slice(i + 1).some((later) => {
-        const { do: verb, key } = later.description as QuorumRequest
+        const { do: verb, key } = quorumRequestOf(later)
         const isSame = verb === request.do && key === request.key
         return isSame && (later.node === one.node || (verb === 'put' && didOperationSucceed(later)))
       })
@@ -69,7 +66,7 @@ function findUnsuccessfulOperations({ operations }: QuorumWorld): UserOperation[
 
 function suggestRetry(operation: UserOperation, world: QuorumWorld, { read, scheme }: QuorumConfig): StuckWork {
   const { node: client, result } = operation
-  const request = operation.description as QuorumRequest
+  const request = quorumRequestOf(operation)
   // A get also writes if it repairs replicas before it returns.
   const isWriting = request.do === 'put' || read === 'blockingRepair' || read === 'writeBack'
   const findObstacles = isWriting ? obstaclesToWrites : obstaclesBetween
@@ -92,7 +89,10 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read, sche
   return { says, remedy: createRemedy(obstacles, request.do === 'put' ? 'retry the write' : 'retry the read', [retry]) }
 }
 
-/** Explains a failure only by the replies that the client received. `missing` lists the replicas that did not count. */
+/**
+ * Explains why an operation failed, using only the replies that its client received. `missing` lists the replicas that
+ * refused or did not reply.
+ */
 function explainFailure(
   { id, node, description, result }: UserOperation,
   world: QuorumWorld,
@@ -132,9 +132,7 @@ function findUndeliveredHints(world: QuorumWorld): HeldHint[] {
     const state = world.state(holder)
     if (state?.role !== 'replica') return []
     return state.hints
-      .filter(({ home, key, copy }) =>
-        listVersions(copy).some(({ version }) => !hasVersionOrNewer(copyOf(world, home, key), version)),
-      )
+      .filter(({ home, key, copy }) => hasNewerVersion(copy, valueStoredOnReplica(world, home, key)))
       .map((hint) => ({ holder: holder as QuorumNodeName, hint }))
   })
 }
@@ -151,7 +149,9 @@ function suggestHintDelivery(
   const says = say`Node ${nodeInSentence(holder)} still holds the value ${replicaValueInSentence(copy)} as a hint for replica ${nodeInSentence(home)}, because ${why}`
   if (hintedHandoff && first !== undefined) return { says, remedy: createRemedy(obstacles, '', []) }
   // If no handoff will deliver the value, suggest that its original writers put it again.
-  const lacking = listVersions(copy).filter(({ version }) => !hasVersionOrNewer(copyOf(world, home, key), version))
+  const lacking = listVersions(copy).filter(
+    ({ version }) => !hasVersionOrNewer(valueStoredOnReplica(world, home, key), version),
+  )
   const writers = lacking.flatMap(({ version: { writer } }) => [
     ...(world.status(writer) === 'up' ? [] : [crashObstacle(writer)]),
     ...obstaclesToWrites(writer, home, world),
@@ -163,35 +163,24 @@ function suggestHintDelivery(
 }
 
 /**
- * Reports live replicas that lack a value that other replicas have. Only used if read repair or anti-entropy should
- * have fixed that.
+ * Reports live replicas that lack a value that other replicas have. This is a problem only if the scenario has read
+ * repair or anti-entropy, which should have updated those replicas.
  */
 function findDivergedReplicas(world: QuorumWorld): StuckWork[] {
-  const placed = new Map(
-    world.operations.map(({ description }) => {
-      const { key, replicas } = description as QuorumRequest
-      return [key, replicas] as const
-    }),
-  )
-  return [...placed].flatMap(([key, replicas]) => {
-    const live = replicas.filter((name) => world.status(name) === 'up')
-    const best = mergeNewestVersions(live.map((name) => copyOf(world, name, key)))
-    const outdated = live.filter((name) => !haveSameVersions(copyOf(world, name, key), best))
+  return [...replicasOfUsedKeys(world)].flatMap(([key, replicas]) => {
+    const { live, newest, outdated } = compareLiveReplicas(key, replicas, world)
     // Choose a replica with the latest value as the source of the repair. If the concurrent versions are spread over
     // several replicas, none has them all, so the first live replica is used.
     const source = live.find((name) => !outdated.includes(name)) ?? live[0]
     if (outdated.length === 0 || source === undefined) return []
     const others = outdated.filter((name) => name !== source)
     const lack = outdated.length === 1 ? 'lacks' : 'lack'
-    const says = say`${replicasInSentence(outdated)} ${lack} the latest value of ${keyInSentence(key)}, ${replicaValueInSentence(best)}`
+    const says = say`${replicasInSentence(outdated)} ${lack} the latest value of ${keyInSentence(key)}, ${replicaValueInSentence(newest)}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
     const comparisons = others.map((name): ScenarioAction => ({ do: 'antiEntropy', node: source, with: name }))
     return [{ says, remedy: createRemedy(obstacles, `run anti-entropy with ${source}`, comparisons) }]
   })
 }
-
-const copyOf = (world: QuorumWorld, name: QuorumNodeName, key: string): ReplicaValue | undefined =>
-  (world.state(name) as QuorumReplicaState | undefined)?.copies[key]
 
 const crashObstacle = (name: Address): Obstacle => ({
   why: say`${nodeInSentence(name)} is down`,
@@ -202,7 +191,7 @@ const crashObstacle = (name: Address): Obstacle => ({
 /** Returns the obstacles that keep a node from reaching a replica. */
 function obstaclesBetween(from: Address, home: QuorumNodeName, world: QuorumWorld): Obstacle[] {
   return [
-    ...[from, home].filter((name) => world.status(name) === 'crashed').map((name) => crashObstacle(name)),
+    ...[from, home].filter((name) => world.status(name) === 'crashed').map(crashObstacle),
     ...(areSeparatedByPartition(world.networkPartition, from, home)
       ? [{ why: say`the network is partitioned`, label: 'heal the network', action: { do: 'heal' } }]
       : []),
@@ -235,9 +224,9 @@ function createRemedy(
   const uniqueObstacles = [
     ...new Map(obstacles.map((obstacle) => [JSON.stringify(obstacle.action), obstacle])).values(),
   ]
-  const labels = [...uniqueObstacles.map(({ label }) => label), ...(finalLabel === '' ? [] : [finalLabel])]
+  const labels = [...uniqueObstacles.map(({ label }) => label), finalLabel].filter(Boolean)
   const shown = labels.length > MAX_LABEL_STEPS + 1 ? [...labels.slice(0, MAX_LABEL_STEPS), '…', finalLabel] : labels
-  const text = shown.filter((word) => word !== '').join(', ')
+  const text = shown.filter(Boolean).join(', ')
   return {
     label: text.charAt(0).toUpperCase() + text.slice(1),
     actions: [...uniqueObstacles.map(({ action }) => action), ...last],

@@ -1,3 +1,5 @@
+import { integersBetween } from '../../engine/text/collections.ts'
+
 /**
  * Returns C(n, k). The result is exact for n ≤ 50, where every intermediate value stays below 2^53. Above that, it is
  * accurate to about 12 digits up to n = 500, the largest n in the lab's tools.
@@ -10,29 +12,20 @@ export function binomialCoefficient(n: number, k: number): number {
 }
 
 /** The number of pairs of a write quorum and a read quorum. `apart` counts the pairs that do not overlap. */
-export interface QuorumPairCounts {
+interface QuorumPairCounts {
   readonly pairs: number
   readonly apart: number
 }
 
 /** Counts the pairs by enumerating every write quorum and every read quorum. Intended for n ≤ 7, where this is fast. */
 export function countQuorumPairs(n: number, w: number, r: number): QuorumPairCounts {
-  const writeQuorums = listSubsetsAsBitMasks(n, w)
-  const readQuorums = listSubsetsAsBitMasks(n, r)
-  let apart = 0
-  for (const write of writeQuorums) for (const read of readQuorums) if ((write & read) === 0) apart++
-  return { pairs: writeQuorums.length * readQuorums.length, apart }
+  const { writeSets, readSets, stale } = computeQuorumOverlapMatrix(n, w, r, 0)
+  return { pairs: writeSets.length * readSets.length, apart: stale }
 }
 
 /** Returns all subsets of n replicas that have `size` members, as bit masks. */
 export function listSubsetsAsBitMasks(n: number, size: number): number[] {
-  return Array.from({ length: 2 ** n }, (_, bits) => bits).filter((bits) => countBits(bits) === size)
-}
-
-function countBits(bits: number): number {
-  let count = 0
-  for (let rest = bits; rest > 0; rest &= rest - 1) count++
-  return count
+  return integersBetween(0, 2 ** n - 1).filter((bits) => bitMaskToIndices(bits).length === size)
 }
 
 /**
@@ -51,7 +44,7 @@ export function countToleratedFailures(n: number, need: number): number {
 
 /** Returns the indices of the set bits in a mask. */
 export function bitMaskToIndices(bits: number): number[] {
-  return Array.from({ length: 32 - Math.clz32(bits) }, (_, i) => i).filter((i) => (bits & (1 << i)) !== 0)
+  return integersBetween(0, 31 - Math.clz32(bits)).filter((i) => (bits & (1 << i)) !== 0)
 }
 
 /**

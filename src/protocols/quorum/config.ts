@@ -40,7 +40,10 @@ export const QUORUM_LIMITS = {
   votes: 100,
 } as const
 
-/** Names are used as object keys in results, so the names of built-in object properties are not allowed. */
+/**
+ * The schema of a node name or a key. Results use these names as object keys, so names such as "constructor" are
+ * rejected.
+ */
 const nameSchema = (noun: string) =>
   v.pipe(
     v.string(noun),
@@ -55,6 +58,11 @@ const nameSchema = (noun: string) =>
   )
 
 const replica = nameSchema('a name')
+const replicaList = v.pipe(
+  v.array(replica),
+  v.minLength(1, 'at least one replica'),
+  v.maxLength(QUORUM_LIMITS.replicas, `at most ${QUORUM_LIMITS.replicas} replicas`),
+)
 const address = nameSchema('a name')
 const key = nameSchema('a key')
 const value = v.pipe(v.string(), v.minLength(1, 'at least 1 character'), v.maxLength(60, 'at most 60 characters'))
@@ -74,7 +82,7 @@ const level = shapeBasedUnionSchema([voteCount, v.picklist(QUORUM_LEVEL_NAMES)],
   typeof given === 'number' ? 0 : typeof given === 'string' ? 1 : undefined,
 )
 
-/** N, W and R for a store without weighted voting. */
+/** The schemas of the fields N, W and R, for a store in which every replica has one vote. */
 export const unweightedQuorumSizeFields = {
   n: withDescription('N: the number of replicas of each key.', count),
   w: withDescription('W: the size of the write quorum. A write waits for this many acknowledgments.', count),
@@ -82,15 +90,8 @@ export const unweightedQuorumSizeFields = {
 }
 
 export const quorumConfigSchema = strictObjectSchema({
-  nodes: withDescription(
-    'The names of the storage nodes.',
-    v.pipe(
-      v.array(replica),
-      v.minLength(1, 'at least one replica'),
-      v.maxLength(QUORUM_LIMITS.replicas, `at most ${QUORUM_LIMITS.replicas} replicas`),
-    ),
-  ),
-  n: withDescription('N: the number of replicas of each key.', count),
+  nodes: withDescription('The names of the storage nodes.', replicaList),
+  n: unweightedQuorumSizeFields.n,
   w: withDescription(
     'W: the size of the write quorum. A write waits for this many acknowledgments (at most N), or for this many votes if replicas have votes.',
     voteCount,
@@ -188,10 +189,7 @@ const beside = optionalField(
   'A replica. If a network partition does not list the client, the client is on this replica’s side.',
   replica,
 )
-const client = withDescription(
-  'The name of the client. It must differ from the names of the replicas.',
-  nameSchema('a name'),
-)
+const client = withDescription('The name of the client. It must differ from the names of the replicas.', address)
 const keyField = withDescription('The key.', key)
 
 const ownActions = [
@@ -206,14 +204,7 @@ const ownActions = [
     client,
     key: keyField,
     r: optionalField('R for this read only. "ONE" is 1, "QUORUM" is a majority, and "ALL" is N or all votes.', level),
-    from: optionalField(
-      'The replicas to ask first. The other replicas are asked only after a timeout.',
-      v.pipe(
-        v.array(replica),
-        v.minLength(1, 'at least one replica'),
-        v.maxLength(QUORUM_LIMITS.replicas, `at most ${QUORUM_LIMITS.replicas} replicas`),
-      ),
-    ),
+    from: optionalField('The replicas to ask first. The other replicas are asked only after a timeout.', replicaList),
     beside,
   }),
   defineActionSchema('refuse', 'Makes the next writes fail on one replica, to simulate a storage failure.', {

@@ -14,11 +14,8 @@ import type {
   QuorumTimer,
 } from './messages.ts'
 import type { PutAwaitingReplication } from './scheme/messages.ts'
-import type { ReplicaValue } from './versions.ts'
+import type { ReplicaValue, ReplicaValueOrNil } from './versions.ts'
 import type { QuorumLevel } from './votes.ts'
-
-/** A replica's value for a key. Null or undefined means NIL. */
-type StoredValue = ReplicaValue | null | undefined
 
 /** `op` is a copy of the client's record of the operation, taken after the event. */
 type PutEvent<Fields = NoFields> = { op: QuorumPutState } & Fields
@@ -27,12 +24,14 @@ type OperationEvent<Fields = NoFields> = { op: QuorumOperationState } & Fields
 
 type Sender = { from: QuorumNodeName }
 type Receiver = { to: QuorumNodeName }
-/** A replica that stored `old` for a key receives `copy`. */
-export type IncomingReplicaWrite = { key: string; old: StoredValue; copy: ReplicaValue }
+/**
+ * A write that arrives at a replica: `copy` is the incoming value, and `old` is the value that the replica had before.
+ */
+export type IncomingReplicaWrite = { key: string; old: ReplicaValueOrNil; copy: ReplicaValue }
 
 export type QuorumClientFact = FactOf<{
   putStarted: PutEvent<{ level: QuorumLevel | undefined }>
-  /** The put is still waiting for W acks, or has already returned. */
+  /** An ack that does not complete the write quorum: the put still waits for more acks, or has already returned. */
   ackReceived: PutEvent<Sender & { hasNewer: boolean }>
   putSucceeded: PutEvent
   refusalIgnored: PutEvent<Sender & { isDuplicate: boolean }>
@@ -48,14 +47,17 @@ export type QuorumClientFact = FactOf<{
 
   getStarted: GetEvent<{ level: QuorumLevel | undefined; hasChosenReplicas: boolean }>
   responseCounted: GetEvent<QuorumReadResponse & { hasQuorum: boolean }>
-  /** `result` is the value that the read quorum produced. It is undefined if the get may have had no quorum. */
-  lateResponseReceived: GetEvent<QuorumReadResponse & { result: StoredValue; isNewer: boolean }>
+  /**
+   * `result` is the value that the read quorum produced. It is undefined if the get failed, or if the scenario lets
+   * gets return without a quorum.
+   */
+  lateResponseReceived: GetEvent<QuorumReadResponse & { result: ReplicaValueOrNil; isNewer: boolean }>
   responsesCompared: GetEvent<{ differ: boolean }>
-  getSucceeded: GetEvent<{ copy: StoredValue; takesFirstResponse: boolean }>
+  getSucceeded: GetEvent<{ copy: ReplicaValueOrNil; takesFirstResponse: boolean }>
   readSentToFallbacks: { fallbacks: readonly FallbackAssignment[] }
   getRetried: GetEvent<{ replicas: readonly QuorumNodeName[] }>
   /** The get's status says whether it returned `copy` without a quorum or is unavailable. */
-  getTimedOut: GetEvent<{ copy: StoredValue }>
+  getTimedOut: GetEvent<{ copy: ReplicaValueOrNil }>
 
   asyncRepairSent: { copy: ReplicaValue; replicas: readonly QuorumNodeName[] }
   blockingRepairStarted: GetEvent<{ isWriteBack: boolean }>
@@ -82,10 +84,10 @@ export type QuorumReplicaFact = FactOf<{
   valueKept: IncomingReplicaWrite
   unorderedUpdateApplied: IncomingReplicaWrite
   ackSent: Receiver
-  valueRead: Receiver & { key: string; copy: StoredValue }
+  valueRead: Receiver & { key: string; copy: ReplicaValueOrNil }
 
   hintReceived: { home: QuorumNodeName; key: string; copy: ReplicaValue; isNew: boolean; isSloppy: boolean }
-  /** `lastAttemptsTo` has the intended replica of each hint that will not be sent again. */
+  /** `lastAttemptsTo` lists the receivers of the hints that have just used their last delivery attempt. */
   handoffAttempted: { first: HandoffHint; count: number; lastAttemptsTo: readonly QuorumNodeName[] }
   handoffAckSent: Receiver
   handoffAckReceived: Sender & { copy: ReplicaValue; isHintDeleted: boolean }
@@ -114,7 +116,7 @@ export type AntiEntropyCost = Pick<MerkleComparison, 'spent' | 'keys'>
 export type LeaderSchemeFact = FactOf<{
   requestSentToLeader: OperationEvent<Receiver>
   requestRedirected: OperationEvent<Sender & Receiver>
-  leaderReplied: OperationEvent<Sender & { copy: StoredValue }>
+  leaderReplied: OperationEvent<Sender & { copy: ReplicaValueOrNil }>
   leaderRefused: OperationEvent<Sender>
   /** The operation is still pending if the client retries it with `newLeader`. */
   leaderTimedOut: OperationEvent<{ oldLeader: QuorumNodeName; newLeader: QuorumNodeName; term: number }>
@@ -122,7 +124,7 @@ export type LeaderSchemeFact = FactOf<{
 
   /** The replica rejects the message if its term is lower than `currentTerm`. */
   termChecked: Sender & { message: QuorumMessage & { term: number }; currentTerm: number }
-  leaderRead: Receiver & { key: string; copy: StoredValue; wasQueued: boolean }
+  leaderRead: Receiver & { key: string; copy: ReplicaValueOrNil; wasQueued: boolean }
   duplicatePutIgnored: { value: string }
   putOrdered: { key: string; copy: ReplicaValue; waitsForFollowers: boolean }
   putForwarded: { copy: ReplicaValue; followers: readonly QuorumNodeName[] }
@@ -131,15 +133,15 @@ export type LeaderSchemeFact = FactOf<{
   lateForwardingStarted: NoFields
   forwardedPutReceived: IncomingReplicaWrite & Sender & { isNewer: boolean }
   followerAckIgnored: Sender
-  /** `entry` includes this ack, but has not been committed because of it yet. */
+  /** `entry` is the put after the leader has counted this ack, and before the leader commits the put. */
   followerAckCounted: Sender & { entry: PutAwaitingReplication; ackAfter: number }
 
   failoverStarted: { term: number; replicas: readonly QuorumNodeName[] }
   requestQueued: Sender
   latestValuesRequestedAgain: { term: number; replicas: readonly QuorumNodeName[] }
-  latestValueSent: Receiver & { term: number; copy: StoredValue }
+  latestValueSent: Receiver & { term: number; copy: ReplicaValueOrNil }
   latestValueIgnored: Sender
-  latestValueMerged: Sender & { copy: StoredValue; newest: StoredValue; count: number; need: number }
+  latestValueMerged: Sender & { copy: ReplicaValueOrNil; newest: ReplicaValueOrNil; count: number; need: number }
   becameLeader: { term: number }
   rejectionReceived: Sender & { term: number; oldTerm: number; stepsDown: boolean }
 }>

@@ -9,6 +9,7 @@ import {
   validationError,
 } from '../../engine/scenario/validationError.ts'
 import { validateAtMost, validateUnique } from '../formatChecks.ts'
+import { groupIntoMap } from '../groupIntoMap.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { validateQuorumActions } from './validation/validateActions.ts'
@@ -27,7 +28,7 @@ const quorumMutations: readonly CodeMutation[] = [
   { line: 'write.if', canDisable: true },
 ]
 
-/** The defaults that the validation below depends on. */
+/** The default values of the configuration fields that `check` reads. They repeat the defaults of the schema. */
 const DEFAULTS = { placement: {}, scheme: 'quorum', ackAfter: 0, merkleDepth: 3, versions: 'timestamp' } as const
 
 /** The scenario format of the quorum lab: the schema and the checks that involve several fields. */
@@ -100,14 +101,13 @@ const isCount = (value: unknown, field: string, isValidAt: IsValidAtPath): value
 
 function validatePlacement({ nodes, n, placement }: QuorumConfig, isValidAt: IsValidAtPath): ValidationError[] {
   if (!isValidAt(['config', 'placement']) || placement === undefined) return []
-  const known = new Set(nodes)
   const entries = Object.entries(placement)
   if (entries.length > QUORUM_LIMITS.keys)
     return [validationError('config.placement', `at most ${QUORUM_LIMITS.keys} keys`, entries.length)]
   return entries.flatMap(([key, replicas]) => {
     const path = ['config', 'placement', key]
     const unknownNodeErrors = replicas.flatMap((name, i) =>
-      known.has(name) ? [] : [validationError([...path, i], `one of ${formatNameList(nodes)}`, name, nodes)],
+      nodes.includes(name) ? [] : [validationError([...path, i], `one of ${formatNameList(nodes)}`, name, nodes)],
     )
     if (unknownNodeErrors.length > 0) return unknownNodeErrors
     if (replicas.length !== n) return [validationError(path, `exactly n = ${n} replicas`, replicas)]
@@ -158,9 +158,8 @@ function validateWorkload(
 
 /** Returns the largest number of puts to a single key. */
 function getMaxPutsPerKey(actions: readonly ScenarioAction[]): number {
-  const counts = new Map<unknown, number>()
-  for (const action of actions) if (action.do === 'put') counts.set(action.key, (counts.get(action.key) ?? 0) + 1)
-  return Math.max(0, ...counts.values())
+  const puts = actions.filter((action) => action.do === 'put')
+  return Math.max(0, ...Array.from(groupIntoMap(puts, ({ key }) => key).values(), ({ length }) => length))
 }
 
 /** Formats names as "N1, N2, N3", and abbreviates a long list. */

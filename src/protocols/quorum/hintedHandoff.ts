@@ -4,6 +4,7 @@ import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { QuorumContext } from './facts.ts'
 import type { HandoffHint, QuorumNodeName, QuorumNodeState, QuorumReplicaState } from './messages.ts'
 import type { QuorumSettings } from './settings.ts'
+import type { KeyWithReplicaValue } from './versions.ts'
 import {
   cloneReplicaValue,
   hasNewerVersion,
@@ -27,15 +28,14 @@ const hasAttemptsLeft = ({ tries }: HandoffHint) => tries < MAX_HANDOFF_ATTEMPTS
 export function storeHandoffHint(
   n: QuorumReplicaState,
   home: QuorumNodeName,
-  k: string,
-  copy: ReplicaValue,
+  { key, copy }: KeyWithReplicaValue,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const known = n.hints.find((hint) => hint.home === home && hint.key === k)
+  const known = n.hints.find((hint) => hint.home === home && hint.key === key)
   const isNew = known === undefined || hasNewerVersion(copy, known.copy)
-  ctx.note?.({ kind: 'hintReceived', home, key: k, copy, isNew, isSloppy: quorum.sloppy })
-  if (known === undefined) n.hints.push({ home, key: k, copy: cloneReplicaValue(copy), tries: 0 })
+  ctx.note?.({ kind: 'hintReceived', home, key, copy, isNew, isSloppy: quorum.sloppy })
+  if (known === undefined) n.hints.push({ home, key, copy: cloneReplicaValue(copy), tries: 0 })
   else {
     known.copy = mergeNewestVersions([known.copy, copy]) as ReplicaValue
     known.tries = 0
@@ -59,7 +59,10 @@ function scheduleHandoff(n: QuorumReplicaState, { handoff_us }: QuorumSettings, 
   n.handoffTimer = ctx.setTimer({ do: 'handoff' }, handoff_us * 2 ** tries, 'background')
 }
 
-/** Sends each hint to its intended replica. A replica that is still unreachable does not receive it. */
+/**
+ * Sends each hint to its intended replica. The node keeps the hint and tries again later, unless that replica
+ * acknowledges it.
+ */
 export function attemptHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettings, ctx: QuorumContext): void {
   const pending = n.hints.filter(hasAttemptsLeft)
   for (const hint of pending) {
@@ -82,11 +85,10 @@ export function cancelHandoffTimer(n: QuorumReplicaState, ctx: QuorumContext): v
 export function deleteDeliveredHint(
   n: QuorumReplicaState,
   home: QuorumNodeName,
-  k: string,
-  copy: ReplicaValue,
+  { key, copy }: KeyWithReplicaValue,
   ctx: QuorumContext,
 ): void {
-  const index = n.hints.findIndex((hint) => hint.home === home && hint.key === k && haveSameVersions(hint.copy, copy))
+  const index = n.hints.findIndex((hint) => hint.home === home && hint.key === key && haveSameVersions(hint.copy, copy))
   ctx.note?.({ kind: 'handoffAckReceived', from: home, copy, isHintDeleted: index >= 0 })
   if (index < 0) return
   n.hints.splice(index, 1)

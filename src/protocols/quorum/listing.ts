@@ -4,11 +4,6 @@ import type { QuorumConfig } from './config.ts'
 import { createLeaderBasedPseudocode } from './scheme/leaderListing.ts'
 import { UNORDERED_REPLICATION_PSEUDOCODE } from './scheme/unordered.ts'
 
-type Options = Pick<
-  QuorumConfig,
-  'scheme' | 'ackAfter' | 'read' | 'versions' | 'sloppy' | 'hintedHandoff' | 'unreachable' | 'antiEntropy_s' | 'votes'
->
-
 /**
  * Returns the pseudocode for the scenario's replication scheme. The quorum scheme follows slide 3 of the Berkeley CS162
  * lecture, and the client coordinates its own requests (Dynamo 2007, section 6.4).
@@ -16,8 +11,8 @@ type Options = Pick<
  * @param verbs The `do` values of the scenario's actions.
  */
 export function createQuorumPseudocode(
-  options: Options,
-  verbs: ReadonlySet<string> = new Set(),
+  options: QuorumConfig,
+  verbs: ReadonlySet<string>,
 ): readonly PseudocodeProcedure[] {
   const { scheme, ackAfter, hintedHandoff, antiEntropy_s } = options
   if (scheme === 'leader') return createLeaderBasedPseudocode(ackAfter)
@@ -32,7 +27,7 @@ export function createQuorumPseudocode(
   ]
 }
 
-function putProcedure({ versions, sloppy, hintedHandoff, unreachable, votes }: Options): PseudocodeProcedure {
+function putProcedure({ versions, sloppy, hintedHandoff, unreachable, votes }: QuorumConfig): PseudocodeProcedure {
   const version = versions === 'timestamp' ? 'now' : 'context + 1'
   return defineProcedure('put', 'client.put(k, v)', {
     send: `send write(k, v, ${version}) to all N`,
@@ -46,7 +41,7 @@ function putProcedure({ versions, sloppy, hintedHandoff, unreachable, votes }: O
   })
 }
 
-function writeProcedure({ versions, sloppy, hintedHandoff }: Options): PseudocodeProcedure {
+function writeProcedure({ versions, sloppy, hintedHandoff }: QuorumConfig): PseudocodeProcedure {
   const isByClock = versions === 'vectorClock'
   return defineProcedure('write', 'replica.write(k, v, t)', {
     refuse: 'if write fails: return refused',
@@ -57,7 +52,7 @@ function writeProcedure({ versions, sloppy, hintedHandoff }: Options): Pseudocod
   })
 }
 
-function getProcedure({ read, versions, sloppy, unreachable, votes }: Options): PseudocodeProcedure {
+function getProcedure({ read, versions, sloppy, unreachable, votes }: QuorumConfig): PseudocodeProcedure {
   const found = versions === 'timestamp' ? 'the newest version' : 'all concurrent versions'
   return defineProcedure('get', 'client.get(k)', {
     send: 'send read(k) to replicas',
@@ -83,14 +78,14 @@ function getProcedure({ read, versions, sloppy, unreachable, votes }: Options): 
 
 const READ = defineProcedure('read', 'replica.read(k)', { return: 'return store[k]' })
 
-/** Hinted handoff (Dynamo 2007, section 4.6). */
+/** The pseudocode of hinted handoff (Dynamo 2007, section 4.6). */
 const HANDOFF = defineProcedure('handoff', 'node.handoff(), periodically', {
   send: 'for each hint(h, k, v, t): send to h',
   ack: 'at h: write(k, v, t); return ack',
   delete: 'on ack: delete the hint',
 })
 
-/** Anti-entropy with Merkle trees (Dynamo 2007, section 4.7). */
+/** The pseudocode of anti-entropy with Merkle trees (Dynamo 2007, section 4.7). */
 const SYNC: readonly PseudocodeProcedure[] = [
   defineProcedure('antiEntropy', 'n.antiEntropy(m)', { 'sync.start': 'm.compare(root hash)' }),
   defineProcedure('compare', 'n.compare(hashes)', {

@@ -1,7 +1,9 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { AntiEntropyCommand, AntiEntropyMessage, MerkleComparison } from './anti-entropy/messages.ts'
 import type { LeaderBasedReplicationMessage, PerKeyLeaderState } from './scheme/messages.ts'
+import type { KeyWithReplicaValue, ReplicaValueOrNil, VersionedValue } from './versions.ts'
 import { listSiblingValues, type ReplicaValue, type WriteVersion } from './versions.ts'
 import type { QuorumLevel, ReplicaVotes } from './votes.ts'
 
@@ -19,7 +21,7 @@ export interface HandoffHint {
   readonly home: QuorumNodeName
   readonly key: string
   copy: ReplicaValue
-  /** The number of delivery attempts so far. */
+  /** How often the node has tried to deliver this hint. */
   tries: number
 }
 
@@ -52,34 +54,41 @@ export interface FallbackAssignment {
   readonly node: QuorumNodeName
 }
 
-/** A put that the client coordinates. It is kept for a while after it returns, to handle late acks. */
-export interface QuorumPutState {
-  readonly do: 'put'
-  readonly id: OperationId
-  readonly key: string
-  readonly value: string
-  readonly version: WriteVersion
+/** The replicas that a put or a get asks, and how many of them must reply. */
+interface QuorumRequirement {
   /** The key's N replicas, also called its home replicas. */
   readonly replicas: readonly QuorumNodeName[]
-  /** The number of acks that the put waits for (W). */
+  /** The number of acks (W) or responses (R) that the operation waits for. */
   readonly need: number
-  /** Present only with weighted voting. `need` then counts votes. */
+  /** The votes of each replica. Present only with weighted voting, where `need` counts votes instead of replicas. */
   readonly votes?: ReplicaVotes
+}
+
+/**
+ * The client's record of a put or a get. It is kept for a while after the operation returns, to handle late replies.
+ */
+interface ClientOperationState extends QuorumRequirement {
+  readonly id: OperationId
+  readonly key: string
   status: QuorumOperationStatus
-  /** The nodes that acked, in arrival order. Includes late acks and fallback nodes. */
-  acks: QuorumNodeName[]
-  /** The nodes in `acks` that stored nothing because they have a newer version. Absent if there are none. */
-  newerAt?: QuorumNodeName[]
-  refused: QuorumNodeName[]
   /** The fallback nodes that were asked in place of unresponsive replicas, in the order of the requests. */
   standIns: FallbackAssignment[]
   timer: TimerId
   /** Fires when it is time to replace unresponsive replicas with fallback nodes. Null in a strict quorum. */
   standInTimer: TimerId | null
-  /** Fires when it is time to store hints for unresponsive replicas. Only in a strict quorum with hinted handoff. */
-  hintTimer?: TimerId
   /** The term of the leader that was asked last. Only in the leader scheme. */
   term?: number
+}
+
+export interface QuorumPutState extends ClientOperationState, VersionedValue {
+  readonly do: 'put'
+  /** The nodes that acked, in arrival order. Includes late acks and fallback nodes. */
+  acks: QuorumNodeName[]
+  /** The nodes in `acks` that stored nothing because they have a newer version. Absent if there are none. */
+  newerAt?: QuorumNodeName[]
+  refused: QuorumNodeName[]
+  /** Fires when it is time to store hints for unresponsive replicas. Only in a strict quorum with hinted handoff. */
+  hintTimer?: TimerId
 }
 
 /** One replica's response to a get. */
@@ -108,18 +117,8 @@ export interface ReadRepairState {
   readonly isRevised?: true
 }
 
-/** A get that the client coordinates. It is kept for a while after it returns, to handle late responses. */
-export interface QuorumGetState {
+export interface QuorumGetState extends ClientOperationState {
   readonly do: 'get'
-  readonly id: OperationId
-  readonly key: string
-  /** The key's N replicas, also called its home replicas. */
-  readonly replicas: readonly QuorumNodeName[]
-  /** The number of responses that the get waits for (R). */
-  readonly need: number
-  /** Present only with weighted voting. `need` then counts votes. */
-  readonly votes?: ReplicaVotes
-  status: QuorumOperationStatus
   /**
    * The nodes that this get has sent a request to. In the leader scheme, the get retries after a timeout or a change of
    * leader, and every attempt adds an entry. So the same node can appear twice.
@@ -129,12 +128,6 @@ export interface QuorumGetState {
   answers: QuorumReadResponse[]
   /** Set once the get has R responses and starts a read repair or a write-back. */
   repair: ReadRepairState | null
-  /** The fallback nodes that were asked in place of unresponsive replicas, in the order of the requests. */
-  standIns: FallbackAssignment[]
-  timer: TimerId
-  standInTimer: TimerId | null
-  /** The term of the leader that was asked last. Only in the leader scheme. */
-  term?: number
 }
 
 export type QuorumOperationState = QuorumPutState | QuorumGetState
@@ -144,7 +137,10 @@ export interface QuorumClientState {
   readonly role: 'client'
   /** The clock skew in microseconds: positive if the clock is ahead, negative if it is behind. */
   skew_us: number
-  /** The number of puts that the client has invoked. Distinguishes puts with the same timestamp. */
+  /**
+   * The number of puts that the client has invoked. Each put gets the next number, which orders puts with equal
+   * timestamps.
+   */
   puts: number
   /**
    * For each key, the vector clock of the versions that the client has seen. The client's next put extends this clock,
@@ -156,7 +152,7 @@ export interface QuorumClientState {
    * leader. A missing entry means term 1. Empty in schemes without a leader.
    */
   terms: Record<string, number>
-  /** Sorted by id. */
+  /** The client's pending and recently returned operations, sorted by id. */
   operations: QuorumOperationState[]
   /** The operations that have returned, in the order in which they returned. */
   returned: OperationId[]
@@ -169,20 +165,16 @@ export type QuorumNodeState = QuorumClientState | QuorumReplicaState
  * (A), read (R) and response (S). See Bailis et al. 2012, section 4.
  */
 type OperationMessage =
-  | {
+  | (KeyWithReplicaValue & {
       readonly kind: 'write'
-      readonly operation: OperationId
-      readonly key: string
-      readonly copy: ReplicaValue
       /**
        * Set if the write is meant for another replica, which did not respond. The field names that replica, and the
        * receiver stores the write as a hint for it.
        */
       readonly home?: QuorumNodeName
-    }
+    })
   | {
       readonly kind: 'ack'
-      readonly operation: OperationId
       /** Set if the replica stored nothing because it has a newer version. */
       readonly hasNewer?: true
       /**
@@ -191,32 +183,33 @@ type OperationMessage =
        */
       readonly hintFor?: QuorumNodeName
     }
-  | { readonly kind: 'refused'; readonly operation: OperationId }
-  | { readonly kind: 'read'; readonly operation: OperationId; readonly key: string }
-  | { readonly kind: 'answer'; readonly operation: OperationId; readonly copy: ReplicaValue | null }
+  | { readonly kind: 'refused' }
+  | { readonly kind: 'read'; readonly key: string }
+  | { readonly kind: 'answer'; readonly copy: ReplicaValue | null }
   /** A get's read repair or write-back. It is delivered and acknowledged like a put's write. */
-  | { readonly kind: 'repair'; readonly operation: OperationId; readonly key: string; readonly copy: ReplicaValue }
+  | (KeyWithReplicaValue & { readonly kind: 'repair' })
 
 /**
  * `handoff` delivers a hint to its intended replica, and `handedOff` acknowledges it. Neither belongs to an operation.
  */
-type HandoffMessage =
-  | { readonly kind: 'handoff'; readonly operation?: undefined; readonly key: string; readonly copy: ReplicaValue }
-  | { readonly kind: 'handedOff'; readonly operation?: undefined; readonly key: string; readonly copy: ReplicaValue }
+type HandoffMessage = KeyWithReplicaValue & { readonly kind: 'handoff' | 'handedOff'; readonly operation?: undefined }
 
-export type QuorumMessage = OperationMessage | HandoffMessage | AntiEntropyMessage | LeaderBasedReplicationMessage
+export type QuorumMessage =
+  | (OperationMessage & { readonly operation: OperationId })
+  | HandoffMessage
+  | AntiEntropyMessage
+  | LeaderBasedReplicationMessage
+
+export type QuorumMessageOf<Kind extends QuorumMessage['kind']> = QuorumMessage & { readonly kind: Kind }
 
 export type QuorumTimer =
-  /** The operation times out. */
-  | { readonly operation: OperationId; readonly do?: undefined }
-  /** The client replaces unresponsive replicas with fallback nodes. */
-  | { readonly operation: OperationId; readonly do: 'standIn' }
-  /** The client asks a responsive replica to store hints for the replicas that have not responded. */
-  | { readonly operation: OperationId; readonly do: 'hint' }
-  /** A node tries to deliver its hints. */
-  | { readonly operation?: undefined; readonly do: 'handoff' }
-  /** A replica starts its next anti-entropy round. */
-  | { readonly operation?: undefined; readonly do: 'antiEntropy' }
+  /**
+   * A client's timer for one operation. Without `do`, the operation times out. With `standIn`, the client replaces
+   * unresponsive replicas with fallback nodes. With `hint`, it asks a responsive replica to store hints for them.
+   */
+  | { readonly operation: OperationId; readonly do?: 'standIn' | 'hint' }
+  /** A replica tries to deliver its hints (`handoff`), or starts its next anti-entropy round. */
+  | { readonly operation?: undefined; readonly do: 'handoff' | 'antiEntropy' }
   /** A leader forwards the writes that it has already acknowledged. */
   | { readonly operation?: undefined; readonly do: 'forward'; readonly key: string }
 
@@ -236,17 +229,15 @@ export type QuorumCommand =
   | AntiEntropyCommand
 
 /** The put or get that a client was asked to perform. Stored as the operation's `description`. */
-export type QuorumRequest = {
+export type QuorumRequest = QuorumRequirement & {
   readonly key: string
-  readonly replicas: readonly QuorumNodeName[]
-  readonly need: number
-  /** Present only with weighted voting. `need` then counts votes. */
-  readonly votes?: ReplicaVotes
-  /** Present only if the request sets its own W or R. */
+  /** The W or R of this request. Absent if the request uses the scenario's default. */
   readonly level?: QuorumLevel
-} & ({ readonly do: 'put'; readonly value: string; readonly version: WriteVersion } | { readonly do: 'get' })
+} & ((VersionedValue & { readonly do: 'put' }) | { readonly do: 'get' })
 
-/** The result of a put. `acks` is a snapshot from the moment of the return. */
+export type QuorumPutRequest = QuorumRequest & { readonly do: 'put' }
+
+/** The result of a put. `acks` lists the nodes that had acknowledged when the put returned. */
 export interface QuorumPutResult {
   readonly status: Exclude<QuorumOperationStatus, 'pending'>
   readonly acks: readonly QuorumNodeName[]
@@ -254,7 +245,7 @@ export interface QuorumPutResult {
   readonly version?: WriteVersion
 }
 
-/** The result of a get. `answers` is a snapshot from the moment of the return. */
+/** The result of a get. `answers` lists the responses from which the get chose its result. */
 export interface QuorumGetResult {
   readonly status: Exclude<QuorumOperationStatus, 'pending'>
   readonly answers: readonly QuorumReadResponse[]
@@ -262,8 +253,18 @@ export interface QuorumGetResult {
   readonly copy: ReplicaValue | null
 }
 
+/** Returns the value that a node has on its disk for a key. Undefined if the node has none, or is a client. */
+export function valueStoredOnReplica(
+  world: World<QuorumNodeState>,
+  name: QuorumNodeName,
+  key: string,
+): ReplicaValue | undefined {
+  const state = world.state(name)
+  return state?.role === 'replica' ? state.copies[key] : undefined
+}
+
 /** Formats a stored value as in the slides: NIL if there is none, and siblings separated by " | ". */
-export const formatReplicaValue = (copy: ReplicaValue | null | undefined): string =>
+export const formatReplicaValue = (copy: ReplicaValueOrNil): string =>
   copy ? listSiblingValues(copy).join(' | ') : 'NIL'
 
 /** Returns the label that the figure shows on a message. A message that carries a value is labeled with that value. */

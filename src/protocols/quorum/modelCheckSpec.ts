@@ -15,11 +15,13 @@ import type {
 import { createQuorumReduction } from './reduction/reduction.ts'
 import { findQuorumSearchTraits, type QuorumSearchTraits } from './reduction/scenarioTraits.ts'
 import { includesAllVersions } from './versions.ts'
-import { takeQuorumOfReplies } from './votes.ts'
+import { sortRepliesBySender, takeQuorumOfReplies } from './votes.ts'
 
 type QuorumModelCheckSpec = ModelCheckSpec<QuorumNodeState, QuorumMessage, QuorumTimer>
 
-/** Returns the settings of the plain search, together with the rules that make the default search smaller. */
+/**
+ * Returns the model checker's settings: those that every search uses, and the reductions that `check --plain` ignores.
+ */
 export function createQuorumModelCheckSpec(
   scenario: Scenario,
   property: string | undefined,
@@ -78,7 +80,7 @@ function withoutReturned(client: QuorumClientState): QuorumClientState {
  */
 function withSortedAnswers(op: QuorumGetState): QuorumGetState {
   const answers = op.repair === null ? op.answers : takeQuorumOfReplies(op.answers, op)
-  return { ...op, answers: answers.toSorted((a, b) => (a.from < b.from ? -1 : 1)) }
+  return { ...op, answers: sortRepliesBySender(answers) }
 }
 
 /** Whether an operation is waiting for the message, or the message can change a replica's state. */

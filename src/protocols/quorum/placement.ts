@@ -3,15 +3,14 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { QuorumConfig } from './config.ts'
 import type { QuorumNodeName } from './messages.ts'
 
+type PlacementConfig = Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>
+type NodesOfKey = (key: string) => readonly QuorumNodeName[]
+
 /**
  * Returns a function that gives a key's N replicas: those listed in the scenario, or else those chosen by consistent
  * hashing.
  */
-export function createReplicaPlacement({
-  nodes,
-  n,
-  placement,
-}: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>): (key: string) => readonly QuorumNodeName[] {
+export function createReplicaPlacement({ nodes, n, placement }: PlacementConfig): NodesOfKey {
   const ring = nodes.map((name) => ({ name, at: hashToRing(name) })).sort((a, b) => (a.at < b.at ? -1 : 1))
   const known = new Map(Object.entries(placement))
   return (key) => {
@@ -26,9 +25,7 @@ export function createReplicaPlacement({
  * these are the nodes that come after the key's replicas on the hash ring. If the scenario places the key explicitly,
  * they are the remaining nodes in the order of `nodes`.
  */
-export function createFallbackPlacement(
-  config: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>,
-): (key: string) => readonly QuorumNodeName[] {
+export function createFallbackPlacement(config: PlacementConfig): NodesOfKey {
   const { nodes, placement } = config
   const homesOf = createReplicaPlacement(config)
   const preferenceListOf = createReplicaPlacement({ nodes, n: nodes.length, placement: {} })

@@ -12,11 +12,10 @@ export function createInitialQuorumNodes(
   actions: readonly ScenarioAction[],
 ): [QuorumNodeName, QuorumNodeState][] {
   const { writers, others } = getClientsOfScriptedActions(actions)
-  return [
-    ...writers.map((name): [QuorumNodeName, QuorumNodeState] => [name, createQuorumClientState()]),
-    ...config.nodes.map((name): [QuorumNodeName, QuorumNodeState] => [name, newReplica()]),
-    ...others.map((name): [QuorumNodeName, QuorumNodeState] => [name, createQuorumClientState()]),
-  ]
+  return [...writers, ...config.nodes, ...others].map((name) => [
+    name,
+    config.nodes.includes(name) ? newReplica() : createQuorumClientState(),
+  ])
 }
 
 export function createQuorumClientState(): QuorumClientState {

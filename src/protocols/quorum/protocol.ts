@@ -13,7 +13,7 @@ import type { QuorumAction, QuorumConfig } from './config.ts'
 import { quorumFieldLabels } from './fieldLabels.ts'
 import { quorumScenarioFormat } from './format.ts'
 import { hasHintToDeliver } from './hintedHandoff.ts'
-import { checkQuorumOperation, didOperationSucceed } from './invariants/checkOperation.ts'
+import { checkQuorumOperation, didOperationSucceed, quorumRequestOf } from './invariants/checkOperation.ts'
 import { areLatestPutsOnWriteQuorum, findPutsToKeepOnQuorum } from './invariants/invariantInput.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { createQuorumPseudocode } from './listing.ts'
@@ -22,7 +22,6 @@ import {
   type QuorumCommand,
   type QuorumMessage,
   type QuorumNodeState,
-  type QuorumRequest,
   type QuorumTimer,
 } from './messages.ts'
 import { createQuorumModelCheckSpec } from './modelCheckSpec.ts'
@@ -53,15 +52,13 @@ function describeQuorumParameters({ config }: Scenario): Record<string, string> 
     scheme: SCHEMES[scheme],
     N: `N = ${n}`,
     ...(scheme === 'leader' ? { F: `F = ${Math.min(ackAfter, n - 1)}` } : { W: `W = ${w}`, R: `R = ${r}` }),
-    ...(scheme === 'quorum'
-      ? {
-          versions: VERSIONS[versions],
-          read: READS[read],
-          silent: describeFailureHandling(sloppy, hintedHandoff),
-          unreachable: UNREACHABLE[unreachable],
-        }
-      : {}),
-    ...(typeof writeDelay_ms === 'number' ? { writes: `a write delay of ${writeDelay_ms} ms` } : {}),
+    ...(scheme === 'quorum' && {
+      versions: VERSIONS[versions],
+      read: READS[read],
+      silent: describeFailureHandling(sloppy, hintedHandoff),
+      unreachable: UNREACHABLE[unreachable],
+    }),
+    ...(typeof writeDelay_ms === 'number' && { writes: `a write delay of ${writeDelay_ms} ms` }),
   }
 }
 
@@ -70,10 +67,7 @@ function describeFailureHandling(sloppy: boolean, hintedHandoff: boolean): strin
   return hintedHandoff ? 'sloppy quorums and hinted handoff' : 'sloppy quorums'
 }
 
-export type QuorumProtocol = LabProtocol<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand>
-
-/** The protocol definition of the quorum lab. */
-export const quorumProtocol: QuorumProtocol = {
+export const quorumProtocol: LabProtocol<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand> = {
   lab: 'quorum',
   format: quorumScenarioFormat,
   suite: quorumProperties,
@@ -119,17 +113,7 @@ function opening({ config }: Scenario): KernelInstruction<QuorumCommand>[] {
 
 /** Whether a message is background traffic between replicas, which no client waits for. */
 function isBackground(message: QuorumMessage): boolean {
-  switch (message.kind) {
-    case 'handoff':
-    case 'handedOff':
-      return true
-    case 'tree':
-    case 'copies':
-    case 'inSync':
-      return message.periodic
-    default:
-      return false
-  }
+  return message.kind === 'handoff' || message.kind === 'handedOff' || ('periodic' in message && message.periodic)
 }
 
 /**
@@ -179,10 +163,8 @@ function instructions(action: QuorumAction, world: World<QuorumNodeState>): Kern
       return [createCommandInstruction(action.node, { do: 'wipe' })]
     case 'antiEntropy':
       return [createCommandInstruction(action.node, { do: 'antiEntropy', with: action.with })]
-    case 'clockSkew': {
-      const skew_us = fromMilliseconds(action.ms)
-      return [createCommandInstruction(action.node, { do: 'skew', skew_us })]
-    }
+    case 'clockSkew':
+      return [createCommandInstruction(action.node, { do: 'skew', skew_us: fromMilliseconds(action.ms) })]
   }
 }
 
@@ -206,28 +188,20 @@ function createQuorumInvariantMonitors(world: World<QuorumNodeState>): Invariant
   /** For each key, the acknowledged puts that `EveryPutOnWReplicas` must check. */
   const latestByKey = new Map<string, UserOperation[]>()
 
-  function lacksReplicas(key: string): boolean {
-    const latest = latestByKey.get(key) ?? []
-    const replicas = (latest[0]?.description as QuorumRequest | undefined)?.replicas ?? []
-    const copies = replicas.map((name) => {
-      const state = world.state(name)
-      return { name, up: world.status(name) === 'up', copy: state?.role === 'replica' ? state.copies[key] : undefined }
-    })
-    return !areLatestPutsOnWriteQuorum({ latest, copies })
-  }
+  const lacksReplicas = (key: string): boolean => !areLatestPutsOnWriteQuorum(latestByKey.get(key) ?? [], world)
 
   return {
     EveryPutOnWReplicas: {
       afterReturn(operation) {
-        const { do: verb, key } = operation.description as QuorumRequest
+        const { do: verb, key } = quorumRequestOf(operation)
         if (verb !== 'put' || !didOperationSucceed(operation)) return false
-        const puts = [...(latestByKey.get(key) ?? []), operation].sort((a, b) => a.id - b.id)
-        latestByKey.set(key, findPutsToKeepOnQuorum(puts))
+        latestByKey.set(key, findPutsToKeepOnQuorum(latestByKey.get(key) ?? [], operation))
         return lacksReplicas(key)
       },
       afterStep(node, input) {
         if (world.state(node)?.role !== 'replica') return false
-        // A message that names a key changes no other key.
+        // If the step handled a message about one key, only that key can have lost a replica. Otherwise, check all
+        // keys.
         const { key } = Object(input) as { key?: string }
         return key === undefined ? [...latestByKey.keys()].some(lacksReplicas) : lacksReplicas(key)
       },

@@ -1,11 +1,6 @@
 import { copyData } from '../../engine/checker/storage/plainData.ts'
 import type { OperationId } from '../../engine/kernel/role.ts'
-import {
-  handleAntiEntropyValues,
-  handleInSyncReply,
-  handleMerkleHashes,
-  startAntiEntropy,
-} from './anti-entropy/antiEntropy.ts'
+import { handleAntiEntropyMessage, startAntiEntropy } from './anti-entropy/antiEntropy.ts'
 import { runAntiEntropyRound, scheduleAntiEntropy } from './anti-entropy/schedule.ts'
 import type { QuorumContext, QuorumRole } from './facts.ts'
 import {
@@ -15,9 +10,10 @@ import {
   restartHintedHandoff,
   storeHandoffHint,
 } from './hintedHandoff.ts'
-import type { QuorumMessage, QuorumNodeName, QuorumReplicaState } from './messages.ts'
+import type { QuorumCommand, QuorumMessageOf, QuorumNodeName, QuorumReplicaState } from './messages.ts'
 import { applyUnorderedUpdate } from './scheme/unordered.ts'
 import type { QuorumSettings } from './settings.ts'
+import type { KeyWithReplicaValue } from './versions.ts'
 import {
   cloneReplicaValue,
   hasNewerVersion,
@@ -26,27 +22,21 @@ import {
   type ReplicaValue,
 } from './versions.ts'
 
-/** A message that asks a replica to store a value. */
-type WriteMessage = Extract<QuorumMessage, { kind: 'write' | 'repair' }>
-
 /** Returns the role of a storage node (CS162 slides 3 to 5). Its data is on disk and survives a crash. */
 export function createQuorumReplicaRole(quorum: QuorumSettings): QuorumRole<QuorumReplicaState> {
   return {
     onCommand(n, command, ctx: QuorumContext) {
-      if (command.do === 'refuse') refuseNextWrites(n, command.count, ctx)
-      else if (command.do === 'wipe') wipeReplicaDisk(n, ctx)
-      else if (command.do === 'antiEntropy') startAntiEntropy(n, command.with, false, quorum, ctx)
+      if (command.do === 'antiEntropy') startAntiEntropy({ n, other: command.with, quorum, ctx }, false)
       else if (command.do === 'schedule') scheduleAntiEntropy(n, quorum, ctx)
+      else handleStorageFailureCommand(n, command, ctx)
     },
 
     onMessage(n, message, from: QuorumNodeName, ctx: QuorumContext) {
       if (message.kind === 'write' || message.kind === 'repair') write(n, message, from, quorum, ctx)
       else if (message.kind === 'read') read(n, message, from, ctx)
       else if (message.kind === 'handoff') handleHandoff(n, message, from, quorum, ctx)
-      else if (message.kind === 'handedOff') deleteDeliveredHint(n, from, message.key, message.copy, ctx)
-      else if (message.kind === 'tree') handleMerkleHashes(n, message, from, quorum, ctx)
-      else if (message.kind === 'copies') handleAntiEntropyValues(n, message, from, quorum, ctx)
-      else if (message.kind === 'inSync') handleInSyncReply(n, message, from, ctx)
+      else if (message.kind === 'handedOff') deleteDeliveredHint(n, from, message, ctx)
+      else if ('round' in message) handleAntiEntropyMessage({ n, other: from, quorum, ctx }, message)
     },
 
     onTimer(n, timer, ctx: QuorumContext) {
@@ -61,14 +51,16 @@ export function createQuorumReplicaRole(quorum: QuorumSettings): QuorumRole<Quor
   }
 }
 
-/** Handles the `refuse` command, which makes the replica's next `count` writes fail. */
-export function refuseNextWrites(n: QuorumReplicaState, count: number, ctx: QuorumContext): void {
-  n.refusing = count
-  ctx.note?.({ kind: 'refusalsScheduled', count })
+/** Handles the commands `refuse`, which makes the replica's next writes fail, and `wipe`, which empties its disk. */
+export function handleStorageFailureCommand(n: QuorumReplicaState, command: QuorumCommand, ctx: QuorumContext): void {
+  if (command.do === 'refuse') {
+    n.refusing = command.count
+    ctx.note?.({ kind: 'refusalsScheduled', count: command.count })
+  } else if (command.do === 'wipe') wipeDisk(n, ctx)
 }
 
 /** Simulates the loss of a disk. The replica continues as if it had never stored anything. */
-export function wipeReplicaDisk(n: QuorumReplicaState, ctx: QuorumContext): void {
+function wipeDisk(n: QuorumReplicaState, ctx: QuorumContext): void {
   const valueCount = Object.keys(n.copies).length + n.hints.length
   n.copies = {}
   n.hints = []
@@ -85,18 +77,18 @@ export function wipeReplicaDisk(n: QuorumReplicaState, ctx: QuorumContext): void
  */
 function write(
   n: QuorumReplicaState,
-  message: WriteMessage,
+  message: QuorumMessageOf<'write' | 'repair'>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const { operation, key: k, copy } = message
-  if (failWriteIfSetToRefuse(n, k, copy, ctx)) return sendWriteRefusal(from, operation, ctx)
+  const { operation, key, copy } = message
+  if (failWriteIfSetToRefuse(n, key, copy, ctx)) return sendWriteRefusal(from, operation, ctx)
   const home = message.kind === 'write' ? message.home : undefined
-  if (home !== undefined) storeHandoffHint(n, home, k, copy, quorum, ctx)
-  else if (quorum.scheme === 'everyone') applyUnorderedUpdate(n, k, copy, ctx)
-  else store(n, k, copy, quorum, ctx)
-  const isKept = home !== undefined || quorum.scheme === 'everyone' || includesAllVersions(n.copies[k], copy)
+  if (home !== undefined) storeHandoffHint(n, home, message, quorum, ctx)
+  else if (quorum.scheme === 'everyone') applyUnorderedUpdate(n, message, ctx)
+  else store(n, message, quorum, ctx)
+  const isKept = home !== undefined || quorum.scheme === 'everyone' || includesAllVersions(n.copies[key], copy)
   const isHint = home !== undefined && !quorum.sloppy
   ctx.send(from, {
     kind: 'ack',
@@ -112,13 +104,13 @@ function write(
  */
 export function failWriteIfSetToRefuse(
   n: QuorumReplicaState,
-  k: string,
+  key: string,
   copy: ReplicaValue,
   ctx: QuorumContext,
 ): boolean {
   if (n.refusing === 0) return false
   n.refusing--
-  ctx.note?.({ kind: 'writeRefused', key: k, old: copyData(n.copies[k]), copy })
+  ctx.note?.({ kind: 'writeRefused', key, old: copyData(n.copies[key]), copy })
   return true
 }
 
@@ -133,43 +125,42 @@ export function sendWriteRefusal(to: QuorumNodeName, operation: OperationId, ctx
  */
 function store(
   n: QuorumReplicaState,
-  k: string,
-  copy: ReplicaValue,
+  { key, copy }: KeyWithReplicaValue,
   { code }: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const old = n.copies[k]
+  const old = n.copies[key]
   const checksVersion = code.has('write.if')
   if (checksVersion && !hasNewerVersion(copy, old))
-    return ctx.noteDetail?.({ kind: 'valueKept', key: k, old: copyData(old), copy })
+    return ctx.noteDetail?.({ kind: 'valueKept', key, old: copyData(old), copy })
   const stored = checksVersion ? (mergeNewestVersions([old, copy]) as ReplicaValue) : cloneReplicaValue(copy)
-  ctx.noteDetail?.({ kind: 'valueStored', key: k, old: copyData(old), copy, stored, checksVersion })
-  n.copies[k] = stored
+  ctx.noteDetail?.({ kind: 'valueStored', key, old: copyData(old), copy, stored, checksVersion })
+  n.copies[key] = stored
 }
 
 /** `replica.read(k)`: responds with the newest of its own value and its hints for the key, or with NIL. */
 function read(
   n: QuorumReplicaState,
-  { operation, key: k }: Extract<QuorumMessage, { kind: 'read' }>,
+  { operation, key }: QuorumMessageOf<'read'>,
   from: QuorumNodeName,
   ctx: QuorumContext,
 ): void {
-  const hinted = n.hints.filter((hint) => hint.key === k).map(({ copy }) => copy)
-  const copy = mergeNewestVersions([n.copies[k], ...hinted])
+  const hinted = n.hints.filter((hint) => hint.key === key).map(({ copy }) => copy)
+  const copy = mergeNewestVersions([n.copies[key], ...hinted])
   ctx.send(from, { kind: 'answer', operation, copy })
-  ctx.note?.({ kind: 'valueRead', to: from, key: k, copy })
+  ctx.note?.({ kind: 'valueRead', to: from, key, copy })
 }
 
 /** Stores a hint that another node has delivered, and acknowledges it. */
 function handleHandoff(
   n: QuorumReplicaState,
-  { key: k, copy }: Extract<QuorumMessage, { kind: 'handoff' }>,
+  { key, copy }: KeyWithReplicaValue,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  if (failWriteIfSetToRefuse(n, k, copy, ctx)) return
-  store(n, k, copy, quorum, ctx)
-  ctx.send(from, { kind: 'handedOff', key: k, copy: cloneReplicaValue(copy) })
+  if (failWriteIfSetToRefuse(n, key, copy, ctx)) return
+  store(n, { key, copy }, quorum, ctx)
+  ctx.send(from, { kind: 'handedOff', key, copy: cloneReplicaValue(copy) })
   ctx.note?.({ kind: 'handoffAckSent', to: from })
 }

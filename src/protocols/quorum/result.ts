@@ -1,8 +1,14 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import { didOperationSucceed, type QuorumOperationVerdict } from './invariants/checkOperation.ts'
+import {
+  didOperationSucceed,
+  isQuorumPut,
+  type QuorumOperationVerdict,
+  quorumRequestOf,
+} from './invariants/checkOperation.ts'
 import { checkQuorumLinearizability } from './invariants/linearizability.ts'
-import type { QuorumGetResult, QuorumNodeState, QuorumPutResult, QuorumRequest } from './messages.ts'
-import { listVersions, type ReplicaValue } from './versions.ts'
+import type { QuorumGetResult, QuorumNodeName, QuorumNodeState, QuorumPutResult, QuorumRequest } from './messages.ts'
+import { valueStoredOnReplica } from './messages.ts'
+import { listSiblingValues } from './versions.ts'
 
 /** Returns the result that the command line prints: the replicas' data and the results of the clients' operations. */
 export function buildQuorumResult(world: World<QuorumNodeState>): Record<string, unknown> {
@@ -14,22 +20,16 @@ export function buildQuorumResult(world: World<QuorumNodeState>): Record<string,
   }
 }
 
+/** Maps each key that an operation has used to its replicas. */
+export function replicasOfUsedKeys({ operations }: World<unknown>): Map<string, readonly QuorumNodeName[]> {
+  return new Map(operations.map(quorumRequestOf).map(({ key, replicas }) => [key, replicas]))
+}
+
 function replicasByKey(world: World<QuorumNodeState>): Record<string, unknown> {
-  const placed = new Map(
-    world.operations.map(({ description }) => {
-      const { key, replicas } = description as QuorumRequest
-      return [key, replicas] as const
-    }),
-  )
   return Object.fromEntries(
-    [...placed].map(([key, replicas]) => [
+    Array.from(replicasOfUsedKeys(world), ([key, replicas]) => [
       key,
-      Object.fromEntries(
-        replicas.map((name) => {
-          const state = world.state(name)
-          return [name, state?.role === 'replica' ? (state.copies[key] ?? null) : null]
-        }),
-      ),
+      Object.fromEntries(replicas.map((name) => [name, valueStoredOnReplica(world, name, key) ?? null])),
     ]),
   )
 }
@@ -44,29 +44,23 @@ function listHints(world: World<QuorumNodeState>) {
 }
 
 function operationResult(operation: UserOperation) {
-  const { node, description, result: found, invoked_us, returned_us } = operation
-  const request = description as QuorumRequest
-  const put = request.do === 'put' ? (found as QuorumPutResult | undefined) : undefined
-  const get = request.do === 'get' ? (found as QuorumGetResult | undefined) : undefined
+  const { node, result = {}, invoked_us, returned_us } = operation
+  const request = quorumRequestOf(operation)
+  const { status = 'pending', acks = [], answers = [], copy } = result as Partial<QuorumPutResult & QuorumGetResult>
+  const siblings = listSiblingValues(copy)
   return {
     do: request.do,
     client: node,
     key: request.key,
     value: getOperationValue(operation),
-    ...siblingsOf(get?.copy),
-    status: put?.status ?? get?.status ?? 'pending',
+    ...(siblings.length > 1 && { siblings }),
+    status,
     outcome: classifyQuorumOperationResult(operation),
-    acks: put?.acks ?? [],
-    answers: get?.answers.map(({ from, copy }) => ({ from, value: copy?.value ?? null })) ?? [],
+    acks,
+    answers: answers.map(({ from, copy }) => ({ from, value: copy?.value ?? null })),
     invoked_us,
     returned_us: returned_us ?? null,
   }
-}
-
-/** Returns all values of a get, newest first, if it returned concurrent versions. */
-function siblingsOf(copy: ReplicaValue | null | undefined): { siblings?: string[] } {
-  const values = listVersions(copy).map(({ value }) => value)
-  return values.length > 1 ? { siblings: values } : {}
 }
 
 /**
@@ -78,9 +72,9 @@ function siblingsOf(copy: ReplicaValue | null | undefined): { siblings?: string[
 export function classifyQuorumOperationResult(
   operation: UserOperation,
 ): 'fresh' | 'stale' | 'NIL' | 'stored' | 'refused' | 'unknown' | null {
-  const { description, result: found, returned_us, judgement } = operation
+  const { result: found, returned_us, judgement } = operation
   if (returned_us === undefined) return null
-  const isPut = (description as QuorumRequest).do === 'put'
+  const isPut = isQuorumPut(operation)
   if (!didOperationSucceed(operation)) return isPut ? 'unknown' : 'refused'
   if (isPut) return 'stored'
   if ((found as QuorumGetResult).copy === null) return 'NIL'
@@ -106,7 +100,7 @@ function buildLinearizabilityResult(operations: readonly UserOperation[]) {
         value: getOperationValue(operation),
         invoked_us,
         returned_us: returned_us ?? null,
-        ...(at_us === undefined ? {} : { at_us }),
+        ...(at_us !== undefined && { at_us }),
       }
     }),
   }

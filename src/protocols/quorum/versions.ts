@@ -2,7 +2,7 @@
  * A vector clock. For each writer, it counts the puts of that writer that this version includes or replaces (Dynamo
  * 2007, section 4.4).
  */
-export type QuorumVectorClock = Readonly<Record<string, number>>
+type QuorumVectorClock = Readonly<Record<string, number>>
 
 /**
  * Identifies the put that wrote a value. Versions are ordered by timestamp, with the writer and the sequence number as
@@ -35,7 +35,13 @@ export interface ReplicaValue extends VersionedValue {
   readonly siblings?: readonly VersionedValue[]
 }
 
-type OptionalValue = ReplicaValue | null | undefined
+export interface KeyWithReplicaValue {
+  readonly key: string
+  readonly copy: ReplicaValue
+}
+
+/** A replica's value for a key. Null or undefined means NIL: the replica has no value. */
+export type ReplicaValueOrNil = ReplicaValue | null | undefined
 
 /**
  * Returns a positive number if `a` is newer than `b`. This is a total order: different puts never have equal versions.
@@ -69,25 +75,27 @@ function clockDescendsFrom(a: QuorumVectorClock, b: QuorumVectorClock): boolean 
 }
 
 /** Returns the versions of a stored value, newest first. There are several only if it has siblings. */
-export function listVersions(copy: OptionalValue): readonly VersionedValue[] {
-  return copy === null || copy === undefined ? [] : [copy, ...(copy.siblings ?? [])]
+export function listVersions(copy: ReplicaValueOrNil): readonly VersionedValue[] {
+  return copy ? [copy, ...(copy.siblings ?? [])] : []
 }
 
 /** Returns the values of all siblings, newest first. Empty for NIL. */
-export function listSiblingValues(copy: OptionalValue): string[] {
+export function listSiblingValues(copy: ReplicaValueOrNil): string[] {
   return listVersions(copy).map(({ value }) => value)
 }
 
 /** Whether a stored value contains the version or a version that supersedes it. */
-export function hasVersionOrNewer(copy: OptionalValue, version: WriteVersion): boolean {
-  return listVersions(copy).some((held) => isSamePut(held.version, version) || versionSupersedes(held.version, version))
+export function hasVersionOrNewer(copy: ReplicaValueOrNil, version: WriteVersion): boolean {
+  return listVersions(copy).some((held) => isSameOrNewer(held.version, version))
 }
+
+const isSameOrNewer = (a: WriteVersion, b: WriteVersion): boolean => isSamePut(a, b) || versionSupersedes(a, b)
 
 /**
  * Whether `copy` contains every version that `other` contains. Only the identical version counts, not a newer one that
  * replaces it.
  */
-export function includesAllVersions(copy: OptionalValue, other: ReplicaValue): boolean {
+export function includesAllVersions(copy: ReplicaValueOrNil, other: ReplicaValueOrNil): boolean {
   return listVersions(other).every(({ version }) => listVersions(copy).some((held) => isSamePut(held.version, version)))
 }
 
@@ -95,31 +103,23 @@ export function includesAllVersions(copy: OptionalValue, other: ReplicaValue): b
  * Whether `copy` would add anything to `than`. This is true if `copy` has a version that is newer than, or concurrent
  * with, all versions in `than`. Any value is newer than NIL (no value).
  */
-export function hasNewerVersion(copy: ReplicaValue, than: OptionalValue): boolean {
+export function hasNewerVersion(copy: ReplicaValue, than: ReplicaValueOrNil): boolean {
   return listVersions(copy).some(({ version }) => !hasVersionOrNewer(than, version))
 }
 
-export function haveSameVersions(a: OptionalValue, b: OptionalValue): boolean {
-  const [left, right] = [listVersions(a), listVersions(b)]
-  return (
-    left.length === right.length &&
-    left.every(({ version }) => right.some((other) => isSamePut(version, other.version)))
-  )
+export function haveSameVersions(a: ReplicaValueOrNil, b: ReplicaValueOrNil): boolean {
+  return listVersions(a).length === listVersions(b).length && includesAllVersions(b, a)
 }
 
 /**
  * Merges stored values and keeps the versions that are not superseded. Returns null if all are NIL. The result shares
  * no objects with the input.
  */
-export function mergeNewestVersions(copies: readonly OptionalValue[]): ReplicaValue | null {
-  const latest: VersionedValue[] = []
+export function mergeNewestVersions(copies: readonly ReplicaValueOrNil[]): ReplicaValue | null {
+  let latest: VersionedValue[] = []
   for (const one of copies.flatMap(listVersions)) {
-    const isOld = latest.some(
-      ({ version }) => isSamePut(version, one.version) || versionSupersedes(version, one.version),
-    )
-    if (isOld) continue
-    const left = latest.filter(({ version }) => !versionSupersedes(one.version, version))
-    latest.splice(0, latest.length, ...left, one)
+    if (latest.some(({ version }) => isSameOrNewer(version, one.version))) continue
+    latest = [...latest.filter(({ version }) => !versionSupersedes(one.version, version)), one]
   }
   latest.sort((a, b) => compareVersions(b.version, a.version))
   const [first, ...siblings] = latest.map(cloneVersionedValue)
@@ -138,18 +138,23 @@ function cloneVersionedValue({ value, version }: VersionedValue): VersionedValue
   return { value, version: clock === undefined ? { ...version } : { ...version, clock: { ...clock } } }
 }
 
-/** Returns the element-wise maximum of the clocks. Dynamo's get returns this as the context. */
+/**
+ * Returns the element-wise maximum of the clocks. In Dynamo, a get returns this clock as its "context", and the
+ * client's next put builds on it.
+ */
 export function mergeVectorClocks(clocks: readonly (QuorumVectorClock | undefined)[]): Record<string, number> {
   const all: Record<string, number> = {}
   for (const clock of clocks) {
     for (const [writer, count] of Object.entries(clock ?? {})) all[writer] = Math.max(all[writer] ?? 0, count)
   }
-  return Object.fromEntries(Object.entries(all).sort(([a], [b]) => compareText(a, b)))
+  return Object.fromEntries(entriesByWriter(all))
 }
+
+const entriesByWriter = (clock: QuorumVectorClock) => Object.entries(clock).sort(([a], [b]) => compareText(a, b))
 
 /** Formats a vector clock as in the Dynamo paper: "[alice 2, bob 1]". */
 export function formatVectorClock(clock: QuorumVectorClock): string {
-  const entries = Object.entries(clock).sort(([a], [b]) => compareText(a, b))
+  const entries = entriesByWriter(clock)
   return `[${entries.map(([writer, count]) => `${writer} ${count}`).join(', ')}]`
 }
 

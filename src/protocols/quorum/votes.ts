@@ -7,12 +7,24 @@ export type ReplicaVotes = Readonly<Record<string, number>>
 /** The consistency levels of Cassandra that a request can name instead of a number. */
 export const QUORUM_LEVEL_NAMES = ['ONE', 'QUORUM', 'ALL'] as const
 
-/** The W of a single write or the R of a single read. */
+/**
+ * The quorum size that one request asks for: the W of a write or the R of a read, as a number or a name such as "ALL".
+ */
 export type QuorumLevel = number | (typeof QUORUM_LEVEL_NAMES)[number]
 
 export function countVotes(replicas: readonly string[], votes: ReplicaVotes | undefined): number {
   return votes === undefined ? replicas.length : replicas.reduce((sum, name) => sum + (votes[name] ?? 1), 0)
 }
+
+/** The size of a quorum: `need` replicas or, with weighted voting, `need` votes. */
+export interface QuorumSizeInVotes {
+  readonly need: number
+  readonly votes?: ReplicaVotes
+}
+
+/** Whether these replicas are enough for a quorum: W replicas for a write, or R replicas for a read. */
+export const formsQuorum = (replicas: readonly string[], { need, votes }: QuorumSizeInVotes): boolean =>
+  countVotes(replicas, votes) >= need
 
 /** Returns the votes of all replicas of a key, which is N without weighted voting. */
 export function totalVotesOf(config: {
@@ -32,7 +44,7 @@ export function resolveQuorumLevel(level: QuorumLevel, totalVotes: number): numb
 /** Returns the first replies that together have `need` votes, or all replies if they have fewer votes. */
 export function takeQuorumOfReplies<Reply extends { readonly from: string }>(
   replies: readonly Reply[],
-  { need, votes }: { readonly need: number; readonly votes?: ReplicaVotes | undefined },
+  { need, votes }: QuorumSizeInVotes,
 ): Reply[] {
   let have = 0
   return replies.filter(({ from }) => {
@@ -41,6 +53,9 @@ export function takeQuorumOfReplies<Reply extends { readonly from: string }>(
     return isNeeded
   })
 }
+
+export const sortRepliesBySender = <Reply extends { readonly from: string }>(replies: readonly Reply[]): Reply[] =>
+  replies.toSorted((a, b) => (a.from < b.from ? -1 : 1))
 
 export const sendersOfReplies = (replies: readonly { readonly from: string }[]): string[] =>
   replies.map(({ from }) => from)

@@ -5,22 +5,30 @@ import type { ReplicaValue } from '../versions.ts'
 import { buildMerkleTree, getMerkleLevel } from './merkle.ts'
 import type { AntiEntropyMessage, AntiEntropyTraffic, MerkleComparison } from './messages.ts'
 
-/** The initial number of rounds without a reply after which a comparison is restarted. */
+/**
+ * A replica restarts a comparison after this many anti-entropy rounds without a reply. Each restart doubles the number.
+ */
 const INITIAL_TIMEOUT_ROUNDS = 4
 
 /** Identifies the comparison that a message belongs to. */
 export type AntiEntropySession = Pick<MerkleComparison, 'by' | 'round'> & { readonly periodic: boolean }
 
+/** Replica `n` and its environment, while it compares its data with the replica `other`. */
+export interface AntiEntropyPair {
+  readonly n: QuorumReplicaState
+  readonly other: QuorumNodeName
+  readonly quorum: QuorumSettings
+  readonly ctx: QuorumContext
+}
+
 /** Creates a replica's side of a comparison, with a Merkle tree of its current data. */
 export function beginMerkleComparison(
-  n: QuorumReplicaState,
-  other: QuorumNodeName,
+  pair: AntiEntropyPair,
   { by, round }: AntiEntropySession,
   spent: AntiEntropyTraffic,
-  quorum: QuorumSettings,
-  ctx: QuorumContext,
 ): MerkleComparison {
-  const shared = getValuesOfSharedKeys(n, ctx.self, other, quorum)
+  const { n, other, quorum } = pair
+  const shared = getValuesOfSharedKeys(pair)
   const replaced = findUnfinishedComparison(n, other, by)
   const open = n.comparisons.filter((comparison) => !comparison.done && comparison !== replaced)
   const comparison: MerkleComparison = {
@@ -59,15 +67,10 @@ export function findUnfinishedComparison(
 }
 
 /** Returns a replica's values for the keys that both replicas are responsible for. */
-export function getValuesOfSharedKeys(
-  n: QuorumReplicaState,
-  self: QuorumNodeName,
-  other: QuorumNodeName,
-  { replicasOf }: QuorumSettings,
-): [string, ReplicaValue][] {
+export function getValuesOfSharedKeys({ n, other, quorum, ctx }: AntiEntropyPair): [string, ReplicaValue][] {
   return Object.entries(n.copies).filter(([key]) => {
-    const replicas = replicasOf(key)
-    return replicas.includes(self) && replicas.includes(other)
+    const replicas = quorum.replicasOf(key)
+    return replicas.includes(ctx.self) && replicas.includes(other)
   })
 }
 
@@ -95,41 +98,25 @@ export function addMessageToTrafficCounts(
   return { ...comparison.spent }
 }
 
-/**
- * Returns the comparison that a message belongs to and updates its counters. Returns undefined if the comparison has
- * finished or the message is a duplicate.
+/** Returns the comparison that a message belongs to, and updates its counters. A new root hash begins a comparison.
+ * Returns undefined if the comparison has finished or the message is a duplicate.
  */
 export function matchMessageToComparison(
-  n: QuorumReplicaState,
+  pair: AntiEntropyPair,
   message: AntiEntropyMessage,
-  from: QuorumNodeName,
-  ctx: QuorumContext,
 ): MerkleComparison | undefined {
-  const found = n.comparisons.find((comparison) => belongsToComparison(comparison, message, from))
-  if (found === undefined || found.done || !isExpectedLevel(found, message)) {
-    ctx.note?.({ kind: 'comparisonMessageIgnored', from })
-    return undefined
+  const { n, other } = pair
+  const isSamePair = (comparison: MerkleComparison) => comparison.by === message.by && comparison.with === other
+  if (message.kind === 'tree') {
+    // The root hash is not new if it is a duplicate, or if a later round between the same replicas has overtaken it.
+    const isKnown = n.comparisons.some((comparison) => isSamePair(comparison) && comparison.round >= message.round)
+    if (message.level === 0 && !isKnown) beginMerkleComparison(pair, message, message.spent)
   }
+  const found = n.comparisons.find((comparison) => isSamePair(comparison) && comparison.round === message.round)
+  if (found === undefined || found.done || !isExpectedLevel(found, message)) return undefined
   found.spent = { ...message.spent }
   found.waited = 0
   return found
-}
-
-export function belongsToComparison(
-  found: MerkleComparison,
-  { by, round }: AntiEntropyMessage,
-  from: QuorumNodeName,
-): boolean {
-  return found.by === by && found.round === round && found.with === from
-}
-
-/** Whether `found` is a later round of the comparison that the message belongs to. */
-export function isLaterComparison(
-  found: MerkleComparison,
-  { by, round }: AntiEntropyMessage,
-  from: QuorumNodeName,
-): boolean {
-  return found.by === by && found.with === from && found.round > round
 }
 
 /** Whether the received hashes are one level below the hashes that this replica sent last. */

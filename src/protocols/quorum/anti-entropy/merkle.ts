@@ -1,5 +1,6 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { groupIntoMap } from '../../groupIntoMap.ts'
 import { listVersions, type ReplicaValue } from '../versions.ts'
 
 /** The path of the tree's root. A child's path is its parent's path followed by 0 or 1. */
@@ -9,7 +10,7 @@ export const MERKLE_ROOT_PATH = 'r'
 const HASH_DIGITS = 8
 
 /** The hashes of a Merkle tree by path: `r`, `r0`, `r1`, `r00`, … */
-export type MerkleTree = Record<string, string>
+type MerkleTree = Record<string, string>
 
 /** Returns the path of a key's leaf. It uses the first bits of the key's SHA-1, so that keys spread evenly. */
 export function getMerkleLeafPathForKey(key: string, depth: number): string {
@@ -30,17 +31,16 @@ export function buildMerkleTree(
   copies: readonly (readonly [key: string, copy: ReplicaValue])[],
   depth: number,
 ): MerkleTree {
-  const leaves = new Map<string, string[]>()
-  for (const [key, copy] of copies) {
-    const leaf = getMerkleLeafPathForKey(key, depth)
-    const held = leaves.get(leaf)
-    if (held === undefined) leaves.set(leaf, [serializeKey(key, copy)])
-    else held.push(serializeKey(key, copy))
-  }
+  const leaves = groupIntoMap(copies, ([key]) => getMerkleLeafPathForKey(key, depth))
   const tree: MerkleTree = {}
   const hashAt = (path: string): string => {
     const isLeaf = getMerkleLevel(path) === depth
-    const content = isLeaf ? (leaves.get(path) ?? []).sort().join('\n') : getMerkleChildren(path).map(hashAt).join('')
+    const content = isLeaf
+      ? (leaves.get(path) ?? [])
+          .map((entry) => serializeKey(...entry))
+          .sort()
+          .join('\n')
+      : getMerkleChildren(path).map(hashAt).join('')
     const hash = bytesToHex(sha1(utf8ToBytes(content))).slice(0, HASH_DIGITS)
     tree[path] = hash
     return hash

@@ -1,4 +1,4 @@
-import type { ReplicaValue } from '../versions.ts'
+import type { KeyWithReplicaValue } from '../versions.ts'
 
 /** The amount of data that both replicas have sent in a comparison so far. */
 export interface AntiEntropyTraffic {
@@ -15,7 +15,7 @@ type MerkleNodeResult = 'same' | 'different'
  * `r`, its children are `r0` and `r1`, and so on. A path with `depth` digits is a leaf.
  */
 export interface MerkleComparison {
-  /** The other replica. */
+  /** The name of the replica that this replica compares its data with. */
   readonly with: string
   /** The replica that started the comparison. `round` is the number of that replica's anti-entropy round. */
   readonly by: string
@@ -62,14 +62,14 @@ export type AntiEntropyMessage = MessageHeader &
     | {
         readonly kind: 'tree'
         readonly level: number
-        /** The sender's hashes by path. All are from the same level. */
+        /** Maps the path of each tree node to the sender's hash. All these nodes are on the same level of the tree. */
         readonly hashes: Readonly<Record<string, string>>
       }
     | {
         readonly kind: 'copies'
-        /** The leaves that differ. */
+        /** The paths of the Merkle tree leaves whose hashes differ between the two replicas. */
         readonly leaves: readonly string[]
-        readonly copies: readonly { readonly key: string; readonly copy: ReplicaValue }[]
+        readonly copies: readonly KeyWithReplicaValue[]
         /** Whether this message replies to the other replica's values, which ends the comparison. */
         readonly reply: boolean
       }

@@ -5,7 +5,10 @@ import type { QuorumSettings } from '../settings.ts'
 import { startAntiEntropy } from './antiEntropy.ts'
 import { findUnfinishedComparison } from './comparison.ts'
 
-/** Sets the timer for a replica's next periodic round. The total number of rounds over all replicas is limited. */
+/**
+ * Sets the timer for a replica's next periodic round. Sets no timer once the replica has run its share of the rounds
+ * that a run allows.
+ */
 export function scheduleAntiEntropy(
   n: QuorumReplicaState,
   { antiEntropy_us, nodes }: QuorumSettings,
@@ -24,7 +27,7 @@ export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSetting
   const other = others[n.rounds % Math.max(others.length, 1)]
   if (other === undefined) return
   const open = findUnfinishedComparison(n, other, ctx.self)
-  if (open === undefined || open.waited >= open.patience) startAntiEntropy(n, other, true, quorum, ctx)
+  if (open === undefined || open.waited >= open.patience) startAntiEntropy({ n, other, quorum, ctx }, true)
   else {
     // A skipped round counts toward the limit on rounds, so a run on a slow network still ends.
     n.rounds++

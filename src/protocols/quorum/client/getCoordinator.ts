@@ -1,26 +1,22 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { QuorumContext, QuorumFact } from '../facts.ts'
-import type {
-  QuorumClientState,
-  QuorumCommand,
-  QuorumGetState,
-  QuorumNodeName,
-  QuorumReadResponse,
-} from '../messages.ts'
+import type { QuorumClientState, QuorumGetState, QuorumNodeName, QuorumReadResponse } from '../messages.ts'
 import { type QuorumSettings, quorumOfRequest } from '../settings.ts'
 import { hasNewerVersion, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
-import { countVotes, type ReplicaVotes, sendersOfReplies, takeQuorumOfReplies } from '../votes.ts'
+import { countVotes, formsQuorum, type ReplicaVotes, sendersOfReplies, takeQuorumOfReplies } from '../votes.ts'
 import { assignFallbackNodes, findUnresponsiveReplicas, startFallbackTimer } from './fallbackNodes.ts'
+import type { QuorumRequestCommand } from './operations.ts'
 import { beginQuorumGet, finishQuorumGet, startOperationTimeout } from './operations.ts'
 import { runAsyncReadRepair, startBlockingReadRepair } from './readRepair.ts'
 
 /**
  * `client.get(k)` (CS162 slides 3 and 5): sends a read request to all replicas of the key, or at first only to those in
- * `from`.
+ * `from`. The client then waits for R responses, so `handleReadResponse` and `handleGetTimeout` run the remaining lines
+ * of the pseudocode.
  */
 export function startQuorumGet(
   client: QuorumClientState,
-  command: Extract<QuorumCommand, { do: 'get' }>,
+  command: QuorumRequestCommand<'get'>,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
@@ -49,7 +45,8 @@ export function handleReadResponse(
     ctx.noteDetail?.(compareLateResponse(op, response, quorum))
     return runAsyncReadRepair(op, quorum, ctx)
   }
-  const hasQuorum = countVotes(sendersOfReplies(op.answers), op.votes) >= op.need
+  // Wait for R responses, then return the newest version.
+  const hasQuorum = formsQuorum(sendersOfReplies(op.answers), op)
   ctx.noteDetail?.({ kind: 'responseCounted', op: copyData(op), ...response, hasQuorum })
   if (!hasQuorum) return
   const copy = chooseResult(op.answers, quorum)
@@ -96,11 +93,8 @@ export function sendReadToFallbackNodes(op: QuorumGetState, quorum: QuorumSettin
   const fallbacks = assignFallbackNodes(op, findUnresponsiveReplicas(op, sendersOfReplies(op.answers)), quorum)
   if (fallbacks.length === 0) return
   op.standIns.push(...fallbacks)
-  sendReads(
-    op,
-    fallbacks.map(({ node }) => node),
-    ctx,
-  )
+  const nodes = fallbacks.map(({ node }) => node)
+  sendReads(op, nodes, ctx)
   startFallbackTimer(op, quorum, ctx)
   ctx.note?.({ kind: 'readSentToFallbacks', fallbacks })
 }
@@ -111,7 +105,8 @@ function sendReads(op: QuorumGetState, nodes: readonly QuorumNodeName[], ctx: Qu
 }
 
 /**
- * Returns all replicas, or the replicas that the user named. If the user named too few for a read quorum, adds others in
+ * Returns all replicas, or the replicas that the user named. If the user named too few for a read quorum, adds others
+ * in
  * placement order.
  */
 export function chooseInitialReplicas(
@@ -132,7 +127,9 @@ function chooseResult(responses: readonly QuorumReadResponse[], quorum: QuorumSe
   return mergeNewestVersions(takesFirstResponse(quorum) ? copies.slice(0, 1) : copies)
 }
 
-/** A get takes the first response if the scheme does not order writes, or if the user replaced the line `get.return`. */
+/**
+ * A get takes the first response if the scheme does not order writes, or if the user replaced the line `get.return`.
+ */
 const takesFirstResponse = ({ scheme, code }: QuorumSettings) =>
   scheme === 'everyone' || code.formOf('get.return') === 'first'
 

@@ -20,12 +20,13 @@ import { cancelFallbackTimer } from './fallbackNodes.ts'
 /** The number of returned operations that a client keeps, to handle late replies. */
 const MAX_RETURNED_OPERATIONS = 8
 
-type RequestCommand<Verb = 'put' | 'get'> = Extract<QuorumCommand, { do: Verb }>
+/** The command with which a user starts a put or a get. */
+export type QuorumRequestCommand<Verb = 'put' | 'get'> = Extract<QuorumCommand, { do: Verb }>
 
 /** Starts a user's put, and returns the client's record of it. The caller sends the messages and starts the timers. */
 export function beginQuorumPut(
   client: QuorumClientState,
-  command: RequestCommand<'put'>,
+  command: QuorumRequestCommand<'put'>,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): QuorumPutState {
@@ -47,9 +48,9 @@ export function beginQuorumPut(
   }
 }
 
-/** Like `beginQuorumPut`, for a get. */
+/** Starts a user's get, and returns the client's record of it. The caller sends the messages and starts the timers. */
 export function beginQuorumGet(
-  command: RequestCommand<'get'>,
+  command: QuorumRequestCommand<'get'>,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): QuorumGetState {
@@ -71,8 +72,11 @@ export function beginQuorumGet(
   }
 }
 
-/** Returns the quorum that a request asks for, and the quorum that the client waits for. See `quorumOfRequest`. */
-function findQuorum({ do: verb, key, level }: RequestCommand, quorum: QuorumSettings) {
+/**
+ * Returns the quorum that a request asks for, and the quorum that the client waits for. They differ only if the user
+ * has changed the pseudocode to wait for one reply fewer.
+ */
+function findQuorum({ do: verb, key, level }: QuorumRequestCommand, quorum: QuorumSettings) {
   const replicas = quorum.replicasOf(key)
   if (quorum.scheme === 'leader') {
     const requested = { replicas, need: verb === 'put' ? quorum.ackAfter + 1 : 1 }
@@ -92,7 +96,7 @@ function findQuorum({ do: verb, key, level }: RequestCommand, quorum: QuorumSett
  */
 function nextVersion(
   client: QuorumClientState,
-  { key, now_us }: RequestCommand<'put'>,
+  { key, now_us }: QuorumRequestCommand<'put'>,
   { versions, scheme }: QuorumSettings,
   self: QuorumNodeName,
 ): WriteVersion {
@@ -122,7 +126,9 @@ export function findClientOperation(
   return found?.id === id ? found : undefined
 }
 
-/** Returns a result to the user. The client discards its oldest returned operation if it has too many. */
+/**
+ * Ends an operation and gives its result to the user. The client remembers only its most recently returned operations.
+ */
 export function finishClientOperation(
   client: QuorumClientState,
   op: QuorumOperationState,
@@ -139,7 +145,7 @@ export function finishClientOperation(
   client.operations.splice(findOperationIndex(client, oldest), 1)
 }
 
-/** Returns a get's result. The client remembers its vector clocks, so that its next put supersedes these versions. */
+/** Ends a get. The client remembers the vector clocks of the result, so that its next put supersedes these versions. */
 export function finishQuorumGet(
   client: QuorumClientState,
   op: QuorumGetState,

@@ -1,15 +1,9 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
 import type { QuorumContext } from '../facts.ts'
-import type {
-  FallbackAssignment,
-  QuorumClientState,
-  QuorumCommand,
-  QuorumNodeName,
-  QuorumPutState,
-} from '../messages.ts'
+import type { FallbackAssignment, QuorumClientState, QuorumNodeName, QuorumPutState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue } from '../versions.ts'
-import { countVotes } from '../votes.ts'
+import { countVotes, formsQuorum } from '../votes.ts'
 import {
   assignFallbackNodes,
   cancelFallbackTimer,
@@ -17,13 +11,17 @@ import {
   sendHintedWrite,
   startFallbackTimer,
 } from './fallbackNodes.ts'
+import type { QuorumRequestCommand } from './operations.ts'
 import { beginQuorumPut, finishClientOperation, startOperationTimeout } from './operations.ts'
 import { cancelHintTimerIfAllAcked, startHintedHandoffTimer } from './strictQuorumHints.ts'
 
-/** `client.put(k, v)`, CS162 slides 3 and 4: sends the write to all N replicas of the key. */
+/**
+ * `client.put(k, v)` (CS162 slides 3 and 4): sends the write to all N replicas of the key. The client then waits for W
+ * acks, so `handlePutAck`, `handlePutRefusal` and `handlePutTimeout` run the remaining lines of the pseudocode.
+ */
 export function startQuorumPut(
   client: QuorumClientState,
-  command: Extract<QuorumCommand, { do: 'put' }>,
+  command: QuorumRequestCommand<'put'>,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
@@ -49,9 +47,10 @@ export function handlePutAck(
   op.acks.push(from)
   cancelHintTimerIfAllAcked(op, ctx)
   if (hasNewer) op.newerAt = [...(op.newerAt ?? []), from]
-  // If the write was duplicated, the replica may have refused the first copy.
+  // If the network duplicated the write, the replica may have refused one copy and stored the other. The ack wins.
   if (op.refused.includes(from)) op.refused = op.refused.filter((name) => name !== from)
-  if (op.status === 'pending' && countVotes(op.acks, op.votes) >= op.need) {
+  // Wait for W acks, then return ok.
+  if (op.status === 'pending' && formsQuorum(op.acks, op)) {
     finishClientOperation(client, op, { status: 'ok', acks: op.acks }, ctx)
     ctx.note?.({ kind: 'putSucceeded', op: copyData(op) })
   } else ctx.noteDetail?.({ kind: 'ackReceived', op: copyData(op), from, hasNewer })
@@ -75,6 +74,7 @@ export function handlePutRefusal(
   const isSloppy = quorum.sloppy
   const nodeCount = op.replicas.length + (isSloppy ? quorum.fallbacksOf(op.key).length : 0)
   const totalVotes = op.votes ? countVotes(op.replicas, op.votes) : nodeCount
+  // If more than N − W replicas refuse, fail.
   if (countVotes(op.refused, op.votes) > totalVotes - op.need) {
     finishClientOperation(client, op, { status: 'failed', acks: op.acks }, ctx)
     return ctx.note?.({ kind: 'putFailed', op: copyData(op), totalVotes })
@@ -86,7 +86,9 @@ export function handlePutRefusal(
   if (hasFallback) writeToFallbacks(op, fallbacks, quorum, ctx)
 }
 
-/** Handles a put's timeout. The client cannot know whether the value was stored. */
+/**
+ * On timeout, the put returns "unavailable". The value may still be stored, because the acks may only be lost or late.
+ */
 export function handlePutTimeout(
   client: QuorumClientState,
   op: QuorumPutState,

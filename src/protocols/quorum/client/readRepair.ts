@@ -30,7 +30,7 @@ export function runAsyncReadRepair(op: QuorumGetState, { read, code }: QuorumSet
     .map(({ from }) => from)
   if (isNewValue) {
     const isRevised = last !== null && last.to.length > 0
-    op.repair = { copy: best, to: stale, acks: [], refused: [], need: 0, ...(isRevised ? { isRevised } : {}) }
+    op.repair = { copy: best, to: stale, acks: [], refused: [], need: 0, ...(isRevised && { isRevised }) }
   } else last.to.push(...stale)
   if (stale.length === 0) return
   sendRepair(op, best, stale, ctx)
@@ -79,7 +79,9 @@ function sendRepair(
   for (const name of to) ctx.send(name, { kind: 'repair', operation: id, key, copy: cloneReplicaValue(copy) })
 }
 
-/** Handles an ack for a get's repair: the replica has stored the value or has a newer one. The get returns after W acks. */
+/**
+ * Handles an ack for a get's repair: the replica has stored the value or has a newer one. The get returns after W acks.
+ */
 export function handleReadRepairAck(
   client: QuorumClientState,
   op: QuorumGetState,

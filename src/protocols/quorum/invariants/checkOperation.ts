@@ -1,5 +1,5 @@
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
-import type { QuorumGetResult, QuorumPutResult, QuorumRequest } from '../messages.ts'
+import type { QuorumGetResult, QuorumPutRequest, QuorumPutResult, QuorumRequest } from '../messages.ts'
 import {
   compareVersions,
   hasVersionOrNewer,
@@ -12,18 +12,18 @@ import {
 } from '../versions.ts'
 import { indexPutsToKey } from './putIndex.ts'
 
-/** The facts that are recorded when an operation returns. */
+/** The data that the invariants need about an operation. It is recorded at the moment when the operation returns. */
 export interface QuorumOperationVerdict {
   /**
    * The number of operations that had started when this operation returned. Any operation with a higher id started
    * after this return, even if the two events have the same timestamp.
    */
   readonly invoked: number
-  /** Present only for a get that returned ok. */
+  /** The results of checking the value that a get returned. Absent for a put, and for a get that failed. */
   readonly get?: QuorumReadVerdict
 }
 
-/** The checks on a get's result, evaluated when it returns. */
+/** The results of checking a get's value against the puts, at the moment when the get returns. */
 interface QuorumReadVerdict {
   /**
    * The version that the get should have returned. If the read was stale, it is the newest version that the get missed.
@@ -39,13 +39,12 @@ interface QuorumReadVerdict {
 }
 
 export function checkQuorumOperation(operation: UserOperation, world: World<unknown>): QuorumOperationVerdict {
-  const { do: verb } = operation.description as QuorumRequest
-  const isGet = verb === 'get' && didOperationSucceed(operation)
+  const isGet = !isQuorumPut(operation) && didOperationSucceed(operation)
   const invoked = world.operations.length
   return isGet ? { invoked, get: checkGet(operation, world.operations) } : { invoked }
 }
 
-/** Searching a shorter list of operations is cheaper than indexing it. */
+/** A run with fewer operations than this is searched directly, because building an index would cost more. */
 const MIN_INDEXED_OPERATIONS = 64
 
 /**
@@ -55,10 +54,7 @@ const MIN_INDEXED_OPERATIONS = 64
 function findPutsRelevantToGet(get: UserOperation, operations: readonly UserOperation[]): UserOperation[] {
   const { key } = get.description as QuorumRequest
   if (operations.length < MIN_INDEXED_OPERATIONS)
-    return operations.filter(({ description }) => {
-      const request = description as QuorumRequest
-      return request.do === 'put' && request.key === key
-    })
+    return operations.filter((operation) => isQuorumPut(operation) && quorumRequestOf(operation).key === key)
   const index = indexPutsToKey(operations, key)
   if (index === undefined) return []
   const putAt = (position: number) => operations[position] as UserOperation
@@ -71,9 +67,10 @@ function findPutsRelevantToGet(get: UserOperation, operations: readonly UserOper
   const recent = [...index.latest, ...index.positions.slice(index.summarized).map(putAt)]
   const lastSummarized = operations[index.positions[index.summarized - 1] ?? -1]
   const isRecent = ({ version }: VersionedValue) => {
-    const source = recent.find((put) => isSamePut(versionWrittenByPut(put), version))
+    const source = recent.find((put) => isPutOfVersion(put, version))
     if (source === undefined) return false
-    // With vector clocks, the verdict does not depend on the real-time order of the puts.
+    // With timestamps, the put must also not precede a summarized put. Vector clocks need no such test, because their
+    // verdict ignores real time.
     return version.clock !== undefined || lastSummarized === undefined || !isBefore(source, lastSummarized)
   }
   const versions = listVersions((get.result as QuorumGetResult).copy)
@@ -102,7 +99,7 @@ function checkGet(operation: UserOperation, operations: readonly UserOperation[]
 }
 
 const isWrittenBy = ({ value, version }: VersionedValue, put: UserOperation): boolean =>
-  isSamePut(versionWrittenByPut(put), version) && (put.description as QuorumRequest & { do: 'put' }).value === value
+  isPutOfVersion(put, version) && (put.description as QuorumPutRequest).value === value
 
 /**
  * Returns the completed puts that a get should have seen but did not. Suppose that put A wrote the value that the get
@@ -116,9 +113,8 @@ function findMissedPuts(
   puts: readonly UserOperation[],
   copy: ReplicaValue | null,
 ): UserOperation[] {
-  if (copy === null) return [...completed]
-  const source = puts.find((put) => isSamePut(versionWrittenByPut(put), copy.version))
-  if (source === undefined) return [...completed]
+  const source = copy && puts.find((put) => isPutOfVersion(put, copy.version))
+  if (!source) return [...completed]
   // If the put that wrote the returned value never succeeded, it may have taken effect after all the others. Then the
   // get missed nothing.
   return didOperationSucceed(source) ? completed.filter((put) => isBefore(source, put)) : []
@@ -134,13 +130,16 @@ export function singleValueOfReadResult(
 ): string | null {
   const versions = listVersions(copy)
   if (versions.length <= 1) return copy?.value ?? null
-  const last = operations.findLast(
-    (operation) =>
-      (operation.description as QuorumRequest).do === 'put' &&
-      versions.some(({ version }) => isSamePut(version, versionWrittenByPut(operation))),
-  )
-  return (last?.description as Extract<QuorumRequest, { do: 'put' }> | undefined)?.value ?? null
+  const last = operations.findLast((operation) => versions.some(({ version }) => isPutOfVersion(operation, version)))
+  return (last?.description as QuorumPutRequest | undefined)?.value ?? null
 }
+
+const isPutOfVersion = (operation: UserOperation, version: WriteVersion): boolean =>
+  isQuorumPut(operation) && isSamePut(versionWrittenByPut(operation), version)
+
+export const quorumRequestOf = ({ description }: UserOperation): QuorumRequest => description as QuorumRequest
+
+export const isQuorumPut = (operation: UserOperation): boolean => quorumRequestOf(operation).do === 'put'
 
 /**
  * Returns the puts that no other put supersedes. There are several only if vector clocks show them to be concurrent.
@@ -153,11 +152,10 @@ export function findPutsNotSuperseded(
 ): UserOperation[] {
   const supersedes = (a: UserOperation, b: UserOperation) =>
     versionSupersedes(versionWrittenByPut(a), versionWrittenByPut(b)) && canReplace(a, b)
-  const latest: UserOperation[] = []
+  let latest: UserOperation[] = []
   for (const put of puts) {
-    if (latest.some((other) => supersedes(other, put))) continue
-    const left = latest.filter((other) => !supersedes(put, other))
-    latest.splice(0, latest.length, ...left, put)
+    if (!latest.some((other) => supersedes(other, put)))
+      latest = [...latest.filter((other) => !supersedes(put, other)), put]
   }
   return latest
 }
@@ -174,20 +172,15 @@ function isBefore(a: UserOperation, b: UserOperation): boolean {
 
 /** Returns the version that the leader assigned to a put, or else the version that its client assigned. */
 export const versionWrittenByPut = (put: UserOperation): WriteVersion =>
-  (put.result as QuorumPutResult | undefined)?.version ?? (put.description as QuorumRequest & { do: 'put' }).version
+  (put.result as QuorumPutResult | undefined)?.version ?? (put.description as QuorumPutRequest).version
 
 /** Returns the request of the put that created a version. */
 export function findPutByVersion(
   version: WriteVersion | null,
   operations: readonly UserOperation[],
-): (QuorumRequest & { do: 'put' }) | undefined {
-  const put = operations.find(
-    (operation) =>
-      version !== null &&
-      (operation.description as QuorumRequest).do === 'put' &&
-      isSamePut(versionWrittenByPut(operation), version),
-  )
-  return put?.description as (QuorumRequest & { do: 'put' }) | undefined
+): QuorumPutRequest | undefined {
+  const put = version && operations.find((operation) => isPutOfVersion(operation, version))
+  return put?.description as QuorumPutRequest | undefined
 }
 
 /** Returns the put with the newest version. */

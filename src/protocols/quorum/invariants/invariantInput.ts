@@ -4,13 +4,15 @@ import {
   putInInvocationOrder,
 } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
-import type { QuorumNodeName, QuorumNodeState, QuorumRequest } from '../messages.ts'
-import { hasVersionOrNewer, haveSameVersions, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
-import { countVotes } from '../votes.ts'
+import type { QuorumNodeName, QuorumNodeState } from '../messages.ts'
+import { valueStoredOnReplica } from '../messages.ts'
+import { hasVersionOrNewer, haveSameVersions, mergeNewestVersions } from '../versions.ts'
+import { formsQuorum } from '../votes.ts'
 import {
   didOperationSucceed,
   findPutsNotSuperseded,
   type QuorumOperationVerdict,
+  quorumRequestOf,
   versionWrittenByPut,
 } from './checkOperation.ts'
 import {
@@ -18,18 +20,6 @@ import {
   findClientsViolatingLinearizability,
   followQuorumLinearizability,
 } from './linearizability.ts'
-
-/** The current state of one key: its latest successful puts and the value on each of its replicas. */
-interface KeyState {
-  readonly key: string
-  /** The puts that returned ok and must be checked. See `findPutsToKeepOnQuorum`. */
-  readonly latest: readonly UserOperation[]
-  readonly copies: readonly {
-    readonly name: QuorumNodeName
-    readonly up: boolean
-    readonly copy: ReplicaValue | undefined
-  }[]
-}
 
 /** The facts about one key that the invariants need. */
 interface KeyReport {
@@ -45,7 +35,10 @@ interface KeyReport {
 export interface QuorumInvariantInput {
   readonly keys: readonly KeyReport[]
   readonly hasSuccessfulGet: boolean
-  /** The gets that failed one of their checks, in invocation order. */
+  /**
+   * The gets that returned a stale or invented value, or whose read quorum missed the write quorum, in the order of
+   * their start.
+   */
   readonly wrongGets: readonly UserOperation[]
   /** Whether any operation has returned ok. Until then, linearizability holds trivially. */
   readonly isAnswered: boolean
@@ -75,13 +68,11 @@ const emptySummary = (): OperationSummary => ({
   isAnswered: false,
 })
 
-const byInvocation = (a: UserOperation, b: UserOperation) => a.id - b.id
-
 function addToSummary(summary: OperationSummary, operation: UserOperation): void {
-  const { do: verb, key, replicas } = operation.description as QuorumRequest
+  const { do: verb, key, replicas } = quorumRequestOf(operation)
   const isOk = didOperationSucceed(operation)
   const before = summary.keys.get(key)?.latest ?? []
-  const latest = verb === 'put' && isOk ? findPutsToKeepOnQuorum([...before, operation].sort(byInvocation)) : before
+  const latest = verb === 'put' && isOk ? findPutsToKeepOnQuorum(before, operation) : before
   summary.keys.set(key, { key, replicas, latest })
   summary.isAnswered ||= isOk
   const get = (operation.judgement as QuorumOperationVerdict | undefined)?.get
@@ -98,21 +89,20 @@ function readReplica(world: World<QuorumNodeState>, name: QuorumNodeName) {
 }
 
 function reportOnKey({ key, replicas, latest }: KeySummary, world: World<QuorumNodeState>): KeyReport {
-  const copies = replicas.map((name) => {
-    const { up, copies } = readReplica(world, name)
-    return { name, up, copy: copies?.[key] }
-  })
   return {
     key,
     hasSuccessfulPut: latest.length > 0,
-    isOnWriteQuorum: areLatestPutsOnWriteQuorum({ latest, copies }),
-    isStored: copies.some(({ copy }) => copy !== undefined),
-    hasLiveReplica: copies.some(({ up }) => up),
-    outdatedReplicas: findOutdatedReplicas({ key, latest, copies }),
+    isOnWriteQuorum: areLatestPutsOnWriteQuorum(latest, world),
+    isStored: replicas.some((name) => valueStoredOnReplica(world, name, key) !== undefined),
+    hasLiveReplica: replicas.some((name) => world.status(name) === 'up'),
+    outdatedReplicas: compareLiveReplicas(key, replicas, world).outdated,
   }
 }
 
-/** Collects the input from a whole state. The costly parts are computed only if an invariant reads them. */
+/**
+ * Collects the input of the invariants from one state of the system. The costly parts are computed only if an invariant
+ * reads them.
+ */
 export function collectQuorumInvariantInput(world: World<QuorumNodeState>): QuorumInvariantInput {
   const summary = summarizeOperations(world.operations)
   const { wrongGets, hasSuccessfulGet, isAnswered } = summary
@@ -132,8 +122,9 @@ export function collectQuorumInvariantInput(world: World<QuorumNodeState>): Quor
 }
 
 /**
- * Follows a running world. The returned function gives the current input, and evaluates only the operations and keys
- * that have changed. It returns the same object as before if nothing has changed.
+ * Returns a function that gives the current input of the invariants during a run. That function evaluates only the
+ * operations and keys that have changed since its last call. It returns the same object as before if nothing has
+ * changed.
  */
 export function followQuorumInvariantInput(world: World<QuorumNodeState>): () => QuorumInvariantInput {
   const summary = emptySummary()
@@ -144,7 +135,7 @@ export function followQuorumInvariantInput(world: World<QuorumNodeState>): () =>
   return () => {
     for (const operation of changes()) {
       addToSummary(summary, operation)
-      for (const name of (operation.description as QuorumRequest).replicas)
+      for (const name of quorumRequestOf(operation).replicas)
         if (!replicas.has(name)) replicas.set(name, readReplica(world, name))
       input = undefined
     }
@@ -172,24 +163,27 @@ export function followQuorumInvariantInput(world: World<QuorumNodeState>): () =>
  * Returns the successful puts that `EveryPutOnWReplicas` must check. An older put needs no check if a newer put has at
  * least the same W, because every replica with the newer put counts for the older put too.
  */
-export function findPutsToKeepOnQuorum(puts: readonly UserOperation[]): UserOperation[] {
-  const sizeOf = ({ description }: UserOperation) => (description as QuorumRequest).need
-  return findPutsNotSuperseded(puts, (newer, older) => sizeOf(newer) >= sizeOf(older))
+export function findPutsToKeepOnQuorum(earlier: readonly UserOperation[], put: UserOperation): UserOperation[] {
+  const puts = [...earlier, put].sort((a, b) => a.id - b.id)
+  return findPutsNotSuperseded(puts, (newer, older) => quorumRequestOf(newer).need >= quorumRequestOf(older).need)
 }
 
 /** Whether each put, or a newer version, is stored on replicas that together have the put's W votes. */
-export function areLatestPutsOnWriteQuorum({ latest, copies }: Omit<KeyState, 'key'>): boolean {
-  return latest.every((put) => {
-    const { need, votes } = put.description as QuorumRequest
+export function areLatestPutsOnWriteQuorum(puts: readonly UserOperation[], world: World<QuorumNodeState>): boolean {
+  return puts.every((put) => {
+    const request = quorumRequestOf(put)
     const version = versionWrittenByPut(put)
-    const holders = copies.filter(({ copy }) => hasVersionOrNewer(copy, version)).map(({ name }) => name)
-    return countVotes(holders, votes) >= need
+    const holders = request.replicas.filter((name) =>
+      hasVersionOrNewer(valueStoredOnReplica(world, name, request.key), version),
+    )
+    return formsQuorum(holders, request)
   })
 }
 
-/** Returns the live replicas that lack the newest value among the live replicas. */
-function findOutdatedReplicas({ copies }: KeyState): QuorumNodeName[] {
-  const live = copies.filter(({ up }) => up)
-  const best = mergeNewestVersions(live.map(({ copy }) => copy))
-  return live.filter(({ copy }) => !haveSameVersions(copy, best)).map(({ name }) => name)
+/** Returns a key's live replicas, the newest value among them, and the live replicas that lack this value. */
+export function compareLiveReplicas(key: string, replicas: readonly QuorumNodeName[], world: World<QuorumNodeState>) {
+  const live = replicas.filter((name) => world.status(name) === 'up')
+  const newest = mergeNewestVersions(live.map((name) => valueStoredOnReplica(world, name, key)))
+  const outdated = live.filter((name) => !haveSameVersions(valueStoredOnReplica(world, name, key), newest))
+  return { live, newest, outdated }
 }

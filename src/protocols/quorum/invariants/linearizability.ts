@@ -3,12 +3,18 @@ import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { checkLinearizability, type HistoryEntry } from '../../../engine/linearizability/checkLinearizability.ts'
 import { GrowingKeyHistory } from '../../../engine/linearizability/growingHistory.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
+import { groupIntoMap } from '../../groupIntoMap.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
-import { didOperationSucceed, type QuorumOperationVerdict, singleValueOfReadResult } from './checkOperation.ts'
+import {
+  didOperationSucceed,
+  type QuorumOperationVerdict,
+  quorumRequestOf,
+  singleValueOfReadResult,
+} from './checkOperation.ts'
 
 /** The result of the linearizability check for a whole run. Becomes the `linearizable` field of the run's result. */
-export interface QuorumLinearizabilityVerdict {
-  /** Null if the search reached its bound without a decision. */
+interface QuorumLinearizabilityVerdict {
+  /** Whether the history is linearizable. Null if the search reached its limit on states before it could decide. */
   readonly verdict: boolean | null
   /**
    * For a linearizable history, a valid order of the operations for each key. Otherwise, the smallest set of operations
@@ -46,15 +52,10 @@ export function checkQuorumLinearizability(
   operations: readonly UserOperation[],
   bound?: number,
 ): QuorumLinearizabilityVerdict {
-  const checked = operations.flatMap((operation) => {
-    const entry = toHistoryEntry(operation, operations)
-    return entry === undefined ? [] : [{ operation, entry }]
-  })
-  const { verdict, witness } = checkLinearizability(
-    checked.map(({ entry }) => entry),
-    bound,
-  )
-  const found = witness.map((index) => (checked[index] as (typeof checked)[number]).operation)
+  const entries = operations.flatMap((operation) => toHistoryEntry(operation, operations) ?? [])
+  const { verdict, witness } = checkLinearizability(entries, bound)
+  const byId = new Map(operations.map((operation) => [operation.id, operation]))
+  const found = witness.map((index) => byId.get(entries[index]?.call as number) as UserOperation)
   if (verdict !== true) return { verdict, witness: found.map((operation) => ({ operation })) }
   const points = new Map<number, number>()
   for (const ofKey of groupByKey(found).values()) {
@@ -73,23 +74,18 @@ export function checkQuorumLinearizability(
   return { verdict, witness: found.map((operation) => ({ operation, at_us: points.get(operation.id) })) }
 }
 
-function groupByKey(operations: readonly UserOperation[]): Map<string, UserOperation[]> {
-  const groups = new Map<string, UserOperation[]>()
-  for (const operation of operations) {
-    const { key } = operation.description as QuorumRequest
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [operation])
-    else group.push(operation)
-  }
-  return groups
-}
+const groupByKey = (operations: readonly UserOperation[]) =>
+  groupIntoMap(operations, (operation) => quorumRequestOf(operation).key)
+
+const countReturned = (operations: readonly UserOperation[] = []): number =>
+  operations.filter((operation) => operation.returned_us !== undefined).length
 
 /** The cached result of the check for one key, with the clients whose operations cannot be linearized. */
 interface KeyVerdict {
   /** The number of operations that had returned at the time of the check. */
   readonly returned: number
   readonly violators: readonly string[]
-  /** Whether the search reached its bound without a decision. */
+  /** Whether the linearizability search reached its limit on states before it could decide. */
   readonly isUndecided: boolean
 }
 
@@ -121,15 +117,15 @@ export function findClientsViolatingLinearizability(world: World<unknown>): Clie
   const known = verdicts.get(world) ?? new Map<string, KeyVerdict>()
   verdicts.set(world, known)
   for (const [key, operations] of groupByKey(world.operations)) {
-    const returned = operations.filter((operation) => operation.returned_us !== undefined).length
+    const returned = countReturned(operations)
     if (needsCheck(known.get(key), returned)) known.set(key, checkKey(operations, returned, bound))
   }
   return combineKeyVerdicts(known)
 }
 
 /**
- * Follows a running world. The returned function gives the result of `findClientsViolatingLinearizability`, but reads
- * only the recent operations of the keys on which an operation has returned.
+ * Returns a faster version of `findClientsViolatingLinearizability`, to call after each step of a run. It reads only
+ * the recent operations of the keys on which an operation has returned.
  */
 export function followQuorumLinearizability(world: World<unknown>): () => ClientsViolatingLinearizability {
   let found = findClientsViolatingLinearizability(world)
@@ -139,7 +135,7 @@ export function followQuorumLinearizability(world: World<unknown>): () => Client
   return () => {
     const changedKeys = new Set<string>()
     for (const operation of changes()) {
-      const { key } = operation.description as QuorumRequest
+      const { key } = quorumRequestOf(operation)
       const history = histories.get(key) ?? new GrowingKeyHistory(toHistoryEntry)
       histories.set(key, history)
       history.update(operation)
@@ -162,7 +158,7 @@ export function followQuorumLinearizability(world: World<unknown>): () => Client
   }
 }
 
-/** Starting an operation cannot change a key's verdict, and a violation is permanent. */
+/** A key needs a new check only after another operation on it has returned, and only if it has no violation yet. */
 function needsCheck(before: KeyVerdict | undefined, returned: number): boolean {
   return before === undefined || (before.violators.length === 0 && before.returned !== returned)
 }
@@ -175,7 +171,7 @@ function combineKeyVerdicts(byKey: ReadonlyMap<string, KeyVerdict>): ClientsViol
   }
 }
 
-/** The violations after which another operation on the same key has returned. */
+/** The violations that are no longer new, because a later operation on the same key has returned since. */
 const earlierViolations = new WeakSet<KeyVerdict>()
 
 /**
@@ -185,10 +181,7 @@ const earlierViolations = new WeakSet<KeyVerdict>()
 export function didLastResultBreakLinearizability(world: World<unknown>, key: string): boolean {
   const checked = verdicts.get(world)?.get(key)
   if (checked === undefined || checked.violators.length === 0 || earlierViolations.has(checked)) return false
-  const returned = groupByKey(world.operations)
-    .get(key)
-    ?.filter((item) => item.returned_us !== undefined)
-  if (returned?.length !== checked.returned) earlierViolations.add(checked)
+  if (countReturned(groupByKey(world.operations).get(key)) !== checked.returned) earlierViolations.add(checked)
   return !earlierViolations.has(checked)
 }
 

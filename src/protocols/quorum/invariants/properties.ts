@@ -11,7 +11,7 @@ import type { QuorumNodeState } from '../messages.ts'
 import type { QuorumOperationVerdict } from './checkOperation.ts'
 import { collectQuorumInvariantInput, followQuorumInvariantInput, type QuorumInvariantInput } from './invariantInput.ts'
 
-/** Reports the clients whose gets failed a check. The verdict is vacuous if there are no gets yet. */
+/** Reports the clients whose gets failed a check. Before the first successful get, there is nothing to check. */
 function checkAllGets(
   { hasSuccessfulGet, wrongGets }: QuorumInvariantInput,
   check: 'overlaps' | 'fresh' | 'known',
@@ -30,8 +30,8 @@ function replicasAgree({ keys }: QuorumInvariantInput): PropertyVerdict {
   const stored = keys.filter(({ isStored }) => isStored)
   if (stored.length === 0) return nothingToCheckVerdict('no data yet')
   if (!stored.some(({ hasLiveReplica }) => hasLiveReplica)) return nothingToCheckVerdict('all replicas are down')
-  const disputed = stored.filter(({ outdatedReplicas }) => outdatedReplicas.length > 0)
-  return verdictFromOffenders([...new Set(disputed.flatMap(({ outdatedReplicas }) => outdatedReplicas))])
+
+  return verdictFromOffenders([...new Set(stored.flatMap(({ outdatedReplicas }) => outdatedReplicas))])
 }
 
 /** The invariants of the quorum lab. Some of them hold only in certain configurations. */
@@ -91,19 +91,20 @@ const properties: readonly (Property & { readonly check: (input: QuorumInvariant
   },
 ]
 
-export const quorumProperties: PropertySuite<QuorumNodeState> = createPropertySuite<
-  QuorumNodeState,
-  QuorumInvariantInput
->(collectQuorumInvariantInput, properties, (world) => {
-  const currentInput = followQuorumInvariantInput(world)
-  let last: { input: QuorumInvariantInput; verdicts: PropertyVerdict[] } | undefined
-  return {
-    sent: () => {},
-    ended: () => {},
-    verdicts() {
-      const input = currentInput()
-      if (last?.input !== input) last = { input, verdicts: properties.map(({ check }) => check(input)) }
-      return last.verdicts
-    },
-  }
-})
+export const quorumProperties: PropertySuite<QuorumNodeState> = createPropertySuite(
+  collectQuorumInvariantInput,
+  properties,
+  (world) => {
+    const currentInput = followQuorumInvariantInput(world)
+    let last: { input: QuorumInvariantInput; verdicts: PropertyVerdict[] } | undefined
+    return {
+      sent: () => {},
+      ended: () => {},
+      verdicts() {
+        const input = currentInput()
+        if (last?.input !== input) last = { input, verdicts: properties.map(({ check }) => check(input)) }
+        return last.verdicts
+      },
+    }
+  },
+)

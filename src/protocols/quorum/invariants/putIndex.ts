@@ -2,14 +2,14 @@ import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { QuorumRequest } from '../messages.ts'
 
 /** The puts to one key. The oldest puts are summarized, so that checking a get need not read them again. */
-export interface IndexedPuts {
+interface IndexedPuts {
   /** The positions of the puts in the run's list of operations. */
   readonly positions: number[]
-  /** The number of leading puts that are summarized. All of them have returned. */
+  /** How many of the oldest puts are summarized in `latest`. All of these puts have returned. */
   summarized: number
   /** The successful summarized puts that no other summarized put supersedes. */
   latest: UserOperation[]
-  /** Every operation with a higher id started after all summarized puts had returned. */
+  /** An operation id. Every operation with a higher id started after all summarized puts had returned. */
   returnedBy: number
 }
 
@@ -17,11 +17,8 @@ const indexes = new WeakMap<readonly UserOperation[], { length: number; readonly
 
 /** Returns the puts to a key. The kernel's list of operations only grows, so each operation is indexed once. */
 export function indexPutsToKey(operations: readonly UserOperation[], key: string): IndexedPuts | undefined {
-  let index = indexes.get(operations)
-  if (index === undefined) {
-    index = { length: 0, byKey: new Map() }
-    indexes.set(operations, index)
-  }
+  const index = indexes.get(operations) ?? { length: 0, byKey: new Map<string, IndexedPuts>() }
+  indexes.set(operations, index)
   for (; index.length < operations.length; index.length++) {
     const request = (operations[index.length] as UserOperation).description as QuorumRequest
     if (request.do !== 'put') continue

@@ -3,7 +3,8 @@ import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitio
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
-import type { QuorumMessage, QuorumNodeState, QuorumRequest, QuorumTimer } from '../messages.ts'
+import { isQuorumPut, quorumRequestOf } from '../invariants/checkOperation.ts'
+import type { QuorumMessage, QuorumMessageOf, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { hasNewerVersion } from '../versions.ts'
 import { isWriteObsolete } from './equivalentStates.ts'
 import { isGetCertainlyFresh } from './freshGets.ts'
@@ -12,29 +13,33 @@ import { areGetResultsUnused, type QuorumSearchTraits } from './scenarioTraits.t
 import { areVersionsInStartOrder, dependsOnlyOnQuorums } from './unreadValues.ts'
 
 type Context = AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>
-type Write = Extract<QuorumMessage, { kind: 'write' | 'repair' }>
+type Pending = PendingMessage<QuorumMessage>
+type Write = QuorumMessageOf<'write' | 'repair'>
 
 /**
- * Returns a function that looks for one message to deliver at once. Such a message is a left mover (Lipton, 1975): if some
+ * Returns a function that looks for one message to deliver at once. Such a message is a left mover (Lipton, 1975): if
+ * some
  * run violates the property, then so does a run that delivers this message first.
  */
-export function createQuorumAmpleSet(
-  traits: QuorumSearchTraits,
-): (context: Context) => readonly PendingMessage<QuorumMessage>[] | undefined {
+export function createQuorumAmpleSet(traits: QuorumSearchTraits): (context: Context) => readonly Pending[] | undefined {
   const { quorum, checks } = traits
   const isRepairBlocking = traits.hasRepair && quorum.read !== 'asyncRepair'
-  // A get that is ahead of time sends its repair earlier, when a network partition or a crash might still destroy it.
+  // If a get's messages are delivered early, the get also sends its repair early. A network partition or a crash could
+  // then destroy a repair that would otherwise have arrived.
   const canGetsRunAhead = !isRepairBlocking || !traits.canLoseMessages
-  // An earlier return only adds real-time constraints, and the client's next action can still wait. The order of acks
-  // selects the write quorum, which only `SetsOverlap` reads.
+  // Delivering an ack early only makes its operation return earlier, which cannot hide a violation. The exception is
+  // `SetsOverlap`: it reads the write quorum, and the order of the acks selects that quorum.
   const deliversAcks = canGetsRunAhead && !checks('SetsOverlap')
-  // A read does not change the replica, so the reads whose responses come too late can be delayed instead. The get then
-  // has the same responses in another order, which matters in the three excluded cases.
+  // A response can be delivered at once, because delaying its read request has the same effect as delaying the
+  // response.
+  // The get may then receive its responses in another order. That order matters with unequal votes, with asynchronous
+  // read repair, and if the get takes the first response.
   const deliversResponses =
     canGetsRunAhead && traits.hasEqualVotes && !traits.takesFirstResponse && quorum.read !== 'asyncRepair'
-  // If nothing uses the result of a get, the get only delays its client.
+  // If nothing uses the results of gets, their reads can be delivered at once, because a get then only delays its
+  // client.
   const deliversReads = areGetResultsUnused(traits) && quorum.read !== 'asyncRepair'
-  // The same applies to `FreshReads` once a get can no longer return a stale value.
+  // If only `FreshReads` is checked, a get's result no longer matters once it cannot be stale.
   const deliversFreshReads =
     !checks('SetsOverlap', 'Linearizable', 'NoInventedValues') &&
     checks('FreshReads') &&
@@ -52,14 +57,15 @@ export function createQuorumAmpleSet(
     !(traits.hasAction('antiEntropy') && traits.canLoseMessages)
   const crashingNodes = traits.actions.filter((action) => ['crash', 'fail'].includes(action.do)).map(({ node }) => node)
 
-  function isLeftMover(pending: PendingMessage<QuorumMessage>, context: Context): boolean {
+  function isLeftMover(pending: Pending, context: Context): boolean {
     const { message, from, to } = pending
     switch (message.kind) {
       case 'ack':
       case 'refused':
         return deliversAcks || canWriteWaitInstead(pending, message.operation, context)
       case 'answer':
-        // A get that started before the search may have several responses in flight, and their reads are in the past.
+        // For a get that started before the search, the order of the responses must be explored. Its read requests have
+        // already arrived, so they can no longer be delayed instead.
         return deliversReads || (deliversResponses && isModelCheckerOperationId(message.operation))
       case 'read':
         return deliversReads || (deliversFreshReads && isGetCertainlyFresh(from, context.world))
@@ -75,7 +81,7 @@ export function createQuorumAmpleSet(
       case 'tree':
       case 'copies':
       case 'inSync':
-        // Anti-entropy only adds values here, so each violation also has a run in which anti-entropy never starts.
+        // In this case anti-entropy only adds values. It cannot cause a violation, so its messages need no other order.
         return checksOnlyReturningPuts && !pending.isInitial
       default:
         return false
@@ -86,37 +92,33 @@ export function createQuorumAmpleSet(
    * Whether the order of the writes alone can select every write quorum. If stored values do not matter, a write can
    * arrive as late as its reply would, unless its replica crashes in between.
    */
-  function canWriteWaitInstead(
-    { from }: PendingMessage<QuorumMessage>,
-    operation: OperationId,
-    { world }: Context,
-  ): boolean {
+  function canWriteWaitInstead({ from }: Pending, operation: OperationId, { world }: Context): boolean {
     if (!isModelCheckerOperationId(operation) || crashingNodes.includes(from)) return false
     // With several writers, a delayed write could miss a refusal that was set before the search.
     if (traits.hasAction('refuse') && !traits.hasOneWriter) return false
     return dependsOnlyOnQuorums(world.operations, traits)
   }
 
-  /** Whether no operation counts the reply to this write, and the property cannot depend on the value that it stores. */
+  /**
+   * Whether no operation counts the reply to this write, and the property cannot depend on the value that it stores.
+   */
   function isWriteUnobserved(write: Write, to: Address, { world }: Context): boolean {
     const receiver = world.state(to)
     if (receiver?.role !== 'replica' || receiver.refusing > 0) return false
     const { operations } = world
-    const pendingPuts = operations.filter(
-      ({ description, returned_us }) => returned_us === undefined && (description as QuorumRequest).do === 'put',
-    )
+    const pendingPuts = operations.filter((operation) => operation.returned_us === undefined && isQuorumPut(operation))
     if (dependsOnlyOnQuorums(operations, traits))
       return !pendingPuts.some(({ id, idInNodeStates = id }) => idInNodeStates === write.operation)
-    // The value is older than every put that is still to start, so it counts for none of them.
+    // Every put that starts later gets a newer version, so this value cannot count as a replica of such a put.
     return (
       checksOnlyReturningPuts &&
-      !pendingPuts.some(({ description }) => (description as QuorumRequest).key === write.key) &&
+      !pendingPuts.some((put) => quorumRequestOf(put).key === write.key) &&
       areVersionsInStartOrder(operations, traits)
     )
   }
 
   /** Whether the write is certain to be stored, and no other replica can observe when that happens. */
-  function isWriteUndisturbed({ from, to }: PendingMessage<QuorumMessage>, context: Context): boolean {
+  function isWriteUndisturbed({ from, to }: Pending, context: Context): boolean {
     const receiver = context.world.state(to)
     if (context.faultsLeft.losses > 0 || receiver?.role !== 'replica' || receiver.refusing > 0) return false
     if (traits.actions.some((action) => action.do === 'antiEntropy' && [action.node, action.with].includes(to)))

@@ -1,6 +1,11 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
-import { didOperationSucceed, type QuorumOperationVerdict } from '../invariants/checkOperation.ts'
+import {
+  didOperationSucceed,
+  isQuorumPut,
+  type QuorumOperationVerdict,
+  quorumRequestOf,
+} from '../invariants/checkOperation.ts'
 import type {
   QuorumGetResult,
   QuorumGetState,
@@ -8,15 +13,17 @@ import type {
   QuorumNodeState,
   QuorumPutResult,
   QuorumPutState,
-  QuorumRequest,
   ReadRepairState,
 } from '../messages.ts'
+import type { KeyWithReplicaValue } from '../versions.ts'
 import { hasNewerVersion, mergeNewestVersions } from '../versions.ts'
+import { sortRepliesBySender } from '../votes.ts'
 import { areGetResultsUnused, type QuorumSearchTraits } from './scenarioTraits.ts'
 import { dependsOnlyOnQuorums } from './unreadValues.ts'
 
 /**
- * Removes the data that only the narration reads, and sorts the lists that a strict quorum uses as sets. A returned
+ * Simplifies a node's state, so that the model checker treats equivalent states as equal. Removes the data that only
+ * the narration reads, and sorts the lists that a strict quorum uses as sets. A returned
  * operation is removed too, unless a late response can still start an asynchronous read repair.
  */
 export function canonicalQuorumState(state: QuorumNodeState, traits: QuorumSearchTraits): QuorumNodeState {
@@ -33,13 +40,13 @@ function canonicalPut({ newerAt: _newerAt, ...op }: QuorumPutState): QuorumPutSt
 
 function canonicalGet(op: QuorumGetState, traits: QuorumSearchTraits): QuorumGetState {
   const repair = op.repair && canonicalRepair(op.repair)
-  const sorted = op.answers.toSorted((a, b) => (a.from < b.from ? -1 : 1))
+  const sorted = sortRepliesBySender(op.answers)
   const { read } = traits.quorum
   if (traits.takesFirstResponse) return { ...op, repair }
   // After a repair has started, the responses only determine the read quorum that the get reports.
   if (repair !== null && read !== 'asyncRepair')
     return { ...op, repair, answers: traits.checks('SetsOverlap') ? op.answers : [] }
-  // These two modes repair only the replicas that responded with an old value.
+  // Keep each replica's value, because these two modes repair only the replicas that responded with an old value.
   if (read === 'asyncRepair' || read === 'blockingRepair') return { ...op, repair, answers: sorted }
   // Otherwise, the get uses only the newest value, no matter which replica sent it.
   const isUnused =
@@ -80,7 +87,7 @@ export function canQuorumMessageHaveEffect(
  * one, never loses it, and never refuses a write.
  */
 export function isWriteObsolete(
-  { key, copy }: Extract<QuorumMessage, { kind: 'write' | 'repair' }>,
+  { key, copy }: KeyWithReplicaValue,
   receiver: QuorumNodeState | undefined,
   { isMonotonic, hasAction }: QuorumSearchTraits,
 ): boolean {
@@ -88,9 +95,13 @@ export function isWriteObsolete(
   return !hasNewerVersion(copy, receiver.copies[key])
 }
 
-/** Whether the write of a returned operation could only use up a refusal that the search may also leave out. */
+/**
+ * Whether a write that arrives after its operation has returned can be ignored. The replica already has this version
+ * or a newer one. The write could only use up a later `refuse` action, and the search also tries runs without that
+ * action.
+ */
 function isLateWriteObsolete(
-  { key, copy }: Extract<QuorumMessage, { kind: 'write' | 'repair' }>,
+  { key, copy }: KeyWithReplicaValue,
   receiver: QuorumNodeState,
   { isMonotonic, areRefusalsOptional }: QuorumSearchTraits,
 ): boolean {
@@ -106,7 +117,7 @@ export function relevantQuorumResult(
 ): unknown {
   const { checks } = traits
   if (!didOperationSucceed(operation)) return false
-  if (isPut(operation)) {
+  if (isQuorumPut(operation)) {
     if (!checks('SetsOverlap')) return checks('EveryPutOnWReplicas', 'FreshReads', 'Linearizable', 'ReplicasAgree')
     if (dependsOnlyOnQuorums(history, traits) && isPutSupersededForAllGets(operation, history)) return false
     return (operation.result as QuorumPutResult).acks.toSorted()
@@ -122,14 +133,17 @@ export function relevantQuorumResult(
   return failed.includes(true) && failed
 }
 
-/** Whether a later put to the same key succeeded before each pending get started. No get is compared with `put` then. */
+/**
+ * Whether a later put to the same key succeeded before each pending get started. If so, no get will ever be compared
+ * with `put`.
+ */
 function isPutSupersededForAllGets(put: UserOperation, history: readonly UserOperation[]): boolean {
-  const sameKey = history.filter((other) => requestOf(other).key === requestOf(put).key)
-  const pendingGets = sameKey.filter((other) => !isPut(other) && other.returned_us === undefined)
+  const sameKey = history.filter((other) => quorumRequestOf(other).key === quorumRequestOf(put).key)
+  const pendingGets = sameKey.filter((other) => !isQuorumPut(other) && other.returned_us === undefined)
   return sameKey.some(
     (later) =>
       later.id > put.id &&
-      isPut(later) &&
+      isQuorumPut(later) &&
       didOperationSucceed(later) &&
       pendingGets.every((get) => (later.judgement as QuorumOperationVerdict).invoked < get.id),
   )
@@ -145,10 +159,11 @@ export function isQuorumOrderRelevant(
   later: UserOperation,
   { checks }: QuorumSearchTraits,
 ): boolean {
-  if (!didOperationSucceed(earlier) || requestOf(earlier).key !== requestOf(later).key) return false
+  if (!didOperationSucceed(earlier) || quorumRequestOf(earlier).key !== quorumRequestOf(later).key) return false
   if (checks('Linearizable')) return true
-  return checks('FreshReads', 'SetsOverlap') && isPut(earlier) && (isPut(later) || later.returned_us === undefined)
+  return (
+    checks('FreshReads', 'SetsOverlap') &&
+    isQuorumPut(earlier) &&
+    (isQuorumPut(later) || later.returned_us === undefined)
+  )
 }
-
-const requestOf = ({ description }: UserOperation): QuorumRequest => description as QuorumRequest
-const isPut = (operation: UserOperation): boolean => requestOf(operation).do === 'put'

@@ -4,7 +4,10 @@ import { checkQuorumOperation } from '../invariants/checkOperation.ts'
 import type { QuorumGetResult, QuorumGetState, QuorumNodeState, QuorumRequest } from '../messages.ts'
 import { compareVersions, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
 
-/** The model checker reuses the objects of equal histories and equal node states, so they can serve as keys. */
+/**
+ * Caches the result for each history and get. Objects can be the keys, because the model checker reuses one object for
+ * equal values.
+ */
 const cache = new WeakMap<readonly UserOperation[], WeakMap<QuorumGetState, boolean>>()
 
 /**
@@ -12,14 +15,19 @@ const cache = new WeakMap<readonly UserOperation[], WeakMap<QuorumGetState, bool
  * timestamps, it returns the newest value so far or a newer one. A put that has not started yet is never stale.
  */
 export function isGetCertainlyFresh(client: Address, world: World<QuorumNodeState>): boolean {
-  const state = world.state(client)
-  const get = state?.role === 'client' ? state.operations[0] : undefined
-  if (get?.do !== 'get' || (state?.role === 'client' && state.operations.length > 1)) return false
+  const get = findOnlyGetOfClient(world.state(client))
+  if (get === undefined) return false
   const known = cache.get(world.operations) ?? new WeakMap<QuorumGetState, boolean>()
   cache.set(world.operations, known)
   const isFresh = known.get(get) ?? areAllPossibleResultsFresh(get, client, world)
   known.set(get, isFresh)
   return isFresh
+}
+
+/** Returns a client's get, if the client tracks no other operation. */
+export function findOnlyGetOfClient(state: QuorumNodeState | undefined): QuorumGetState | undefined {
+  const [op, ...others] = state?.role === 'client' ? state.operations : []
+  return op?.do === 'get' && others.length === 0 ? op : undefined
 }
 
 function areAllPossibleResultsFresh(get: QuorumGetState, client: Address, world: World<QuorumNodeState>): boolean {

@@ -1,6 +1,7 @@
 import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
 import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
+import { findOnlyGetOfClient } from './freshGets.ts'
 import type { QuorumSearchTraits } from './scenarioTraits.ts'
 import { dependsOnlyOnQuorums } from './unreadValues.ts'
 
@@ -16,9 +17,8 @@ export function findReadsOfOneGet(
   const first = context.messages.find(
     ({ message }) => message.kind === 'read' && isModelCheckerOperationId(message.operation),
   )
-  const client = first && context.world.state(first.from)
-  const get = client?.role === 'client' && client.operations.length === 1 ? client.operations[0] : undefined
-  if (get?.do !== 'get') return undefined
+  const get = first && findOnlyGetOfClient(context.world.state(first.from))
+  if (get === undefined) return undefined
   const reads = context.messages.filter(({ message }) => message.kind === 'read' && message.operation === get.id)
   // After a lost read, a get can still succeed with other replicas: it asks the remaining replicas or answers locally.
   const hasSecondChance = get.asked.length < get.replicas.length || traits.quorum.unreachable === 'answerLocal'

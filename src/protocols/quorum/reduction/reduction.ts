@@ -1,5 +1,7 @@
 import type { ModelCheckBounds, ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { isQuorumPut } from '../invariants/checkOperation.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { createQuorumAmpleSet } from './ampleSet.ts'
 import {
@@ -9,14 +11,18 @@ import {
   relevantQuorumResult,
 } from './equivalentStates.ts'
 import { findRedundantGets } from './redundantGets.ts'
-import { haveAllGetsReturned } from './returnedGets.ts'
 import type { QuorumSearchTraits } from './scenarioTraits.ts'
 import { findReplicaSymmetryClasses } from './symmetricReplicas.ts'
 
 type QuorumReduction = ModelCheckReduction<QuorumNodeState, QuorumMessage, QuorumTimer>
 
-/** These actions refer to the time or to a message number of one run. A state of the search has neither. */
+/**
+ * The search ignores these actions. They refer to a time or to a message number, and the search's states have neither.
+ */
 const IGNORED_ACTIONS = ['advance', 'delay', 'drop']
+
+const isReturnedGet = (operation: UserOperation): boolean =>
+  operation.returned_us !== undefined && !isQuorumPut(operation)
 
 /** Returns the rules that make a search smaller and are sound for this scenario, property and bounds. */
 export function createQuorumReduction(
@@ -29,13 +35,16 @@ export function createQuorumReduction(
   const checksOnlyReads = !traits.checks('EveryPutOnWReplicas', 'ReplicasAgree')
   const isFaultFree = bounds.duplicates + bounds.timeouts === 0 && !hasOptionalActions
   const redundantGets = isFaultFree && traits.isStrict ? findRedundantGets(traits) : new Set()
+  // Once all gets have returned, no property of reads can become false, because every remaining put can be ordered
+  // after all gets. The search can then stop.
   const canCountGets = checksOnlyReads && !hasOptionalActions && redundantGets.size === 0
   const common: QuorumReduction = {
     triesRandomRuns: true,
     hasNoEffect: (action) => IGNORED_ACTIONS.includes(action.do) || redundantGets.has(action),
-    ...(canCountGets && { isDecided: (world) => haveAllGetsReturned(world, getCount) }),
+    ...(canCountGets && { isDecided: ({ operations }) => operations.filter(isReturnedGet).length === getCount }),
   }
-  // Leaders, fallback nodes and hints depend on the order of the replicas and of their acks.
+  // The remaining reductions need a strict quorum, because leaders, fallback nodes and hints depend on the order of the
+  // replicas and of their acks.
   if (!traits.isStrict) return common
   return {
     ...common,
@@ -52,7 +61,8 @@ export function createQuorumReduction(
 }
 
 /**
- * Whether the arguments for the ample sets apply. They assume that a replica replies once to each request, that clients
+ * Whether delivering a message early (an ample set) cannot hide a violation. This requires that a replica replies once
+ * to each request, that clients
  * do not crash, and that no timer fires while the reply is in flight or starts periodic work.
  */
 function canDeliverEarly(

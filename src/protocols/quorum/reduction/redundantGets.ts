@@ -18,7 +18,8 @@ export function findRedundantGets(traits: QuorumSearchTraits): ReadonlySet<Scena
     )
   const gets = actions.filter((action, i) => action.do === 'get' && !canAffectVersion(action, i))
   if (checks('EveryPutOnWReplicas')) return new Set(gets)
-  // A client that only reads can start a later, equal get at the same moment instead, and gets the same result.
+  // If a client only reads and repeats a get, its last such get is enough. That get can start at any moment at which an
+  // earlier one could, with the same result.
   const isUntimedGet = (action: ScenarioAction): boolean => action.do === 'get' && !isTimed(action)
   const onlyReads = (client: unknown): boolean =>
     actions.every((action) => (action.client !== client && action.node !== client) || isUntimedGet(action))

@@ -8,7 +8,7 @@ import { countVotes } from '../votes.ts'
 /** The facts about a search that decide which reductions are sound. They are true at every step of the scenario. */
 export interface QuorumSearchTraits {
   readonly quorum: QuorumSettings
-  /** The past, planned and optional actions. */
+  /** All actions of the scenario, including the optional ones that the search may add (`may`). */
   readonly actions: readonly ScenarioAction[]
   /** Whether clients talk only to a key's own replicas: there is no leader, no fallback node and no hint. */
   readonly isStrict: boolean
@@ -23,8 +23,8 @@ export interface QuorumSearchTraits {
   readonly hasExactTimestamps: boolean
   readonly hasOneWriter: boolean
   /**
-   * Whether each `refuse` action affects one write and is the only action of its replica. For a safety property, a run
-   * that spends the refusal on a returned operation then equals a run without the action.
+   * Whether each `refuse` action affects one write and is the only action of its replica. If so, refusing a write whose
+   * operation has already returned is equivalent to leaving the action out, for any safety property.
    */
   readonly areRefusalsOptional: boolean
   /** Whether a message can be lost, for example in a network partition or in a crash of its receiver. */

@@ -1,11 +1,15 @@
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { groupIntoMap } from '../../groupIntoMap.ts'
 import { chooseInitialReplicas } from '../client/getCoordinator.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { quorumOfRequest } from '../settings.ts'
 import { countVotes, type QuorumLevel } from '../votes.ts'
 import type { QuorumSearchTraits } from './scenarioTraits.ts'
 
-/** A permutation renames every equal text in a state, so it must not move a replica with a name such as "copy". */
+/**
+ * Matches names such as "copy". Swapping two replicas replaces their names everywhere in a state, even in field names,
+ * so a replica with such a name is never swapped.
+ */
 const LIKE_A_FIELD_NAME = /^[a-z][A-Za-z_]+$/
 
 /**
@@ -16,12 +20,10 @@ export function findReplicaSymmetryClasses(traits: QuorumSearchTraits): QuorumNo
   const { nodes, votes, antiEntropy_us } = traits.quorum
   // Periodic anti-entropy visits the other replicas in a fixed order.
   if (antiEntropy_us !== undefined) return []
-  const classes = new Map<string, QuorumNodeName[]>()
-  for (const name of nodes) {
+  const classes = groupIntoMap(nodes, (name) => {
     const roles = traits.actions.map((action) => roleInAction(name, action, traits))
-    const signature = JSON.stringify([countVotes([name], votes), roles, LIKE_A_FIELD_NAME.test(name) && name])
-    classes.set(signature, [...(classes.get(signature) ?? []), name])
-  }
+    return JSON.stringify([countVotes([name], votes), roles, LIKE_A_FIELD_NAME.test(name) && name])
+  })
   return [...classes.values()]
 }
 

@@ -1,6 +1,6 @@
 import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
-import type { QuorumRequest } from '../messages.ts'
+import { isQuorumPut } from '../invariants/checkOperation.ts'
 import type { QuorumSearchTraits } from './scenarioTraits.ts'
 
 /**
@@ -10,17 +10,14 @@ import type { QuorumSearchTraits } from './scenarioTraits.ts'
 export function areVersionsInStartOrder(operations: readonly UserOperation[], traits: QuorumSearchTraits): boolean {
   if (!traits.hasExactTimestamps) return false
   return (
-    traits.hasOneWriter ||
-    operations.every(
-      ({ description, idInNodeStates }) =>
-        (description as QuorumRequest).do !== 'put' || isModelCheckerOperationId(idInNodeStates),
-    )
+    traits.hasOneWriter || operations.filter(isQuorumPut).every((put) => isModelCheckerOperationId(put.idInNodeStates))
   )
 }
 
 /**
  * Whether the search checks only `SetsOverlap`, and stored values cannot affect it. Each get is then compared with the
- * last put that completed before it, whatever value it returns. A repair must be unable to make the get fail.
+ * last put that completed before it, whatever value it returns. This holds only if a read repair cannot make the get
+ * fail.
  */
 export function dependsOnlyOnQuorums(operations: readonly UserOperation[], traits: QuorumSearchTraits): boolean {
   const { checks, hasRepair, canLoseMessages, hasAction } = traits

@@ -1,17 +1,16 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
-import type { QuorumContext } from '../facts.ts'
-import type { QuorumMessage, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
+import type { QuorumMessageOf, QuorumNodeName } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { mergeNewestVersions } from '../versions.ts'
+import type { KeyLeadershipStep } from './leaderState.ts'
 import {
   adoptLeaderTerm,
+  createUnreplicatedPut,
   forwardToFollowers,
   getFollowersForKey,
-  getLeaderStateForKey,
-  rejectIfTermIsOver,
+  getLeaderOfTerm,
 } from './leaderState.ts'
-import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
-import { getLeaderOfTerm } from './terms.ts'
+import type { ClientRequestToLeader } from './messages.ts'
 
 /**
  * Returns how many replicas a new leader must hear from, including itself. An acknowledged put is on `ackAfter`
@@ -27,95 +26,74 @@ const getFailoverQuorum = ({ n, ackAfter }: QuorumSettings): number => Math.max(
  * the other replicas for their values. Returns whether it can lead immediately.
  */
 export function startLeaderFailover(
-  n: QuorumReplicaState,
-  order: PerKeyLeaderState,
-  request: ClientRequestToLeader,
+  step: KeyLeadershipStep,
+  { term, operation, put }: ClientRequestToLeader,
   from: QuorumNodeName,
-  quorum: QuorumSettings,
-  ctx: QuorumContext,
 ): boolean {
-  const { key: k, term, operation, put } = request
-  const { self } = ctx
+  const { order, key, quorum, ctx } = step
   const isNew = term > order.term || order.heard === null
-  adoptLeaderTerm(order, k, term, self, quorum)
+  adoptLeaderTerm(step, term)
   // Ignore a request that was meant for another replica.
-  if (getLeaderOfTerm(k, order.term, quorum) !== self) return false
+  if (getLeaderOfTerm(key, order.term, quorum) !== ctx.self) return false
   const isKnown = order.waiting.some((item) => item.request.operation === operation)
-  if (!isKnown) order.waiting.push({ from, request: { operation, key: k, term, ...(put && { put: copyData(put) }) } })
+  if (!isKnown) order.waiting.push({ from, request: { operation, key, term, ...(put && { put: copyData(put) }) } })
   if (!isNew) {
     ctx.note?.({ kind: 'requestQueued', from })
-    resendFailoverMessages(order, k, quorum, ctx)
+    resendFailoverMessages(step)
     return false
   }
   order.heard = []
-  const others = getFollowersForKey(k, self, quorum)
-  for (const name of others) ctx.send(name, { kind: 'collect', key: k, term })
-  ctx.note?.({ kind: 'failoverStarted', term, replicas: others })
-  return advanceFailover(n, order, k, quorum, ctx)
+  const replicas = getFollowersForKey(step)
+  for (const name of replicas) ctx.send(name, { kind: 'collect', key, term })
+  ctx.note?.({ kind: 'failoverStarted', term, replicas })
+  return advanceFailover(step)
 }
 
 /**
  * Resends failover messages that may have been lost, for example in a partition, so that the term eventually gets a
  * leader.
  */
-function resendFailoverMessages(order: PerKeyLeaderState, k: string, quorum: QuorumSettings, ctx: QuorumContext): void {
-  const others = getFollowersForKey(k, ctx.self, quorum)
-  const [found] = order.entries
-  if (found !== undefined) {
-    const behind = others.filter((name) => !found.acks.includes(name))
-    forwardToFollowers(order, found, k, behind, ctx)
-    return
-  }
-  const unresponsive = others.filter((name) => order.heard?.includes(name) !== true)
-  for (const name of unresponsive) ctx.send(name, { kind: 'collect', key: k, term: order.term })
-  ctx.note?.({ kind: 'latestValuesRequestedAgain', term: order.term, replicas: unresponsive })
+function resendFailoverMessages(step: KeyLeadershipStep): void {
+  const { order, key, ctx } = step
+  const [entry] = order.entries
+  const replicas = getFollowersForKey(step).filter((name) => !(entry?.acks ?? order.heard)?.includes(name))
+  if (entry !== undefined) return forwardToFollowers(step, entry, replicas)
+  for (const name of replicas) ctx.send(name, { kind: 'collect', key, term: order.term })
+  ctx.note?.({ kind: 'latestValuesRequestedAgain', term: order.term, replicas })
 }
 
 /** Sends the new leader this replica's newest value, including unacknowledged puts, and adopts the new term. */
-export function handleLatestValueRequest(
-  n: QuorumReplicaState,
-  message: Extract<QuorumMessage, { kind: 'collect' }>,
-  from: QuorumNodeName,
-  quorum: QuorumSettings,
-  ctx: QuorumContext,
-): void {
-  const { key: k, term } = message
-  const order = getLeaderStateForKey(n, k, ctx.self, quorum)
-  if (rejectIfTermIsOver(order, message, from, ctx)) return
-  const copy = mergeNewestVersions([n.copies[k], ...order.entries.map((entry) => entry.copy)])
-  adoptLeaderTerm(order, k, term, ctx.self, quorum)
-  ctx.send(from, { kind: 'collected', key: k, term, copy })
+export function handleLatestValueRequest(step: KeyLeadershipStep, term: number, from: QuorumNodeName): void {
+  const { n, order, key, ctx } = step
+  const copy = mergeNewestVersions([n.copies[key], ...order.entries.map((entry) => entry.copy)])
+  adoptLeaderTerm(step, term)
+  ctx.send(from, { kind: 'collected', key, term, copy })
   ctx.note?.({ kind: 'latestValueSent', to: from, term, copy })
 }
 
-/**
- * Handles another replica's value during a failover. Returns the key's leader state if this replica is now ready to
- * lead.
- */
+/** Handles another replica's value during a failover. Returns whether this replica is now ready to lead. */
 export function handleLatestValueReply(
-  n: QuorumReplicaState,
-  { key: k, term, copy }: Extract<QuorumMessage, { kind: 'collected' }>,
+  step: KeyLeadershipStep,
+  { term, copy }: QuorumMessageOf<'collected'>,
   from: QuorumNodeName,
-  quorum: QuorumSettings,
-  ctx: QuorumContext,
-): PerKeyLeaderState | undefined {
-  const order = getLeaderStateForKey(n, k, ctx.self, quorum)
+): boolean {
+  const { n, order, key, quorum, ctx } = step
   if (order.heard === null || term !== order.term || order.heard.includes(from)) {
     ctx.note?.({ kind: 'latestValueIgnored', from })
-    return undefined
+    return false
   }
   order.heard.push(from)
-  const best = mergeNewestVersions([n.copies[k], copy])
-  if (best !== null) n.copies[k] = best
+  const newest = mergeNewestVersions([n.copies[key], copy])
+  if (newest !== null) n.copies[key] = newest
   ctx.note?.({
     kind: 'latestValueMerged',
     from,
     copy,
-    newest: best,
+    newest,
     count: order.heard.length + 1,
     need: getFailoverQuorum(quorum),
   })
-  return advanceFailover(n, order, k, quorum, ctx) ? order : undefined
+  return advanceFailover(step)
 }
 
 /**
@@ -123,27 +101,14 @@ export function handleLatestValueReply(
  * replicas. If `ackAfter` is above 0, it must also replicate the newest value; it then starts that replication and
  * returns false.
  */
-function advanceFailover(
-  n: QuorumReplicaState,
-  order: PerKeyLeaderState,
-  k: string,
-  quorum: QuorumSettings,
-  ctx: QuorumContext,
-): boolean {
+function advanceFailover(step: KeyLeadershipStep): boolean {
+  const { n, order, key, quorum, ctx } = step
   if (order.heard === null || order.heard.length + 1 < getFailoverQuorum(quorum) || order.entries.length > 0)
     return false
-  const found = mergeNewestVersions([n.copies[k]])
-  if (found === null || quorum.ackAfter === 0) return true
-  const { self } = ctx
-  const entry: PutAwaitingReplication = {
-    operation: null,
-    client: self,
-    copy: found,
-    acks: [self],
-    forwarded: false,
-    answered: false,
-  }
-  forwardToFollowers(order, entry, k, getFollowersForKey(k, self, quorum), ctx)
+  const newest = mergeNewestVersions([n.copies[key]])
+  if (newest === null || quorum.ackAfter === 0) return true
+  const entry = createUnreplicatedPut(step, null, ctx.self, newest)
+  forwardToFollowers(step, entry)
   order.entries.push(entry)
   return false
 }

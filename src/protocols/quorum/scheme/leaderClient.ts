@@ -1,4 +1,5 @@
 import { copyData } from '../../../engine/checker/storage/plainData.ts'
+import type { QuorumRequestCommand } from '../client/operations.ts'
 import {
   beginQuorumGet,
   beginQuorumPut,
@@ -9,7 +10,6 @@ import {
 import type { QuorumContext } from '../facts.ts'
 import type {
   QuorumClientState,
-  QuorumCommand,
   QuorumMessage,
   QuorumNodeName,
   QuorumOperationState,
@@ -17,14 +17,16 @@ import type {
 } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, type ReplicaValue } from '../versions.ts'
-import { getLeaderOfTerm } from './terms.ts'
+import { getLeaderOfTerm } from './leaderState.ts'
 
 const termOf = (client: QuorumClientState, key: string): number => client.terms[key] ?? 1
 
-/** `client.put(k, v)` and `client.get(k)` in the leader scheme. */
+/**
+ * Starts `client.put(k, v)` or `client.get(k)` in leader-based replication, by sending the request to the key's leader.
+ */
 export function startOperationViaLeader(
   client: QuorumClientState,
-  command: Extract<QuorumCommand, { do: 'put' | 'get' }>,
+  command: QuorumRequestCommand,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {

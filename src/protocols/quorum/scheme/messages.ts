@@ -1,5 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import type { ReplicaValue, WriteVersion } from '../versions.ts'
+import type { ReplicaValue, VersionedValue } from '../versions.ts'
 
 /** A put that the leader has ordered but that not all followers have stored yet. */
 export interface PutAwaitingReplication {
@@ -20,7 +20,7 @@ export interface ClientRequestToLeader {
   readonly operation: OperationId
   readonly key: string
   readonly term: number
-  readonly put?: { readonly value: string; readonly version: WriteVersion }
+  readonly put?: VersionedValue
 }
 
 /**
@@ -31,7 +31,7 @@ export interface PerKeyLeaderState {
   term: number
   /** Whether this replica is the leader of the term and is ready to serve requests. */
   leads: boolean
-  /** The index that this replica assigned to its most recent put. */
+  /** As leader, the replica numbers the puts that it orders. This is the number of the most recent one. */
   index: number
   /** The puts that this replica has ordered, as "writer seq", so that it never orders a put twice. */
   seen: string[]
@@ -42,41 +42,22 @@ export interface PerKeyLeaderState {
   heard: string[] | null
 }
 
-export type LeaderBasedReplicationMessage =
+/** Every message of the leader scheme concerns one key, and carries its sender's term for that key. */
+export type LeaderBasedReplicationMessage = MessageBody & {
+  readonly operation?: OperationId
+  readonly key: string
+  readonly term: number
+}
+
+type MessageBody =
   | ({ readonly kind: 'request' } & ClientRequestToLeader)
-  | {
-      readonly kind: 'reply'
-      readonly operation: OperationId
-      readonly key: string
-      readonly term: number
-      readonly copy: ReplicaValue | null
-      /** The replicas that have stored the put. Empty for a get. */
-      readonly acks: readonly string[]
-    }
+  /** `acks` lists the replicas that have stored the put. It is empty for a get. */
+  | { readonly kind: 'reply'; readonly copy: ReplicaValue | null; readonly acks: readonly string[] }
   /** Rejects a message from an old term and reports the current term. */
-  | { readonly kind: 'deposed'; readonly operation?: OperationId; readonly key: string; readonly term: number }
-  | {
-      readonly kind: 'forward'
-      readonly operation?: OperationId
-      readonly key: string
-      readonly term: number
-      readonly copy: ReplicaValue
-    }
-  | {
-      readonly kind: 'stored'
-      readonly operation?: OperationId
-      readonly key: string
-      readonly term: number
-      /** `writer` and `seq` identify the put. */
-      readonly writer: string
-      readonly seq: number
-    }
+  | { readonly kind: 'deposed' }
+  | { readonly kind: 'forward'; readonly copy: ReplicaValue }
+  /** A follower acknowledges a forwarded put. `writer` and `seq` identify the put. */
+  | { readonly kind: 'stored'; readonly writer: string; readonly seq: number }
   /** A new leader asks the other replicas for their values. */
-  | { readonly kind: 'collect'; readonly operation?: undefined; readonly key: string; readonly term: number }
-  | {
-      readonly kind: 'collected'
-      readonly operation?: undefined
-      readonly key: string
-      readonly term: number
-      readonly copy: ReplicaValue | null
-    }
+  | { readonly kind: 'collect' }
+  | { readonly kind: 'collected'; readonly copy: ReplicaValue | null }

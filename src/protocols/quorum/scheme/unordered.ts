@@ -3,19 +3,24 @@ import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
 import type { QuorumContext } from '../facts.ts'
 import type { QuorumReplicaState } from '../messages.ts'
-import { cloneReplicaValue, type ReplicaValue } from '../versions.ts'
+import type { KeyWithReplicaValue } from '../versions.ts'
+import { cloneReplicaValue } from '../versions.ts'
 
 /**
  * Applies an update in the scheme `everyone`, which does not order writes. Clients send updates to all replicas, and
  * each replica keeps the update that arrives last (CS162, lecture on key-value stores: "are all replicas applying
  * updates in the same order?").
  */
-export function applyUnorderedUpdate(n: QuorumReplicaState, k: string, copy: ReplicaValue, ctx: QuorumContext): void {
-  ctx.noteDetail?.({ kind: 'unorderedUpdateApplied', key: k, old: copyData(n.copies[k]), copy })
-  n.copies[k] = cloneReplicaValue(copy)
+export function applyUnorderedUpdate(
+  n: QuorumReplicaState,
+  { key, copy }: KeyWithReplicaValue,
+  ctx: QuorumContext,
+): void {
+  ctx.noteDetail?.({ kind: 'unorderedUpdateApplied', key, old: copyData(n.copies[key]), copy })
+  n.copies[key] = cloneReplicaValue(copy)
 }
 
-/** The pseudocode of the scheme `everyone`. */
+/** The pseudocode of replication without ordering (the scheme `everyone`), in which the last write to arrive wins. */
 export const UNORDERED_REPLICATION_PSEUDOCODE: readonly PseudocodeProcedure[] = [
   defineProcedure('put', 'client.put(k, v)', {
     send: 'send update(k, v) to all N',

@@ -6,6 +6,7 @@ import {
   validationError,
 } from '../../../engine/scenario/validationError.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
+import { validateAtMost } from '../../formatChecks.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
 import { QUORUM_LIMITS, type QuorumConfig } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
@@ -32,25 +33,20 @@ export function validateQuorumActions(
   const down = new DownNodeTracker(
     validActions.filter((action) => action.at_step !== undefined).map(({ node }) => node),
   )
-  const errors = validateClientCount(validActions)
+  const errors = validateAtMost('actions', QUORUM_LIMITS.clients, 'clients', clients.size)
   parsed.forEach((action, i) => {
     if (action === undefined) return
     const found = [
       ...validateNames(action, i, replicas, clients),
       ...(replicasOf === undefined ? [] : validateReadTargets(action, i, replicasOf)),
-      ...(isConfigValid ? validateScheme(action, i, config) : []),
-      ...(isConfigValid ? validateRequestLevel(action, ['actions', i], config) : []),
+      ...(isConfigValid
+        ? [...validateScheme(action, i, config), ...validateRequestLevel(action, ['actions', i], config)]
+        : []),
     ]
     const isPlanned = action.at_step === undefined && found.length === 0
     errors.push(...found, ...(isPlanned ? validateCrashOrder(action, i, down) : []))
   })
   return errors
-}
-
-function validateClientCount(actions: readonly ScenarioAction[]): ValidationError[] {
-  const count = new Set(actions.flatMap(getClientOfAction)).size
-  if (count <= QUORUM_LIMITS.clients) return []
-  return [validationError('actions', `at most ${QUORUM_LIMITS.clients} clients`, count)]
 }
 
 function validateNames(
@@ -59,33 +55,31 @@ function validateNames(
   replicas: ReadonlySet<unknown>,
   clients: ReadonlySet<QuorumNodeName>,
 ): ValidationError[] {
-  const at = (...path: (string | number)[]) => formatDocumentPath(['actions', index, ...path])
+  const at = (field: string) => ['actions', index, field]
   const isKnown = (name: unknown) => replicas.has(name) || clients.has(name as QuorumNodeName)
-  const client = getClientOfAction(action)[0]
+  const checkReplica = (field: string) =>
+    replicas.has(action[field]) ? [] : [validationError(at(field), 'the name of a replica', action[field], replicas)]
+
+  const [client] = getClientOfAction(action)
   if (client !== undefined) {
     const field = action.do === 'clockSkew' ? 'node' : 'client'
-    const { beside } = action
     return [
       ...(replicas.has(client)
         ? [validationError(at(field), 'a client name that is not the name of a replica', client)]
         : []),
-      ...(beside === undefined || replicas.has(beside)
-        ? []
-        : [validationError(at('beside'), 'the name of a replica', beside, replicas)]),
+      ...(action.beside === undefined ? [] : checkReplica('beside')),
     ]
   }
-  if (action.do === 'refuse' || action.do === 'wipe' || action.do === 'antiEntropy') {
-    const replicaFields = action.do === 'antiEntropy' ? (['node', 'with'] as const) : (['node'] as const)
-    const errors = replicaFields.flatMap((field) =>
-      replicas.has(action[field]) ? [] : [validationError(at(field), 'the name of a replica', action[field], replicas)],
-    )
+  if (action.do === 'refuse' || action.do === 'wipe') return checkReplica('node')
+  if (action.do === 'antiEntropy') {
+    const errors = ['node', 'with'].flatMap(checkReplica)
     if (errors.length > 0 || action.with !== action.node) return errors
     return [validationError(at('with'), 'a different replica from the one in the field "node"', action.with)]
   }
   if (action.do === 'partition') {
     return validatePartitionGroups(
       action.groups as readonly (readonly QuorumNodeName[])[],
-      ['actions', index, 'groups'],
+      at('groups'),
       (name) => (isKnown(name) ? undefined : KNOWN_NODE),
       [...replicas, ...clients],
     )
@@ -105,7 +99,7 @@ function validateReadTargets(
   const from = action.from as readonly QuorumNodeName[]
   const replicas = replicasOf(action.key as string)
   return from.flatMap((name, i) => {
-    const path = formatDocumentPath(['actions', index, 'from', i])
+    const path = ['actions', index, 'from', i]
     if (!replicas.includes(name)) {
       const expected = `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`
       return [validationError(path, expected, name, replicas)]
