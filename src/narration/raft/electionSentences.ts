@@ -33,7 +33,7 @@ export const raftElectionSentences: FactSentences<RaftElectionFact, string> = {
       line: `${procedure}.newer`,
       value: `${term} > ${currentTerm}`,
       outcome,
-      // If the message is a request, the sentence about its result mentions the new term.
+      // Only a reply needs a sentence here. For a request, the sentence about the request's outcome names the new term.
       says:
         outcome && (procedure === 'count' || procedure === 'commit')
           ? say`Server ${nodeInSentence(self)} receives a reply from ${nodeInSentence(from)} and ${changedValueInSentence(formatRaftTermChange({ term, wasLeader }))}`

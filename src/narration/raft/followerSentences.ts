@@ -6,6 +6,7 @@ import {
   say,
 } from '../../engine/kernel/role.ts'
 import type { RaftReplicationFact } from '../../protocols/raft/facts.ts'
+import { joinSentences } from '../joinSentences.ts'
 import { formatLogEntryRange, formatRaftTermChange, highlightStaleTermCheck, raftMessageInSentence } from './phrases.ts'
 
 type Handled = Extract<RaftReplicationFact, { kind: 'leaderMessageHandled' }>
@@ -19,7 +20,7 @@ export function describeLeaderMessage(fact: Handled, self: string): StepExplanat
   const actions: Sentence[] = []
   if (termChange) actions.push([formatRaftTermChange(termChange)])
   else if (isNewLeader) actions.push([`accepts ${leaderId} as leader`])
-  // Each step of the receiver adds a clause, not a sentence of its own.
+  // Collect the text of each note as a clause, so that the whole step is described in one sentence.
   for (const { says, ...note } of describeLogUpdate(fact)) {
     notes.push(note)
     if (says) actions.push(says)
@@ -32,10 +33,9 @@ export function describeLeaderMessage(fact: Handled, self: string): StepExplanat
         : 'a heartbeat'
   // The sentence mentions the message and the reply only if it then still fits in two lines.
   const isShort = actions.length < 3
-  const all = isShort ? [say`receives ${received}`, ...actions] : actions
-  const clauses = all.flatMap((action, i) => [i === 0 ? ' ' : i === all.length - 1 ? ' and ' : ', ', ...action])
+  const clauses = joinSentences(isShort ? [say`receives ${received}`, ...actions] : actions)
   return notes.concat({
-    says: say`Server ${nodeInSentence(self)}${clauses}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
+    says: say`Server ${nodeInSentence(self)} ${clauses}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
     sends: isShort ? say`replies with ${raftMessageInSentence(reply)}` : undefined,
   })
 }

@@ -7,7 +7,7 @@ import {
   logTermAt,
   votersInConfiguration,
 } from './log.ts'
-import type { RaftNodeState, RaftServerState } from './state.ts'
+import type { RaftClusterMembership, RaftNodeState, RaftServerState } from './state.ts'
 
 export type NamedRaftServer = readonly [name: string, s: RaftServerState]
 
@@ -16,6 +16,12 @@ export function raftServersOf(world: World<RaftNodeState>): NamedRaftServer[] {
     const s = world.state(name) as RaftNodeState
     return s.role === 'client' ? [] : [[name as string, s]]
   })
+}
+
+/** Returns the latest configuration in the log of server `s`. */
+export function latestConfigurationInWorld(world: World<RaftNodeState>, s: RaftServerState): RaftClusterMembership {
+  const servers = world.addresses.filter((name) => world.state(name)?.role !== 'client')
+  return latestConfiguration(s, servers as string[])
 }
 
 const reaches = (world: World<RaftNodeState>, from: string) => (to: string) =>
@@ -44,12 +50,7 @@ export function findRaftLeader(world: World<RaftNodeState>): NamedRaftServer | u
  */
 export function laggingRaftMembers(world: World<RaftNodeState>, [leader, l]: NamedRaftServer): string[] {
   const last = lastLogIndex(l)
-  const voters = votersInConfiguration(
-    latestConfiguration(
-      l,
-      raftServersOf(world).map(([name]) => name),
-    ),
-  )
+  const voters = votersInConfiguration(latestConfigurationInWorld(world, l))
   return voters.filter(reaches(world, leader)).filter((name) => {
     const s = world.state(name) as RaftServerState
     const isUpToDate = s.currentTerm === l.currentTerm && s.leaderId === leader && s.commitIndex >= l.commitIndex

@@ -19,7 +19,9 @@ export interface RaftMajorityCount {
   readonly servers: readonly string[]
 }
 
-/** A server has adopted a higher term from a message. */
+/**
+ * Describes how a message with a higher term changed a server: the new term, and whether the server was leader before.
+ */
 export interface RaftTermChange {
   readonly term: number
   readonly wasLeader: boolean
@@ -32,7 +34,10 @@ export interface RaftLogComparison {
   readonly own: number
 }
 
-/** A server starts an election after a timeout or after a pre-vote. It wins a vote with a majority, or alone. */
+/**
+ * The reason why a server becomes candidate or leader: its timeout, being the only member, or a majority of the
+ * (pre-)votes.
+ */
 export type RaftElectionCause = 'timeout' | 'onlyMember' | RaftMajorityCount
 
 /** The reason why a leader sends AppendEntries to all followers. */
@@ -52,7 +57,7 @@ export type RaftLogUpdate = { readonly index: number } & (
   | {
       readonly outcome: 'match'
       readonly checksMatch: boolean
-      /** Undefined if the log already had all the entries. */
+      /** The index of the first entry that the follower appended. Undefined if its log already had all the entries. */
       readonly firstNewIndex: number | undefined
       readonly oldLastIndex: number
       readonly oldCommitIndex: number
@@ -90,7 +95,9 @@ export type RaftElectionFact = FactOf<{
   lateVoteIgnored: { voter: string }
   voteCounted: { voter: string; reply: RaftMessageOfKind<'vote' | 'preVote'>; votes: RaftMajorityCount; wins: boolean }
   becameLeader: { term: number; cause: RaftElectionCause; nextIndex: number }
-  /** `isRule` is false if only the user's `timeout` action asked for the entry. */
+  /**
+   * `isRule` is true if every new leader appends a no-op entry, and false if only this `timeout` action asked for one.
+   */
   noopAppended: { isRule: boolean }
 }>
 
@@ -131,7 +138,7 @@ export type RaftReplicationFact = FactOf<{
   }
 }>
 
-/** Membership changes, snapshots, timers and recovery. */
+/** The facts that a server reports about membership changes, snapshots, timers and recovery. */
 export type RaftServerFact = FactOf<{
   changePostponed: { currentTerm: number }
   configurationAppended: { command: Extract<RaftLogEntry['command'], { do: 'configure' }>; cause: RaftBroadcastCause }

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { type DocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
@@ -11,19 +11,19 @@ import { highestInitialTerm } from './initialNodes.ts'
 import { raftMutations } from './listing.ts'
 import { raftProperties } from './properties.ts'
 
-/** The same limit as in the quorum lab. A recording stores every version of the log, so memory limits its length. */
+/**
+ * The most reads and writes in one scenario. More would need too much memory, because a recording stores every version
+ * of the log.
+ */
 const MAX_OPERATIONS = 5000
 
-/** The terms of a log's entries. */
+/** A log as a scenario file writes it: only the term of each entry. */
 type Log = readonly number[]
 
-/** Finds initial states that Raft cannot reach. An invariant that fails after such a start says nothing about Raft. */
-function raftInitialStateWarnings(scenario: Scenario): ScenarioLintWarning[] {
-  const config = scenario.config as RaftConfig
-  return [...electionWarnings(config), ...logWarnings(config)]
-}
-
-/** The election restriction (section 5.4.1): a server refuses a candidate whose log is less up-to-date than its own. */
+/**
+ * Warns if the initial leader cannot have won its election, because a server refuses a candidate whose log is less
+ * up-to-date than its own (section 5.4.1).
+ */
 function electionWarnings(config: RaftConfig): ScenarioLintWarning[] {
   const { servers, members = servers, leader, logs, term = highestInitialTerm(config) + 1 } = config
   if (leader === undefined) return []
@@ -44,7 +44,10 @@ function electionWarnings(config: RaftConfig): ScenarioLintWarning[] {
   ]
 }
 
-/** All entries of a term come from one leader, so they follow the same entries in every log (section 5.3). */
+/**
+ * Warns if two logs have entries of the same term after different earlier entries. This is impossible, because all
+ * entries of a term come from one leader (section 5.3).
+ */
 function logWarnings({ logs }: RaftConfig): ScenarioLintWarning[] {
   const all = Object.entries(logs)
   return all.flatMap(([name, log], i): ScenarioLintWarning[] => {
@@ -76,7 +79,8 @@ function isMoreUpToDate(log: Log, other: Log): boolean {
 export const raftScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('raft', raftConfigSchema, raftActionSchema),
   mutations: raftMutations,
-  warnings: raftInitialStateWarnings,
+  // Warns about initial states that Raft cannot reach. A violation after such a start would say nothing about Raft.
+  warnings: ({ config }) => [electionWarnings, logWarnings].flatMap((find) => find(config as RaftConfig)),
   properties: raftProperties.properties.map(({ name }) => name),
   check(document, isValid) {
     const { success, output: config } = v.safeParse(raftConfigSchema, document.config)
@@ -84,7 +88,7 @@ export const raftScenarioFormat: ScenarioFormat = {
     const actionErrors = actionsAcceptedBySchema(document, isValid, ['actions', 'may', 'solution']).flatMap(
       ({ action, path }) => validateAction(action, path, config),
     )
-    const operations = actionsAcceptedBySchema(document, isValid, ['actions']).filter(
+    const operations = actionsAcceptedBySchema(document, isValid).filter(
       ({ action }) => action.do === 'put' || action.do === 'get',
     )
     const sizeErrors = validateAtMost('actions', MAX_OPERATIONS, 'reads and writes', operations.length)

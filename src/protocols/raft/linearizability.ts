@@ -9,7 +9,7 @@ import { GrowingKeyHistory } from '../../engine/linearizability/growingHistory.t
 import type { RaftClientRequest, RaftRequestOutcome } from './state.ts'
 
 export interface RaftLinearizabilityResult {
-  /** Null if the search reached its limit without a decision. */
+  /** Whether the history is linearizable. Null if the search reached its limit on states before it could decide. */
   readonly verdict: boolean | null
   readonly witness: readonly UserOperation[]
 }
@@ -29,8 +29,8 @@ function toHistoryEntry({ description, result, judgement }: UserOperation, call:
 }
 
 /**
- * Follows a running world. The returned function gives the result of `checkRaftLinearizability`, but without a witness
- * for a linearizable history. It checks only the keys on which an operation has returned.
+ * Returns a faster version of `checkRaftLinearizability`, to call after each step of a run. It checks only the keys on
+ * which an operation has just returned, and gives no witness for a linearizable history.
  */
 export function followRaftLinearizability(world: World<unknown>): () => RaftLinearizabilityResult {
   const changes = followOperationChanges(world)

@@ -8,23 +8,30 @@ import type { RaftAppliedEntry, RaftLogEntry } from './state.ts'
 
 type LogItem = RaftLogEntry | RaftAppliedEntry
 
-/** A sequence that only grows, with facts about it that therefore stay true. */
+/**
+ * The longest known version of a log. Its shorter versions are prefixes of `items`, so they can share the cached data.
+ */
 interface Sequence {
   readonly items: LogItem[]
   /** The positions of the configuration entries, in ascending order. */
   readonly configurations: number[]
   /** For each other sequence, the number of leading entries that are known to be equal in both. */
   readonly equalEntries: WeakMap<Sequence, number>
-  /** The latest lists. Servers with equal logs share one list, which saves most of a recording's memory. */
+  /**
+   * The most recently created prefixes of `items`. Servers with equal logs share one list, which saves most of a
+   * recording's memory.
+   */
   recentLists: (readonly LogItem[])[]
 }
 
-/** Reading a shorter list is cheaper than remembering it. */
+/** Nothing is cached for a shorter log, because reading it again is cheaper. */
 const MIN_LONG_LOG_LENGTH = 128
 const MAX_RECENT_LISTS = 8
 
 const sequenceByList = new WeakMap<readonly LogItem[], Sequence>()
-/** Lets a server find the sequence of another server, by the entry at position `MIN_LONG_LOG_LENGTH - 1`. */
+/**
+ * Finds the sequences that a new list may belong to. The key is the list's entry at position `MIN_LONG_LOG_LENGTH - 1`.
+ */
 const sequencesByEntry = new WeakMap<RaftLogEntry, Sequence[]>()
 
 export const isSameLogEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | undefined): boolean =>
@@ -36,8 +43,9 @@ const entryOf = (item: LogItem | undefined): RaftLogEntry | undefined => (item &
 const isLong = (list: readonly LogItem[]) => list.length >= MIN_LONG_LOG_LENGTH && Object.isFrozen(list)
 
 /**
- * "Why?" reruns a handler and records every entry that it reads. Passing over the entries of a long log would make each
- * of them a possible cause, so such a pass records only a read of the log's length.
+ * "Why?" reruns a handler and records every entry that it reads. A loop over a long log would then list each entry as a
+ * possible cause. So this function returns a view of the log that records only a read of its length, or undefined
+ * outside "Why?".
  */
 const trackedLongLog = <T extends LogItem>(list: readonly T[]) =>
   list.length >= MIN_LONG_LOG_LENGTH ? asTrackedList(list) : undefined
@@ -89,7 +97,7 @@ export function concatLogs<T extends LogItem>(list: readonly T[], added: readonl
 
 /** Returns the items from position `start` up to, but not including, position `end`. */
 export function sliceLog<T extends LogItem>(list: readonly T[], start: number, end: number): T[] {
-  // `slice` is slow on a frozen list in V8.
+  // Slice the sequence's unfrozen copy of a long log, because `slice` is slow on a frozen array in V8.
   const items = isLong(list) ? (sequenceOf(list).items as T[]) : list
   return items.slice(start, end < 0 ? Math.max(0, list.length + end) : Math.min(end, list.length))
 }

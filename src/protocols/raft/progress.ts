@@ -8,7 +8,7 @@ const MAX_ELECTION_TIMEOUTS = 100
 
 /**
  * Whether to stop waiting for a leader. Elections can fail forever, for example if a vote takes longer than the
- * election timeout. Clients have their own retry limit.
+ * election timeout. The run does not stop while a live client waits for a reply, because clients give up by themselves.
  */
 export function hasRaftWaitedTooLong(
   world: World<RaftNodeState>,

@@ -123,7 +123,10 @@ function verdictOfHistory({ verdict, witness }: RaftLinearizabilityResult): Prop
   return verdict ? VERDICT_HOLDS : { holds: false, where: [...new Set(witness.map(({ node }) => node))] }
 }
 
-/** Checks the client history incrementally. The other checks already read only the ends of the logs. */
+/**
+ * Checks all properties after each step. Only linearizability needs an incremental check, because the other checks are
+ * already fast.
+ */
 function createIncrementalChecker(world: World<RaftNodeState>): IncrementalChecker {
   const checkHistory = followRaftLinearizability(world)
   return {

@@ -8,7 +8,7 @@ import { isViolation } from '../../engine/run/violations.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { areRaftTimersFrozen, findRaftLeader, raftServersOf } from './cluster.ts'
+import { areRaftTimersFrozen, findRaftLeader, latestConfigurationInWorld, raftServersOf } from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
 import type { RaftFact, RaftNodeRole } from './facts.ts'
 import { raftFieldLabels } from './fieldLabels.ts'
@@ -16,7 +16,7 @@ import { raftScenarioFormat } from './format.ts'
 import { raftInitialNodes } from './initialNodes.ts'
 import { encodeRaftCommand, raftMessageLabel } from './labels.ts'
 import { createRaftPseudocode } from './listing.ts'
-import { latestConfiguration, logIncludingSnapshot } from './log.ts'
+import { logIncludingSnapshot } from './log.ts'
 import { raftModelCheckSpec } from './modelCheckSpec.ts'
 import { raftClientRole } from './node/client.ts'
 import { raftServerRole } from './node/server.ts'
@@ -39,7 +39,6 @@ const followsWrite = (message: RaftMessage) =>
   (message.kind === 'vote' && message.voteGranted) ||
   (message.kind === 'appended' && message.success && !message.isBeat)
 
-/** The protocol definition of Raft. */
 export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, RaftCommand> = {
   lab: 'raft',
   format: raftScenarioFormat,
@@ -100,10 +99,9 @@ function instructions(
   world: World<RaftNodeState>,
   { clients }: RaftConfig,
 ): KernelInstruction<RaftCommand>[] {
-  const request = (
-    { client, via }: { client?: string | undefined; via?: string | undefined },
-    asked: RaftClientRequest,
-  ) => [createCommandInstruction(client ?? (clients[0] as string), { do: 'request', asked, via: via ?? null })]
+  const request = ({ client, via }: { client?: string; via?: string }, asked: RaftClientRequest) => [
+    createCommandInstruction(client ?? (clients[0] as string), { do: 'request', asked, via: via ?? null }),
+  ]
   switch (action.do) {
     case 'put':
       return request(action, { do: 'put', key: action.key, value: action.value })
@@ -111,14 +109,10 @@ function instructions(
       return request(action, { do: 'get', key: action.key })
     case 'change':
       return request(action, { do: 'change', members: action.members })
-    case 'timeout':
-      return [
-        createCommandInstruction(action.node, {
-          do: 'timeout',
-          ...(action.reaches && { reaches: action.reaches }),
-          ...(action.noop && { noop: true }),
-        }),
-      ]
+    case 'timeout': {
+      const { node, reaches, noop } = action
+      return [createCommandInstruction(node, { do: 'timeout', ...(reaches && { reaches }), ...(noop && { noop }) })]
+    }
     case 'replicate':
       return [createCommandInstruction(action.node, { do: 'replicate', to: action.to })]
     case 'snapshot':
@@ -159,14 +153,10 @@ function parameters(config: RaftConfig): Record<string, string> {
 }
 
 function result(world: World<RaftNodeState>): Record<string, unknown> {
-  const servers = raftServersOf(world)
   return {
     leader: findRaftLeader(world)?.[0] ?? null,
-    servers: servers.map(([name, s]) => {
-      const { members, old = null } = latestConfiguration(
-        s,
-        servers.map(([one]) => one),
-      )
+    servers: raftServersOf(world).map(([name, s]) => {
+      const { members, old = null } = latestConfigurationInWorld(world, s)
       return {
         name,
         alive: world.status(name) === 'up',

@@ -46,7 +46,7 @@ interface RaftSnapshot {
   readonly lastIncludedIndex: number
   readonly lastIncludedTerm: number
   readonly machine: RaftStateMachine
-  /** Null means that all servers are voting members. */
+  /** The cluster's membership at the time of the snapshot. Null means that all servers are voting members. */
   readonly configuration: RaftClusterMembership | null
   /** The entries that the snapshot replaced. Only views and property checks read them. */
   readonly covers: readonly RaftLogEntry[]
@@ -81,7 +81,7 @@ export interface RaftServerState {
   votes: string[]
   /** The options that a `timeout` action set for the current election. */
   campaign: RaftElectionOptions
-  // Leader state.
+  // Volatile state that only a leader uses. It is reset after each election.
   nextIndex: Record<string, number>
   matchIndex: Record<string, number>
   /**

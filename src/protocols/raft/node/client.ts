@@ -2,7 +2,10 @@ import { fromMilliseconds } from '../../../engine/kernel/time.ts'
 import type { RaftContext, RaftNodeRole } from '../facts.ts'
 import type { RaftClientState, RaftRequestOutcome, RaftSettings } from '../state.ts'
 
-/** Enough to try every server of the largest cluster twice. */
+/**
+ * A client gives up a request after this many attempts. That is enough to try every server of the largest cluster
+ * twice.
+ */
 const MAX_TRIES = 18
 
 /**
@@ -56,11 +59,11 @@ export function raftClientRole({ servers, retry_ms }: RaftSettings): RaftNodeRol
       ctx.note?.({ kind: 'requestStarted', seq: c.seq + 1 })
       begin(c, ctx)
     },
-    onMessage(c, message, from, ctx) {
+    onMessage(c, message, from: string, ctx) {
       const asked = c.requests[0]?.asked
       const isAwaited = asked !== undefined && 'seq' in message && message.seq === c.seq
       if (isAwaited && message.kind === 'reply') {
-        c.server = from as string
+        c.server = from
         ctx.note?.({ kind: 'replyReceived', from, asked, value: message.value })
         finish(c, { status: 'ok', value: message.value }, ctx)
       } else if (isAwaited && message.kind === 'redirect' && from === c.server) {

@@ -18,38 +18,38 @@ type VoteRequest = RaftMessageOfKind<'requestVote' | 'requestPreVote'>
  * Starts an election (§5.2), unless the server is not a cluster member. A removed server still counts as a member until
  * the entry that removes it is committed, because the cluster may need it to commit that entry.
  */
-export function onElectionTimeout(turn: RaftStepContext, campaign: RaftElectionOptions): void {
-  const { s, self, ctx, settings } = turn
+export function onElectionTimeout(step: RaftStepContext, campaign: RaftElectionOptions): void {
+  const { s, self, ctx, settings } = step
   const canBeCandidate = [lastLogIndex(s), s.commitIndex].some((index) =>
     votersInConfiguration(latestConfiguration(s, settings.servers, index)).includes(self),
   )
   s.leaderId = null
-  cancelLeaderAliveTimer(turn)
+  cancelLeaderAliveTimer(step)
   if (!canBeCandidate) return ctx.note?.({ kind: 'nonMemberTimedOut' })
   s.campaign = campaign
-  if (!settings.preVote) return startElection(turn, 'timeout')
+  if (!settings.preVote) return startElection(step, 'timeout')
   s.role = 'precandidate'
   ctx.note?.({ kind: 'preVoteStarted', currentTerm: s.currentTerm })
-  requestVotes(turn, 'requestPreVote', s.currentTerm + 1)
+  requestVotes(step, 'requestPreVote', s.currentTerm + 1)
 }
 
 /** On conversion to candidate: increment currentTerm, vote for self, and send RequestVote to all other servers. */
-function startElection(turn: RaftStepContext, cause: RaftElectionCause): void {
-  const { s, self, ctx } = turn
+function startElection(step: RaftStepContext, cause: RaftElectionCause): void {
+  const { s, self, ctx } = step
   s.role = 'candidate'
   s.currentTerm++
   s.votedFor = self
   ctx.note?.({ kind: 'becameCandidate', term: s.currentTerm, cause })
-  requestVotes(turn, 'requestVote', s.currentTerm)
+  requestVotes(step, 'requestVote', s.currentTerm)
 }
 
-function requestVotes(turn: RaftStepContext, kind: VoteRequest['kind'], term: number): void {
-  const { s, self, ctx, settings } = turn
+function requestVotes(step: RaftStepContext, kind: VoteRequest['kind'], term: number): void {
+  const { s, self, ctx, settings } = step
   const configuration = latestConfiguration(s, settings.servers)
   const { reaches } = s.campaign
   s.votes = [self]
-  resetRaftServerTimer(turn)
-  if (hasMajorityInConfiguration(configuration, (name) => name === self)) return winElection(turn, 'onlyMember')
+  resetRaftServerTimer(step)
+  if (hasMajorityInConfiguration(configuration, (name) => name === self)) return winElection(step, 'onlyMember')
   const request = { kind, term, lastLogIndex: lastLogIndex(s), lastLogTerm: lastLogTerm(s) }
   const others = votersInConfiguration(configuration).filter(
     (name) => name !== self && (reaches?.includes(name) ?? true),
@@ -58,18 +58,21 @@ function requestVotes(turn: RaftStepContext, kind: VoteRequest['kind'], term: nu
   ctx.note?.({ kind: 'votesRequested', request, receivers: reaches && others })
 }
 
-/** §5.4.1: the log with the later last term is more up-to-date. If the terms are equal, the longer log is. */
+/**
+ * Compares a candidate's log with the voter's log (§5.4.1). The log whose last entry has the later term is more
+ * up-to-date. If these terms are equal, the longer log is more up-to-date.
+ */
 const compareLogs = (s: RaftServerState, request: VoteRequest): RaftLogComparison =>
   request.lastLogTerm === lastLogTerm(s)
     ? { by: 'index', candidate: request.lastLogIndex, own: lastLogIndex(s) }
     : { by: 'term', candidate: request.lastLogTerm, own: lastLogTerm(s) }
 
-/** The receiver of RequestVote (figure 2). */
-export function onRequestVote(turn: RaftStepContext, request: VoteRequest, candidateId: string): void {
-  const { s, ctx, settings } = turn
+/** Handles RequestVote. The numbered comments quote the "receiver implementation" in figure 2 of the paper. */
+export function onRequestVote(step: RaftStepContext, request: VoteRequest, candidateId: string): void {
+  const { s, ctx, settings } = step
   const { term } = request
-  if (isDisruptive(turn, request, candidateId)) return ctx.note?.({ kind: 'nonMemberIgnored', candidateId })
-  const termChange = updateTerm(turn, request, candidateId)
+  if (isDisruptive(step, request, candidateId)) return ctx.note?.({ kind: 'nonMemberIgnored', candidateId })
+  const termChange = updateTerm(step, request, candidateId)
   const votedFor = settings.code.has('vote.once') ? s.votedFor : undefined
   const logs = settings.code.has('vote.complete') ? compareLogs(s, request) : undefined
   let refusal: RaftVoteRefusal | undefined
@@ -80,7 +83,7 @@ export function onRequestVote(turn: RaftStepContext, request: VoteRequest, candi
   else if (logs && logs.candidate < logs.own) refusal = 'logBehind'
   else {
     s.votedFor = candidateId
-    resetRaftServerTimer(turn)
+    resetRaftServerTimer(step)
   }
   const reply = { kind: 'vote', term: s.currentTerm, voteGranted: refusal === undefined } as const
   ctx.send(candidateId, reply)
@@ -88,7 +91,8 @@ export function onRequestVote(turn: RaftStepContext, request: VoteRequest, candi
 }
 
 /**
- * Whether a candidate is not a member, although there is a leader (§6). A removed server gets no heartbeats, so it would
+ * Whether to ignore a candidate because it is not a member and the cluster already has a leader (§6). A removed server
+ * gets no heartbeats, so it would
  * keep starting elections and forcing leaders to step down.
  *
  * A candidate with a newer log is not disruptive. Its log may contain the entry that made it a member.
@@ -118,25 +122,25 @@ export function onRequestPreVote(
 }
 
 /** A candidate that receives votes from a majority of the servers becomes leader. */
-export function onVoteReply(turn: RaftStepContext, reply: RaftMessageOfKind<'vote' | 'preVote'>, voter: string): void {
-  const { s, ctx, settings } = turn
+export function onVoteReply(step: RaftStepContext, reply: RaftMessageOfKind<'vote' | 'preVote'>, voter: string): void {
+  const { s, ctx, settings } = step
   const { kind, term, voteGranted } = reply
   // A granted pre-vote carries the term of the planned election, which has not started yet. The server must not adopt
   // that term.
   const isAhead = kind === 'preVote' && voteGranted
-  if (!isAhead && updateTerm(turn, reply, voter)) return
+  if (!isAhead && updateTerm(step, reply, voter)) return
   if (s.role !== (kind === 'vote' ? 'candidate' : 'precandidate') || term !== s.currentTerm + Number(isAhead))
     return ctx.note?.({ kind: 'lateVoteIgnored', voter })
   if (voteGranted && !s.votes.includes(voter)) s.votes.push(voter)
   const votes = { configuration: latestConfiguration(s, settings.servers), servers: [...s.votes] }
   const wins = hasMajorityInConfiguration(votes.configuration, (name) => votes.servers.includes(name))
   ctx.note?.({ kind: 'voteCounted', voter, reply, votes, wins })
-  if (wins) winElection(turn, votes)
+  if (wins) winElection(step, votes)
 }
 
-function winElection(turn: RaftStepContext, cause: RaftElectionCause): void {
-  const { s, self, ctx, settings } = turn
-  if (s.role === 'precandidate') return startElection(turn, cause)
+function winElection(step: RaftStepContext, cause: RaftElectionCause): void {
+  const { s, self, ctx, settings } = step
+  if (s.role === 'precandidate') return startElection(step, cause)
   s.role = 'leader'
   s.leaderId = self
   Object.assign(s, initialLeaderProgress(s, self, settings.servers))
@@ -145,9 +149,9 @@ function winElection(turn: RaftStepContext, cause: RaftElectionCause): void {
     appendLogEntry(s, { command: { do: 'noop' } })
     ctx.note?.({ kind: 'noopAppended', isRule: settings.noop })
   }
-  resetRaftServerTimer(turn)
-  broadcastAppendEntries(turn, 'elected')
-  processPendingLeaderWork(turn)
+  resetRaftServerTimer(step)
+  broadcastAppendEntries(step, 'elected')
+  processPendingLeaderWork(step)
 }
 
 /**

@@ -5,14 +5,17 @@ import type { RaftMessageOfKind, RaftServerState } from '../state.ts'
 import { commitAndApplyUpTo } from './stateMachine.ts'
 import { followLeader, updateTerm } from './termsAndTimers.ts'
 
-/** The receiver of AppendEntries (figure 2) and of InstallSnapshot (figure 13). Both begin with the same step. */
+/**
+ * Handles AppendEntries and InstallSnapshot, which both begin by checking the term. The numbered comments quote the
+ * "receiver implementation" of AppendEntries in figure 2 of the paper.
+ */
 export function onLeaderMessage(
-  turn: RaftStepContext,
+  step: RaftStepContext,
   message: RaftMessageOfKind<'appendEntries' | 'installSnapshot'>,
   leaderId: string,
 ): void {
-  const { s, ctx, settings } = turn
-  const termChange = updateTerm(turn, message, leaderId)
+  const { s, ctx, settings } = step
+  const termChange = updateTerm(step, message, leaderId)
   // 1. Reply false if term < currentTerm.
   const checksTerm = message.kind === 'installSnapshot' || settings.code.has('append.older')
   const isStale = checksTerm && message.term < s.currentTerm
@@ -20,8 +23,8 @@ export function onLeaderMessage(
   let update: RaftLogUpdate
   if (isStale) update = { outcome: 'staleTerm', index: lastLogIndex(s) }
   else {
-    followLeader(turn, leaderId)
-    update = message.kind === 'appendEntries' ? appendEntries(turn, message) : installSnapshot(s, message)
+    followLeader(step, leaderId)
+    update = message.kind === 'appendEntries' ? appendEntries(step, message) : installSnapshot(s, message)
   }
   const reply = {
     kind: 'appended',
@@ -29,7 +32,8 @@ export function onLeaderMessage(
     success: !isStale && update.outcome !== 'mismatch',
     index: update.index,
     isBeat: message.isBeat,
-    // The sender of a stale message may be leader again by now, and must not count its old round as a confirmation.
+    // The sender of a stale message may have become leader again in a later term. Round 0 keeps it from counting this
+    // reply as a confirmation of its new leadership.
     round: isStale ? 0 : message.round,
   } as const
   ctx.send(leaderId, reply)
@@ -37,10 +41,10 @@ export function onLeaderMessage(
 }
 
 function appendEntries(
-  turn: RaftStepContext,
+  step: RaftStepContext,
   { prevLogIndex, prevLogTerm, entries, leaderCommit }: RaftMessageOfKind<'appendEntries'>,
 ): RaftLogUpdate {
-  const { s, settings } = turn
+  const { s, settings } = step
   const [oldLastIndex, oldCommitIndex] = [lastLogIndex(s), s.commitIndex]
   // Entries covered by a snapshot are committed, so they match the leader's entries.
   const contains = (index: number, term: number) =>
@@ -63,7 +67,7 @@ function appendEntries(
   // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
   const index = prevLogIndex + entries.length
   const commitIndex = Math.min(leaderCommit, index)
-  if (commitIndex > oldCommitIndex) commitAndApplyUpTo(turn, commitIndex)
+  if (commitIndex > oldCommitIndex) commitAndApplyUpTo(step, commitIndex)
   return { outcome: 'match', index, checksMatch, firstNewIndex, oldLastIndex, oldCommitIndex }
 }
 

@@ -1,4 +1,4 @@
-import type { RaftMajorityCount, RaftStepContext } from '../facts.ts'
+import type { RaftStepContext } from '../facts.ts'
 import {
   appendLogEntry,
   hasMajorityInConfiguration,
@@ -19,13 +19,16 @@ import {
 } from './stateMachine.ts'
 import { updateTerm } from './termsAndTimers.ts'
 
-/** Handles a client's request (§5.3 and §8). */
+/**
+ * Handles a client's request (§5.3 and §8). A leader appends the command to its log; any other server redirects the
+ * client.
+ */
 export function onRaftClientRequest(
-  turn: RaftStepContext,
+  step: RaftStepContext,
   { seq, asked }: RaftMessageOfKind<'request'>,
   client: string,
 ): void {
-  const { s, ctx, settings } = turn
+  const { s, ctx, settings } = step
   const serial = Object.freeze({ client, seq })
   if (s.role !== 'leader') {
     const redirect = { kind: 'redirect', seq, leaderId: s.leaderId } as const
@@ -34,7 +37,7 @@ export function onRaftClientRequest(
   }
   const isDuplicate = settings.code.has('serve.known') ? isRequestApplied(s.machine, serial) : undefined
   ctx.note?.({ kind: 'requestAccepted', client, seq, isDuplicate })
-  if (isDuplicate) return sendSavedReply(turn, serial)
+  if (isDuplicate) return sendSavedReply(step, serial)
   if (asked.do === 'change') {
     s.goal = Object.freeze({ members: Object.freeze([...asked.members]), serial })
     ctx.note?.({ kind: 'changeRequested' })
@@ -48,42 +51,45 @@ export function onRaftClientRequest(
   // A new leader does not know which entries are committed until it commits an entry of its own term. So it appends a
   // no-op entry if its log has no entry of this term.
   if (lastLogTerm(s) !== s.currentTerm) appendLogEntry(s, { command: { do: 'noop' } })
-  broadcastAppendEntries(turn, asked.do === 'change' ? 'changeRequest' : 'clientRequest')
-  processPendingLeaderWork(turn)
+  broadcastAppendEntries(step, asked.do === 'change' ? 'changeRequest' : 'clientRequest')
+  processPendingLeaderWork(step)
 }
 
-/** If AppendEntries succeeded, updates nextIndex and matchIndex. If it failed, decrements nextIndex and retries. */
+/**
+ * The leader's rule for a reply to AppendEntries (figure 2). On success, it updates nextIndex and matchIndex for the
+ * follower. On failure, it lowers nextIndex and retries.
+ */
 export function onAppendEntriesReply(
-  turn: RaftStepContext,
+  step: RaftStepContext,
   reply: RaftMessageOfKind<'appended'>,
   follower: string,
 ): void {
-  const { s, ctx } = turn
+  const { s, ctx } = step
   const { term, success, index, round } = reply
-  if (updateTerm(turn, reply, follower)) return
+  if (updateTerm(step, reply, follower)) return
   const isCurrent = s.role === 'leader' && term === s.currentTerm
   const [matchIndex = 0, nextIndex = 1] = [s.matchIndex[follower], s.nextIndex[follower]]
   const confirms = isCurrent && round > (s.heardRound[follower] ?? 0)
   if (confirms) s.heardRound[follower] = round
-  if (isCurrent && success && index > matchIndex) return onMatch(turn, follower, index)
+  if (isCurrent && success && index > matchIndex) return onMatch(step, follower, index)
   if (isCurrent && !success && index + 1 < nextIndex && index >= matchIndex) {
     s.nextIndex[follower] = index + 1
     ctx.note?.({ kind: 'nextIndexLowered', follower, nextIndex: index + 1 })
-    replicateToFollower(turn, follower)
+    replicateToFollower(step, follower)
   } else if (confirms && s.reads.length > 0) ctx.note?.({ kind: 'leadershipConfirmed', follower })
   else return ctx.note?.({ kind: 'redundantReplyReceived', follower })
-  serveReads(turn)
+  serveReads(step)
 }
 
-function onMatch(turn: RaftStepContext, follower: string, index: number): void {
-  const { s, ctx } = turn
+function onMatch(step: RaftStepContext, follower: string, index: number): void {
+  const { s, ctx } = step
   s.matchIndex[follower] = index
   s.nextIndex[follower] = index + 1
   const isCommitted = index <= s.commitIndex
   ctx.note?.({ kind: 'matchIndexRaised', follower, index, isCommitted })
-  if (!isCommitted) advanceCommitIndex(turn, index)
-  if (index < lastLogIndex(s) && !s.isHeld) replicateToFollower(turn, follower)
-  processPendingLeaderWork(turn)
+  if (!isCommitted) advanceCommitIndex(step, index)
+  if (index < lastLogIndex(s) && !s.isHeld) replicateToFollower(step, follower)
+  processPendingLeaderWork(step)
 }
 
 const storesEntry =
@@ -95,10 +101,10 @@ const storesEntry =
  * Returns the highest log index, at most `upTo`, whose entry is stored on a majority. The search stops at
  * `commitIndex`.
  */
-function lastOnMajority(turn: RaftStepContext, upTo: number): number {
-  const configuration = latestConfiguration(turn.s, turn.settings.servers)
+function lastOnMajority(step: RaftStepContext, upTo: number): number {
+  const configuration = latestConfiguration(step.s, step.settings.servers)
   let index = upTo
-  while (index > turn.s.commitIndex && !hasMajorityInConfiguration(configuration, storesEntry(turn, index))) index--
+  while (index > step.s.commitIndex && !hasMajorityInConfiguration(configuration, storesEntry(step, index))) index--
   return index
 }
 
@@ -107,59 +113,57 @@ function lastOnMajority(turn: RaftStepContext, upTo: number): number {
  * commitIndex = N. An entry from an earlier term is not committed by counting replicas, because a server whose log ends
  * in a later term could still be elected (§5.4.2).
  */
-function advanceCommitIndex(turn: RaftStepContext, upTo: number): void {
-  const { s, ctx, settings } = turn
+function advanceCommitIndex(step: RaftStepContext, upTo: number): void {
+  const { s, ctx, settings } = step
   const { currentTerm, commitIndex: oldCommitIndex } = s
-  const n = lastOnMajority(turn, upTo)
-  const isOnMajority = n > oldCommitIndex
-  const entryTerm = isOnMajority && settings.code.has('commit.ownTerm') ? logTermAt(s, n) : undefined
+  const N = lastOnMajority(step, upTo)
+  const isOnMajority = N > oldCommitIndex
+  const entryTerm = isOnMajority && settings.code.has('commit.ownTerm') ? logTermAt(s, N) : undefined
   const commits = isOnMajority && (entryTerm === undefined || entryTerm === currentTerm)
-  const index = isOnMajority ? n : upTo
+  const index = isOnMajority ? N : upTo
   ctx.note?.({
     kind: 'replicasCounted',
     index,
-    holders: findHolders(turn, index),
+    holders: {
+      configuration: latestConfiguration(s, settings.servers),
+      servers: settings.servers.filter(storesEntry(step, index)),
+    },
     isOnMajority,
     entryTerm,
     currentTerm,
     oldCommitIndex,
     commits,
   })
-  if (commits) commitAndApplyUpTo(turn, n)
+  if (commits) commitAndApplyUpTo(step, N)
 }
-
-const findHolders = (turn: RaftStepContext, index: number): RaftMajorityCount => ({
-  configuration: latestConfiguration(turn.s, turn.settings.servers),
-  servers: turn.settings.servers.filter(storesEntry(turn, index)),
-})
 
 /**
  * Does all the work that a leader can do without waiting for another reply: commits entries, answers reads and
  * continues a membership change. Such work exists if the leader alone is a majority, or if a new configuration has
  * changed which servers form a majority.
  */
-export function processPendingLeaderWork(turn: RaftStepContext): void {
-  const { s } = turn
+export function processPendingLeaderWork(step: RaftStepContext): void {
+  const { s } = step
   do {
-    const n = lastOnMajority(turn, lastLogIndex(s))
-    if (n > s.commitIndex && logTermAt(s, n) === s.currentTerm) advanceCommitIndex(turn, n)
-    serveReads(turn)
-  } while (advanceMembershipChange(turn))
+    const N = lastOnMajority(step, lastLogIndex(s))
+    if (N > s.commitIndex && logTermAt(s, N) === s.currentTerm) advanceCommitIndex(step, N)
+    serveReads(step)
+  } while (advanceMembershipChange(step))
 }
 
 /**
  * Serves pending reads (§8). A leader may have been deposed without knowing it, so it first waits for a majority to
  * answer a heartbeat that was sent after the read arrived.
  */
-function serveReads(turn: RaftStepContext): void {
-  const { s, self, settings } = turn
+function serveReads(step: RaftStepContext): void {
+  const { s, self, settings } = step
   if (s.reads.length === 0 || logTermAt(s, s.commitIndex) !== s.currentTerm) return
   const configuration = latestConfiguration(s, settings.servers)
   const isConfirmed = (round: number) =>
     !settings.code.has('serve.confirm') ||
     hasMajorityInConfiguration(configuration, (name) => name === self || (s.heardRound[name] ?? 0) >= round)
   for (let read = s.reads[0]; read && isConfirmed(read.round); read = s.reads[0]) {
-    replyToRaftClient(turn, read, readStateMachine(s.machine, read.key))
+    replyToRaftClient(step, read, readStateMachine(s.machine, read.key))
     s.reads.shift()
   }
 }

@@ -12,8 +12,8 @@ const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.le
  * Takes the next step of a membership change once the previous step is committed: by joint consensus (§6), or one
  * server at a time (Ongaro's dissertation, §4.1). Returns whether it appended an entry.
  */
-export function advanceMembershipChange(turn: RaftStepContext): boolean {
-  const { s, self, ctx, settings } = turn
+export function advanceMembershipChange(step: RaftStepContext): boolean {
+  const { s, self, ctx, settings } = step
   const { members, old, index } = latestConfiguration(s, settings.servers)
   if (index > s.commitIndex) return false
   // A new leader must commit an entry of its own term before it changes the membership. Until then, an uncommitted
@@ -22,41 +22,34 @@ export function advanceMembershipChange(turn: RaftStepContext): boolean {
     if (s.goal) ctx.note?.({ kind: 'changePostponed', currentTerm: s.currentTerm })
     return false
   }
-  if (old) return configure(turn, { members }, 'finalConfiguration')
+  if (old) return configure(step, { members }, 'finalConfiguration')
   if (s.goal && isSame(members, s.goal.members)) {
-    if (!isRequestApplied(s.machine, s.goal.serial)) replyToRaftClient(turn, s.goal.serial, null)
+    if (!isRequestApplied(s.machine, s.goal.serial)) replyToRaftClient(step, s.goal.serial, null)
     s.goal = null
   }
   if (!members.includes(self)) {
     ctx.note?.({ kind: 'removedFromCluster' })
-    becomeFollower(turn)
+    becomeFollower(step)
   }
   if (s.goal === null) return false
   const wanted = s.goal.members
   const joining = without(wanted, members)
   if (joining.some((name) => (s.matchIndex[name] ?? 0) < s.commitIndex)) return false
-  if (settings.membership !== 'single')
-    return configure(
-      turn,
-      { members: wanted, ...(settings.membership === 'joint' && { old: members }) },
-      'nextConfiguration',
-    )
-  // The leader removes itself last.
-  const leaving = without(members, [...wanted, self])[0] ?? self
-  return configure(
-    turn,
-    { members: joining.length > 0 ? [...members, ...joining.slice(0, 1)] : without(members, [leaving]) },
-    'nextConfiguration',
-  )
+  if (settings.membership === 'joint') return configure(step, { members: wanted, old: members }, 'nextConfiguration')
+  if (settings.membership === 'direct') return configure(step, { members: wanted }, 'nextConfiguration')
+  // Add or remove one server. If the leader must leave too, it removes itself last.
+  const [leaving = self] = without(members, [...wanted, self])
+  const next = joining.length > 0 ? [...members, ...joining.slice(0, 1)] : without(members, [leaving])
+  return configure(step, { members: next }, 'nextConfiguration')
 }
 
-function configure(turn: RaftStepContext, configuration: RaftClusterMembership, cause: RaftBroadcastCause): true {
-  const { s, ctx } = turn
+function configure(step: RaftStepContext, configuration: RaftClusterMembership, cause: RaftBroadcastCause): true {
+  const { s, ctx } = step
   const { goal } = s
   const command = { do: 'configure', ...configuration } as const
   const isLast = goal && !configuration.old && isSame(configuration.members, goal.members)
   appendLogEntry(s, { command, ...(isLast && { serial: goal.serial }) })
   ctx.note?.({ kind: 'configurationAppended', command, cause })
-  broadcastAppendEntries(turn, cause)
+  broadcastAppendEntries(step, cause)
   return true
 }

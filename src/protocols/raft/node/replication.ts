@@ -39,20 +39,20 @@ function sendEntries(
 }
 
 /** Sends a follower the entries from its `nextIndex`, or the snapshot if those entries were discarded. */
-export function replicateToFollower(turn: RaftStepContext, follower: string, maxEntries?: number): RaftMessage {
-  const message = sendEntries(turn, follower, false, maxEntries)
-  turn.ctx.note?.({ kind: 'entriesSent', follower, message })
+export function replicateToFollower(step: RaftStepContext, follower: string, maxEntries?: number): RaftMessage {
+  const message = sendEntries(step, follower, false, maxEntries)
+  step.ctx.note?.({ kind: 'entriesSent', follower, message })
   return message
 }
 
-export function broadcastAppendEntries(turn: RaftStepContext, cause: RaftBroadcastCause): void {
-  if (turn.s.isHeld) return
-  const messages = followersOf(turn).map((name) => sendEntries(turn, name))
-  if (messages.length > 0) turn.ctx.note?.({ kind: 'entriesBroadcast', cause, messages })
+export function broadcastAppendEntries(step: RaftStepContext, cause: RaftBroadcastCause): void {
+  if (step.s.isHeld) return
+  const messages = followersOf(step).map((name) => sendEntries(step, name))
+  if (messages.length > 0) step.ctx.note?.({ kind: 'entriesBroadcast', cause, messages })
 }
 
-export function sendLeaderHeartbeats(turn: RaftStepContext): void {
-  for (const name of followersOf(turn)) sendEntries(turn, name, true)
-  resetRaftServerTimer(turn)
-  turn.ctx.note?.({ kind: 'heartbeatsSent' })
+export function sendLeaderHeartbeats(step: RaftStepContext): void {
+  for (const name of followersOf(step)) sendEntries(step, name, true)
+  resetRaftServerTimer(step)
+  step.ctx.note?.({ kind: 'heartbeatsSent' })
 }

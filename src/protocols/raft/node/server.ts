@@ -13,81 +13,82 @@ import { cancelLeaderAliveTimer, initialFollowerFields, resetRaftServerTimer } f
  * paper.
  */
 export function raftServerRole(settings: RaftSettings): RaftNodeRole<RaftServerState> {
-  const step = (s: RaftServerState, ctx: RaftContext, rule: (turn: RaftStepContext) => void) =>
+  /** Runs one of Raft's rules, and then takes a snapshot if the rule has committed enough entries. */
+  const run = (s: RaftServerState, ctx: RaftContext, rule: (step: RaftStepContext) => void) =>
     runStepAndRecordHistory(s, () => {
-      const turn = { s, self: ctx.self as string, ctx, settings }
+      const step = { s, self: ctx.self as string, ctx, settings }
       const before = s.commitIndex
-      rule(turn)
+      rule(step)
       const isDue = settings.snapshotEvery > 0 && s.commitIndex - s.snapshot.lastIncludedIndex >= settings.snapshotEvery
-      if (isDue && s.commitIndex > before) takeRaftSnapshot(turn)
+      if (isDue && s.commitIndex > before) takeRaftSnapshot(step)
     })
   return {
-    onMessage: (s, message, from, ctx) => step(s, ctx, (turn) => onMessage(turn, message, from as string)),
-    onTimer: (s, timer, ctx) => step(s, ctx, (turn) => onTimer(turn, timer)),
-    onCommand: (s, command, ctx) => step(s, ctx, (turn) => onCommand(turn, command)),
-    onRecover: (s, ctx) => step(s, ctx, onRecover),
+    onMessage: (s, message, from: string, ctx) => run(s, ctx, (step) => onMessage(step, message, from)),
+    onTimer: (s, timer, ctx) => run(s, ctx, (step) => onTimer(step, timer)),
+    onCommand: (s, command, ctx) => run(s, ctx, (step) => onCommand(step, command)),
+    onRecover: (s, ctx) => run(s, ctx, onRecover),
   }
 }
 
-function onMessage(turn: RaftStepContext, message: RaftMessage, from: string): void {
+function onMessage(step: RaftStepContext, message: RaftMessage, from: string): void {
   switch (message.kind) {
     case 'requestVote':
-      return onRequestVote(turn, message, from)
+      return onRequestVote(step, message, from)
     case 'requestPreVote':
-      return onRequestPreVote(turn, message, from)
+      return onRequestPreVote(step, message, from)
     case 'vote':
     case 'preVote':
-      return onVoteReply(turn, message, from)
+      return onVoteReply(step, message, from)
     case 'appendEntries':
     case 'installSnapshot':
-      return onLeaderMessage(turn, message, from)
+      return onLeaderMessage(step, message, from)
     case 'appended':
-      return onAppendEntriesReply(turn, message, from)
+      return onAppendEntriesReply(step, message, from)
     case 'request':
-      return onRaftClientRequest(turn, message, from)
+      return onRaftClientRequest(step, message, from)
   }
 }
 
-function onTimer(turn: RaftStepContext, { kind }: RaftTimer): void {
+function onTimer(step: RaftStepContext, { kind }: RaftTimer): void {
   if (kind === 'loyalty') {
-    turn.s.loyalty = null
-    return turn.ctx.note?.({ kind: 'leaderPresumedDead' })
+    step.s.loyalty = null
+    return step.ctx.note?.({ kind: 'leaderPresumedDead' })
   }
-  turn.s.timer = null
-  if (kind === 'heartbeat') sendLeaderHeartbeats(turn)
-  else onElectionTimeout(turn, {})
+  step.s.timer = null
+  if (kind === 'heartbeat') sendLeaderHeartbeats(step)
+  else onElectionTimeout(step, {})
 }
 
-function onCommand(turn: RaftStepContext, command: RaftCommand): void {
-  const { s, ctx } = turn
+function onCommand(step: RaftStepContext, command: RaftCommand): void {
+  const { s, ctx } = step
   switch (command.do) {
     case 'timeout': {
       const { do: _, ...campaign } = command
       return s.role === 'leader'
         ? ctx.note?.({ kind: 'commandIgnored', verb: 'timeout' })
-        : onElectionTimeout(turn, campaign)
+        : onElectionTimeout(step, campaign)
     }
     case 'replicate': {
       if (s.role !== 'leader') return ctx.note?.({ kind: 'commandIgnored', verb: 'replicate' })
-      const { kind } = replicateToFollower(turn, command.to, 1)
+      const { kind } = replicateToFollower(step, command.to, 1)
       return ctx.note?.({ kind: 'replicationRequested', sent: kind })
     }
     case 'snapshot':
       ctx.note?.({ kind: 'snapshotRequested' })
-      return takeRaftSnapshot(turn)
+      return takeRaftSnapshot(step)
     case 'pause':
       s.isPaused = true
       return ctx.note?.({ kind: 'pauseRequested' })
     default:
       if (command.do !== 'start') s.isHeld = command.do === 'hold'
-      cancelLeaderAliveTimer(turn)
-      resetRaftServerTimer(turn)
+      cancelLeaderAliveTimer(step)
+      resetRaftServerTimer(step)
       ctx.note?.({ kind: 'timerSwitched', isHeld: s.isHeld, isLeader: s.role === 'leader' })
   }
 }
 
-function onRecover(turn: RaftStepContext): void {
-  const { s, ctx, settings } = turn
+function onRecover(step: RaftStepContext): void {
+  const { s, ctx, settings } = step
   if (s.isPaused) ctx.note?.({ kind: 'resumed', role: s.role, currentTerm: s.currentTerm })
   else {
     Object.assign(s, initialFollowerFields(), {
@@ -99,5 +100,5 @@ function onRecover(turn: RaftStepContext): void {
     ctx.note?.({ kind: 'restarted', currentTerm: s.currentTerm, votedFor: readsVote ? s.votedFor : undefined })
   }
   Object.assign(s, { timer: null, loyalty: null, isPaused: false })
-  resetRaftServerTimer(turn)
+  resetRaftServerTimer(step)
 }

@@ -20,22 +20,22 @@ export function replyToRaftClient(
 }
 
 /** Sends the saved reply to a request, unless its client has already moved on to a later request. */
-export function sendSavedReply(turn: RaftStepContext, serial: RaftRequestId): void {
-  const session = turn.s.machine.sessions[serial.client]
-  if (session?.seq === serial.seq) replyToRaftClient(turn, serial, session.value)
+export function sendSavedReply(step: RaftStepContext, serial: RaftRequestId): void {
+  const session = step.s.machine.sessions[serial.client]
+  if (session?.seq === serial.seq) replyToRaftClient(step, serial, session.value)
 }
 
 /**
  * Applies the entries up to `index`. A retried request may be in the log twice, but its sequence number ensures that it
  * is applied only once (§8).
  */
-export function commitAndApplyUpTo(turn: RaftStepContext, index: number): void {
-  const { s, settings } = turn
+export function commitAndApplyUpTo(step: RaftStepContext, index: number): void {
+  const { s, settings } = step
   for (const entry of logEntriesBetween(s, s.commitIndex, index)) {
     const { serial } = entry
     if (!(serial && isRequestApplied(s.machine, serial) && settings.code.has('commit.once')))
       s.machine = applyEntry(s.machine, entry)
-    if (serial && s.role === 'leader') sendSavedReply(turn, serial)
+    if (serial && s.role === 'leader') sendSavedReply(step, serial)
   }
   s.commitIndex = index
 }

@@ -12,12 +12,10 @@ export function resetRaftServerTimer({
   if (s.isHeld) s.timer = null
   else if (s.role === 'leader')
     s.timer = ctx.setTimer({ kind: 'heartbeat' }, fromMilliseconds(heartbeat_ms), 'background')
-  else
-    s.timer = ctx.setTimer(
-      { kind: 'election' },
-      fromMilliseconds(timeout_ms) + ctx.choose(fromMilliseconds(spread_ms) + 1),
-      'background',
-    )
+  else {
+    const timeout_us = fromMilliseconds(timeout_ms) + ctx.choose(fromMilliseconds(spread_ms) + 1)
+    s.timer = ctx.setTimer({ kind: 'election' }, timeout_us, 'background')
+  }
 }
 
 export function cancelLeaderAliveTimer({ s, ctx }: RaftStepContext): void {
@@ -25,7 +23,10 @@ export function cancelLeaderAliveTimer({ s, ctx }: RaftStepContext): void {
   s.loyalty = null
 }
 
-/** Returns the values that a follower has for the candidate and leader fields. */
+/**
+ * Returns the state fields that a server resets when it becomes a follower. Most are used only by candidates and
+ * leaders.
+ */
 export const initialFollowerFields = () =>
   ({
     role: 'follower',
@@ -40,37 +41,40 @@ export const initialFollowerFields = () =>
     goal: null,
   }) satisfies Partial<RaftServerState>
 
-export function becomeFollower(turn: RaftStepContext): void {
-  const wasLeader = turn.s.role === 'leader'
-  Object.assign(turn.s, initialFollowerFields())
+export function becomeFollower(step: RaftStepContext): void {
+  const wasLeader = step.s.role === 'leader'
+  Object.assign(step.s, initialFollowerFields())
   if (!wasLeader) return
-  resetRaftServerTimer(turn)
-  turn.ctx.note?.({ kind: 'steppedDown' })
+  resetRaftServerTimer(step)
+  step.ctx.note?.({ kind: 'steppedDown' })
 }
 
-/** The rule for all servers: if a request or a reply has term T > currentTerm, set currentTerm = T and become a follower. */
+/**
+ * The rule for all servers: if a request or a reply has term T > currentTerm, set currentTerm = T and become a
+ * follower.
+ */
 export function updateTerm(
-  turn: RaftStepContext,
+  step: RaftStepContext,
   message: Extract<RaftMessage, { term: number }>,
   from: string,
 ): RaftTermChange | undefined {
-  const { s, ctx } = turn
+  const { s, ctx } = step
   const { term } = message
   const wasLeader = s.role === 'leader'
   ctx.noteDetail?.({ kind: 'termCompared', message, from, currentTerm: s.currentTerm, wasLeader })
   if (term <= s.currentTerm) return undefined
   s.currentTerm = term
   s.votedFor = null
-  becomeFollower(turn)
+  becomeFollower(step)
   return { term, wasLeader }
 }
 
-export function followLeader(turn: RaftStepContext, leaderId: string): void {
-  const { s, ctx, settings } = turn
-  if (s.role !== 'follower') becomeFollower(turn)
+export function followLeader(step: RaftStepContext, leaderId: string): void {
+  const { s, ctx, settings } = step
+  if (s.role !== 'follower') becomeFollower(step)
   s.leaderId = leaderId
-  resetRaftServerTimer(turn)
+  resetRaftServerTimer(step)
   if (!settings.preVote || s.isHeld) return
-  cancelLeaderAliveTimer(turn)
+  cancelLeaderAliveTimer(step)
   s.loyalty = ctx.setTimer({ kind: 'loyalty' }, fromMilliseconds(settings.timeout_ms), 'background')
 }
