@@ -1,4 +1,4 @@
-/** The meaning of a shape, which the page and the exports each turn into a color. */
+/** A named color for a shape, such as `wrong` for a mistake. The page and the exports each choose the actual colors. */
 export type FigureTone = 'ink' | 'muted' | 'track' | 'paper' | 'key' | 'changed' | 'new' | 'wrong'
 
 export const DEFAULT_FIGURE_TEXT_SIZE = 16
@@ -11,28 +11,25 @@ interface Paint {
   readonly isDashed?: boolean
 }
 
+export interface FigurePoint {
+  readonly x: number
+  readonly y: number
+}
+
+interface TextStyle {
+  readonly size?: number
+  readonly tone?: FigureTone
+  readonly anchor?: 'start' | 'middle' | 'end'
+  readonly isBold?: boolean
+}
+
 export type FigureShape =
-  | (Paint & { readonly kind: 'circle'; readonly x: number; readonly y: number; readonly radius: number })
-  | (Paint & {
-      readonly kind: 'box'
-      readonly x: number
-      readonly y: number
-      readonly width: number
-      readonly height: number
-    })
+  | (Paint & FigurePoint & { readonly kind: 'circle'; readonly radius: number })
+  | (Paint & FigurePoint & { readonly kind: 'box'; readonly width: number; readonly height: number })
   /** `d` is SVG path data. */
   | (Paint & { readonly kind: 'path'; readonly d: string })
   /** `y` is the vertical center of the text. */
-  | {
-      readonly kind: 'text'
-      readonly x: number
-      readonly y: number
-      readonly text: string
-      readonly size?: number
-      readonly tone?: FigureTone
-      readonly anchor?: 'start' | 'middle' | 'end'
-      readonly isBold?: boolean
-    }
+  | (TextStyle & FigurePoint & { readonly kind: 'text'; readonly text: string })
 
 /** A problem's picture as plain data, so that the page and the command line draw the same picture. */
 export interface ProblemFigure {
@@ -43,16 +40,12 @@ export interface ProblemFigure {
   readonly shapes: readonly FigureShape[]
 }
 
-/** Returns a function that draws left-aligned labels in the given font size. */
-export const createLeftAlignedLabeler =
-  (size: number) =>
-  (x: number, y: number, text: string, tone: FigureTone = 'ink', isBold = false): FigureShape => ({
-    kind: 'text',
-    x,
-    y,
-    text,
-    size,
-    tone,
-    anchor: 'start',
-    isBold,
-  })
+/** Returns a text shape. By default, the text is centered at (x, y). */
+export function drawFigureText(x: number, y: number, text: string | number, style?: TextStyle): FigureShape {
+  return { kind: 'text', x, y, text: String(text), size: DEFAULT_FIGURE_TEXT_SIZE, anchor: 'middle', ...style }
+}
+
+/** Returns a version of `drawFigureText` with another default style. */
+export function withDefaultTextStyle(defaults: TextStyle): typeof drawFigureText {
+  return (x, y, text, style) => drawFigureText(x, y, text, { ...defaults, ...style })
+}

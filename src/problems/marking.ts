@@ -1,24 +1,26 @@
 import { invalidInput, type ParsedInput } from '../engine/text/parsedInput.ts'
 import { parsePastedIntegers } from '../engine/text/pastedList.ts'
 import { normalizePastedText, parsePastedNumber } from '../engine/text/pastedNumber.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue } from './problem.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedPartValues } from './problem.ts'
 
-export type ParsedPartValue = ParsedInput<ProblemPartValue>
+type ParsedPartValue = ParsedInput<ProblemPartValue>
 
 export interface PartMark {
   readonly isCorrect: boolean
-  /** Set if the value is one of the usual mistakes. */
+  /** A sentence that explains the student's mistake. Present only if the value is a common mistake. */
   readonly diagnosis?: string
 }
 
-export interface ProblemMarks {
+interface ProblemMarks {
   readonly parts: readonly PartMark[]
   readonly correctCount: number
-  /** True if every part is correct. */
+
   readonly isCorrect: boolean
 }
 
-/** A name before a number, as in "N49", "key 5" or "w3". */
+/**
+ * Matches a word or letter before a number, as in "N49", "key 5" or "w3". The parser removes it and keeps the number.
+ */
 const NAME_BEFORE_NUMBER = /\b(?:(?:nodes?|keys?|replicas?|reducers?|racks?|blocks?|datanodes?|rdds?)\s*|[a-z])(?=\d)/g
 const UNIT = /^(?:%|mb|hops?|tasks?|blocks?|nodes?|replicas?|racks?|failures?|votes?|pairs?|stages?)$/
 const PATH_SEPARATOR = /[→⟶⇒➔➜]|[-–—=]+\s*>|\bthen\b|(?<=\d)\s*[-–](?=\s*\d)/g
@@ -41,7 +43,7 @@ export function parsePartValue({ input }: Pick<ProblemPart, 'input'>, text: stri
 function parseNumberEntry(entry: string): ParsedPartValue {
   if (entry === '') return invalidInput('Enter a number.')
   const parsed = parsePastedNumber(entry, [[UNIT, 1]])
-  // "4,9" could also be two numbers.
+  // Reject a decimal comma, as in "4,9", because the student may have meant two numbers.
   const isClear = parsed.ok && (Number.isInteger(parsed.value) || !/,\d+(?![\d.])/.test(entry))
   return isClear ? parsed : invalidInput('Enter one number, written in digits.')
 }
@@ -72,11 +74,8 @@ function isExpectedValue({ input, expected }: ProblemPart, value: ProblemPartVal
   return normalize(value) === normalize(expected)
 }
 
-/** Marks each part separately. `values` has the student's value for each part, and a missing value is incorrect. */
-export function markProblem(
-  problem: Pick<PracticeProblem, 'parts'>,
-  values: readonly (ProblemPartValue | undefined)[],
-): ProblemMarks {
+/** Grades each part separately. `values` has the student's value for each part, and a missing value is incorrect. */
+export function markProblem(problem: Pick<PracticeProblem, 'parts'>, values: SubmittedPartValues): ProblemMarks {
   const parts = problem.parts.map((part, index): PartMark => {
     const value = values[index]
     if (value === undefined) return { isCorrect: false }

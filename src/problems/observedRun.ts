@@ -4,16 +4,22 @@ import type { LabProtocol } from '../engine/run/protocol.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { attachEventTraceToRun } from '../engine/run/runTrace.ts'
 import { validateScenario } from '../engine/scenario/parse.ts'
+import { SCENARIO_SCHEMA_VERSION } from '../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../engine/scenario/validationError.ts'
 
-/** A finished run, of which some values were observed after every step. */
-export interface ObservedRun<Observation> {
-  /** The observation after the last step. */
+/** A finished run, with the values that an `observe` function read after each step. */
+interface ObservedRun<Observation> {
+  /** The value that `observe` returned after the last step. */
   readonly last: Observation
-  /** The last step, in the form of a key step's `at`. */
+  /** The name of the last step, as the `at` field of a key step writes it. */
   readonly lastStep: string
-  /** Returns the first step after which the condition holds, in the form of a key step's `at`. */
+  /** Returns the name of the first step after which the condition holds, as the `at` field of a key step writes it. */
   firstStepWhere(condition: (observation: Observation) => boolean): string
+}
+
+/** Returns the fields that start the scenario file of every problem: format version, lab, title and network. */
+export function problemScenarioHeader(lab: string, title: string, latency_ms = 10): Record<string, unknown> {
+  return { schema: SCENARIO_SCHEMA_VERSION, lab, title, network: { latency_ms } }
 }
 
 /** Runs a problem's scenario. `observe` must copy the values that it returns, because the run changes the states. */

@@ -3,12 +3,24 @@ import type { ProblemFigure } from './figure.ts'
 /** The value of one part of an answer. A `list` or `set` part has a list; the other kinds have one value. */
 export type ProblemPartValue = number | string | readonly number[]
 
+/** The student's value for each part of a problem. An entry is undefined if the student left that part empty. */
+export type SubmittedPartValues = readonly (ProblemPartValue | undefined)[]
+
 /** How the student answers a part. In a `list` the order matters, and in a `set` it does not. */
 type ProblemPartInput =
   | { readonly kind: 'number' | 'list' | 'set' }
   | { readonly kind: 'choice'; readonly options: readonly string[] }
 
-/** One entry of an answer. Each part is marked separately. */
+export const NUMBER_PART_INPUT: ProblemPartInput = { kind: 'number' }
+
+/** Returns a `diagnose` function for a list of common wrong values, each with the sentence that explains it. */
+export function diagnoseFromMistakeList(
+  mistakes: readonly (readonly [ProblemPartValue, string])[],
+): ProblemPart['diagnose'] {
+  return (value) => mistakes.find(([wrong]) => wrong === value)?.[1]
+}
+
+/** One question of a problem, such as one finger of a finger table. Each part is graded separately. */
 export interface ProblemPart {
   /** A name that is clear without the other parts, such as "Finger 3". */
   readonly label: string
@@ -19,11 +31,15 @@ export interface ProblemPart {
   readonly working?: string
   /** One or two sentences that give the right value and its reason. */
   readonly explanation: string
-  /** Returns a sentence about the student's wrong value if it is a usual mistake, such as a missing wrap-around. */
+  /** Returns a sentence about the student's wrong value if it is a common mistake, such as a missing wrap-around. */
   readonly diagnose?: (value: ProblemPartValue) => string | undefined
-  /** The step of the scenario that shows the right value, in the form of a key step's `at`. */
+  /**
+   * The step of the scenario that shows the right value. It is named like the `at` field of a key step, such as "end".
+   */
   readonly at: string
-  /** Replaces the key step's logical time diagram, in the form of a link's last segment. */
+  /**
+   * The logical time diagram to show at that step instead of the key step's own, written as in the last part of a link.
+   */
   readonly logicalTime?: string
   /** Returns the key step that shows where a wrong value first goes wrong, if that step differs from `at`. */
   readonly findStepOfMistake?: (value: ProblemPartValue) => string | undefined
@@ -41,7 +57,9 @@ export interface PracticeProblem {
   readonly prompt: string
   /** A program that the student must read. `prompt` contains it too. The page and the exports show it as code. */
   readonly code?: string
-  /** The given values and the answer as JSON, for programs. */
+  /**
+   * The given values and the answer as plain data, so that other programs can read them from the command line's output.
+   */
   readonly given: unknown
   readonly answer: unknown
   /** The scenario file whose run gives the answer. It has a key step at the `at` of every part. */
@@ -53,7 +71,7 @@ export interface PracticeProblem {
    * Draws the given values. With `submitted`, which has the student's value for each part, it also draws the solution
    * and the wrong values.
    */
-  draw(submitted?: readonly (ProblemPartValue | undefined)[]): ProblemFigure
+  draw(submitted?: SubmittedPartValues): ProblemFigure
 }
 
 type ProblemGenerator = (seed: number) => PracticeProblem

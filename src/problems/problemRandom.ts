@@ -1,6 +1,9 @@
 import { RandomStream } from '../engine/kernel/random.ts'
 
-/** Seeded choices for a problem generator. Changing a method would change the problems of released seeds. */
+/**
+ * Random choices for a problem generator. Do not change these methods: a seed must give the same problem in every
+ * release.
+ */
 export interface ProblemRandom {
   /** Returns an integer from `min` to `max`, both included. */
   integer(min: number, max: number): number

@@ -1,87 +1,68 @@
 import { loadProtocol } from '../narration/registry.ts'
 import type { ProblemType } from './problem.ts'
 
+const defineType = (id: string, topic: string, title: string, load: ProblemType['load']): ProblemType => ({
+  id,
+  topic,
+  title,
+  load,
+})
+
 /** The types of practice problems, in the order of the Practice page. */
 export const PROBLEM_TYPES: readonly ProblemType[] = [
-  // Chord
-  {
-    id: 'chord-owner',
-    topic: 'Chord',
-    title: 'Key ownership',
-    load: async () => (await import('./chord/ownerProblem.ts')).generateOwnerProblem,
-  },
-  {
-    id: 'chord-fingers',
-    topic: 'Chord',
-    title: 'Finger table',
-    load: async () => (await import('./chord/fingerProblem.ts')).generateFingerProblem,
-  },
-  {
-    id: 'chord-lookup',
-    topic: 'Chord',
-    title: 'Lookup path',
-    load: async () => (await import('./chord/lookupProblem.ts')).generateLookupProblem,
-  },
-  {
-    id: 'chord-join',
-    topic: 'Chord',
-    title: 'Join',
-    load: async () => (await import('./chord/joinProblem.ts')).generateJoinProblem,
-  },
-  // Quorums
-  {
-    id: 'quorum-overlap',
-    topic: 'Quorums',
-    title: 'Quorum overlap',
-    load: async () => (await import('./quorum/overlapProblem.ts')).generateQuorumOverlapProblem,
-  },
-  {
-    id: 'quorum-stale-read',
-    topic: 'Quorums',
-    title: 'Stale read',
-    load: async () => (await import('./quorum/staleReadProblem.ts')).generateQuorumStaleReadProblem,
-  },
-  // Mesos
-  {
-    id: 'mesos-drf',
-    topic: 'Mesos',
-    title: 'DRF',
-    load: async () => {
-      await loadProtocol('mesos')
-      return (await import('./mesos/drfProblem.ts')).generateDrfProblem
-    },
-  },
-  // MapReduce and HDFS
-  {
-    id: 'hdfs-placement',
-    topic: 'MapReduce and HDFS',
-    title: 'HDFS placement',
-    load: async () => (await import('./hdfs/placementProblem.ts')).generateHdfsPlacementProblem,
-  },
-  {
-    id: 'mapreduce-shuffle',
-    topic: 'MapReduce and HDFS',
-    title: 'Shuffle',
-    load: async () => (await import('./mapreduce/shuffleProblem.ts')).generateShuffleProblem,
-  },
-  // Spark
-  {
-    id: 'spark-stages',
-    topic: 'Spark',
-    title: 'How many stages?',
-    load: async () => {
-      await loadProtocol('spark')
-      return (await import('./spark/stageProblem.ts')).generateStageProblem
-    },
-  },
-  // Logical clocks
-  {
-    id: 'clocks-timestamps',
-    topic: 'Logical clocks',
-    title: 'Timestamps',
-    load: async () => {
-      await loadProtocol('custom')
-      return (await import('./clocks/timestampProblem.ts')).generateTimestampProblem
-    },
-  },
+  defineType(
+    'chord-owner',
+    'Chord',
+    'Key ownership',
+    async () => (await import('./chord/ownerProblem.ts')).generateOwnerProblem,
+  ),
+  defineType(
+    'chord-fingers',
+    'Chord',
+    'Finger table',
+    async () => (await import('./chord/fingerProblem.ts')).generateFingerProblem,
+  ),
+  defineType(
+    'chord-lookup',
+    'Chord',
+    'Lookup path',
+    async () => (await import('./chord/lookupProblem.ts')).generateLookupProblem,
+  ),
+  defineType('chord-join', 'Chord', 'Join', async () => (await import('./chord/joinProblem.ts')).generateJoinProblem),
+  defineType(
+    'quorum-overlap',
+    'Quorums',
+    'Quorum overlap',
+    async () => (await import('./quorum/overlapProblem.ts')).generateQuorumOverlapProblem,
+  ),
+  defineType(
+    'quorum-stale-read',
+    'Quorums',
+    'Stale read',
+    async () => (await import('./quorum/staleReadProblem.ts')).generateQuorumStaleReadProblem,
+  ),
+  defineType('mesos-drf', 'Mesos', 'DRF', async () => {
+    await loadProtocol('mesos')
+    return (await import('./mesos/drfProblem.ts')).generateDrfProblem
+  }),
+  defineType(
+    'hdfs-placement',
+    'MapReduce and HDFS',
+    'HDFS placement',
+    async () => (await import('./hdfs/placementProblem.ts')).generateHdfsPlacementProblem,
+  ),
+  defineType(
+    'mapreduce-shuffle',
+    'MapReduce and HDFS',
+    'Shuffle',
+    async () => (await import('./mapreduce/shuffleProblem.ts')).generateShuffleProblem,
+  ),
+  defineType('spark-stages', 'Spark', 'How many stages?', async () => {
+    await loadProtocol('spark')
+    return (await import('./spark/stageProblem.ts')).generateStageProblem
+  }),
+  defineType('clocks-timestamps', 'Logical clocks', 'Timestamps', async () => {
+    await loadProtocol('custom')
+    return (await import('./clocks/timestampProblem.ts')).generateTimestampProblem
+  }),
 ]

@@ -4,7 +4,8 @@ import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runAndObserve } from '../observedRun.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../problem.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedPartValues } from '../problem.ts'
+import { NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
 import {
   createPracticeRing,
@@ -14,7 +15,7 @@ import {
   type PracticeRing,
 } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
-import { createRingScenario, joinAndStabilizeActions } from './ringScenario.ts'
+import { createRingScenario, createStartKeyStep, joinAndStabilizeActions } from './ringScenario.ts'
 import { describeFingerRule, describePracticeRing, formatFingerStartSum, formatIdsWithNoun } from './ringText.ts'
 import { diagnoseSuccessorMistake } from './successorMistakes.ts'
 
@@ -28,22 +29,23 @@ export function generateFingerProblem(seed: number): PracticeProblem {
   const task = chooseTask(createProblemRandom(TYPE, seed))
   const { bits, nodes, node } = task
   const others = nodes.filter((other) => other !== node)
-  // The node joins in the run, so that its table starts empty and the student can watch it fill.
+  // The node joins during the run, so that its table starts empty and the student can watch it being filled.
   // The other nodes refresh their tables first, so that the run ends with this table and with all fingers correct.
-  const scenario = createRingScenario({
-    title: `The finger table of node ${node}`,
-    ring: { bits, nodes: others },
-    actions: [
+  const scenario = createRingScenario(
+    `The finger table of node ${node}`,
+    { bits, nodes: others },
+    [],
+    [
       ...joinAndStabilizeActions(node, lastNodeBefore(task, node)),
       ...[...others, node].map((id) => ({ do: 'fixFingers', node: id })),
     ],
-  })
+  )
   const run = runAndObserve(narratedChordProtocol, scenario, (world) => [...(world.state(node)?.fingers ?? [])])
   const fingers = run.last
   const parts = fingers.map(
     (finger, i): ProblemPart => ({
       label: `Finger ${i}`,
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: finger,
       working: formatFingerStartSum(task, node, i),
       explanation: `Finger ${i} is node ${finger}, the first node at or after ID ${startOf(task, i)}.`,
@@ -69,7 +71,10 @@ export function generateFingerProblem(seed: number): PracticeProblem {
 
 const startOf = ({ bits, node }: FingerTask, finger: number): DhtId => fingerStart(node, finger, 2 ** bits)
 
-/** Chooses a table with at least three different nodes, in which a missing wrap-around gives a wrong entry. */
+/**
+ * Chooses a ring and a node whose finger table has at least three different entries. A student who forgets to wrap
+ * around the ring gets one entry wrong.
+ */
 function chooseTask(random: ProblemRandom): FingerTask {
   const bits = random.integer(5, 6)
   for (;;) {
@@ -124,22 +129,11 @@ function keyStepsOf(task: FingerTask, parts: readonly ProblemPart[]): Record<str
       claim: `Finger ${first} starts at ${working}. The first node at or after this ID is *node ${String(expected)}*.${others}`,
     }
   })
-  return [
-    {
-      at: 'start',
-      check: [{ path: `nodes.${task.node}`, equals: null }],
-      label: 'Start',
-      claim: `Node ${task.node} will join the ring and then *fill its finger table*.`,
-    },
-    ...steps,
-  ]
+  const claim = `Node ${task.node} will join the ring and then *fill its finger table*.`
+  return [createStartKeyStep(`nodes.${task.node}`, null, claim), ...steps]
 }
 
-function drawFingers(
-  task: FingerTask,
-  fingers: readonly DhtId[],
-  submitted?: readonly (ProblemPartValue | undefined)[],
-): ProblemFigure {
+function drawFingers(task: FingerTask, fingers: readonly DhtId[], submitted?: SubmittedPartValues): ProblemFigure {
   const { node } = task
   const given = { ring: task, mainNode: node, description: describePracticeRing(task) }
   if (submitted === undefined) return drawPracticeRing(given)

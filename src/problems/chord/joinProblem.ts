@@ -5,6 +5,7 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { FigureTone, ProblemFigure } from '../figure.ts'
 import { runAndObserve } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom } from '../problemRandom.ts'
 import {
   describeChangedFinger,
@@ -16,7 +17,7 @@ import {
 import { chooseJoinTask, firstChangedFinger, type JoinAnswer, type JoinTask, ringAfterJoin } from './joinTask.ts'
 import { lastNodeBefore } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
-import { createRingScenario, joinAndStabilizeActions } from './ringScenario.ts'
+import { createRingScenario, createStartKeyStep, joinAndStabilizeActions } from './ringScenario.ts'
 import { describeFingerRule, describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE } from './ringText.ts'
 
 const TYPE = 'chord-join'
@@ -24,19 +25,17 @@ const TYPE = 'chord-join'
 export function generateJoinProblem(seed: number): PracticeProblem {
   const task = chooseJoinTask(createProblemRandom(TYPE, seed))
   const { bits, nodes, keys, joining } = task
-  const scenario = createRingScenario({
-    title: `Node ${joining} joins the ring`,
-    ring: task,
-    keys,
-    actions: [...joinAndStabilizeActions(joining, lastNodeBefore(task, joining)), { do: 'fixFingers', node: 'all' }],
-  })
+  const scenario = createRingScenario(`Node ${joining} joins the ring`, task, keys, [
+    ...joinAndStabilizeActions(joining, lastNodeBefore(task, joining)),
+    { do: 'fixFingers', node: 'all' },
+  ])
   const run = runAndObserve(narratedChordProtocol, scenario, (world) => observeJoin(task, world))
   const answer = run.last as JoinAnswer
   const { successor, predecessor, movedKeys, changedTables } = answer
   const range = `(${predecessor}, ${joining}]`
   const successorPart: ProblemPart = {
     label: `Successor of node ${joining}`,
-    input: { kind: 'number' },
+    input: NUMBER_PART_INPUT,
     expected: successor,
     explanation: `The successor of node ${joining} is node ${successor}, the next node clockwise.`,
     diagnose: (value) => diagnoseJoinSuccessor(task, value),
@@ -44,7 +43,7 @@ export function generateJoinProblem(seed: number): PracticeProblem {
   }
   const predecessorPart: ProblemPart = {
     label: `Predecessor of node ${joining}`,
-    input: { kind: 'number' },
+    input: NUMBER_PART_INPUT,
     expected: predecessor,
     explanation: `The predecessor of node ${joining} is node ${predecessor}, the next node counterclockwise.`,
     diagnose: (value) => diagnoseJoinPredecessor(task, answer, value),
@@ -72,14 +71,14 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     claim: explanation,
     check: [{ path, equals }],
   })
-  // If the last step of the run changes a table, the summary at the end replaces that table's key step.
+  // Two key steps cannot share a step. So the filter below drops a table's key step if it falls on the run's last step,
+  // which has the summary.
   const keySteps = [
-    {
-      at: 'start',
-      check: [{ path: `nodes.${joining}`, equals: null }],
-      label: 'Start',
-      claim: `Node ${joining} will *join the ring*. Then every node will refresh its finger table.`,
-    },
+    createStartKeyStep(
+      `nodes.${joining}`,
+      null,
+      `Node ${joining} will *join the ring*. Then every node will refresh its finger table.`,
+    ),
     keyStepOf(successorPart, `${joining}.succ = ${successor}`, `nodes.${joining}.successor`, successor),
     keyStepOf(keysPart, 'Keys move', `nodes.${joining}.keys.${movedKeys[0]}`, `V${movedKeys[0]}`),
     keyStepOf(predecessorPart, `${joining}.pred = ${predecessor}`, `nodes.${joining}.predecessor`, predecessor),

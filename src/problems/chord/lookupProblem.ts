@@ -3,12 +3,13 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runAndObserve } from '../observedRun.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../problem.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedPartValues } from '../problem.ts'
+import { NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
 import { diagnoseLookupPath, explainLookupHop, type LookupTask } from './lookupHops.ts'
 import { createPracticeRing, fingersOnPracticeRing, firstNodeAtOrAfter, lastNodeBefore } from './ring.ts'
 import { drawPracticeRing, type RingProblemArrow } from './ringFigure.ts'
-import { createRingScenario } from './ringScenario.ts'
+import { createRingScenario, createStartKeyStep } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun } from './ringText.ts'
 import { diagnoseSuccessorMistake } from './successorMistakes.ts'
 
@@ -25,19 +26,14 @@ const RULES = [
 export function generateLookupProblem(seed: number): PracticeProblem {
   const task = chooseTask(createProblemRandom(TYPE, seed))
   const { bits, nodes, from, key } = task
-  const scenario = createRingScenario({
-    title: `Node ${from} looks up key ${key}`,
-    ring: task,
-    keys: [key],
-    actions: [{ do: 'lookup', from, key }],
-  })
+  const scenario = createRingScenario(`Node ${from} looks up key ${key}`, task, [key], [{ do: 'lookup', from, key }])
   const run = runAndObserve(narratedChordProtocol, scenario, (world) => ({
     steps: world.steps,
     path: world.operations.flatMap((operation) => toCheckedDhtLookup(operation).path),
   }))
   const { path } = run.last
   const owner = path.at(-1) as DhtId
-  // In each step of the run, the next node of the path handles the lookup.
+  // Each step of the run is one hop, so the node at position i of the path handles the lookup in step i + 1.
   const hopSteps = path.slice(0, -1).map((node, i) => ({
     at: run.firstStepWhere(({ steps }) => steps === i + 1),
     label: `Hop ${i + 1}`,
@@ -51,7 +47,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
   const parts: ProblemPart[] = [
     {
       label: `First hop from node ${from}`,
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: path[1] as DhtId,
       explanation: explainLookupHop(task, from, path[1] as DhtId),
       diagnose: (value) => (typeof value === 'number' ? diagnoseLookupPath(task, path, [from, value]) : undefined),
@@ -59,7 +55,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
     },
     {
       label: `Owner of key ${key}`,
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: owner,
       explanation: `Key ${key} belongs to node ${owner}, the first node at or after the key.`,
       diagnose: (value) => diagnoseSuccessorMistake(task, key, `key ${key}`, value),
@@ -79,12 +75,11 @@ export function generateLookupProblem(seed: number): PracticeProblem {
     },
   ]
   const keySteps = [
-    {
-      at: 'start',
-      check: [{ path: 'operations.length', equals: 0 }],
-      label: 'Start',
-      claim: `Node [${from}] will *look up key ${key}* with the help of finger tables.`,
-    },
+    createStartKeyStep(
+      'operations.length',
+      0,
+      `Node [${from}] will *look up key ${key}* with the help of finger tables.`,
+    ),
     ...hopSteps,
     {
       at: 'end',
@@ -121,11 +116,7 @@ function chooseTask(random: ProblemRandom): LookupTask {
   }
 }
 
-function drawLookup(
-  task: LookupTask,
-  path: readonly DhtId[],
-  submitted?: readonly (ProblemPartValue | undefined)[],
-): ProblemFigure {
+function drawLookup(task: LookupTask, path: readonly DhtId[], submitted?: SubmittedPartValues): ProblemFigure {
   const keyLegend = { text: 'Box: the key', tone: 'key' } as const
   const given = {
     ring: task,
@@ -153,7 +144,7 @@ function listEnteredHops({ from }: LookupTask, entered: ProblemPartValue | undef
 function firstWrongHop(
   task: LookupTask,
   path: readonly DhtId[],
-  [firstHop, , entered]: readonly (ProblemPartValue | undefined)[],
+  [firstHop, , entered]: SubmittedPartValues,
 ): RingProblemArrow | undefined {
   const laterHops = listEnteredHops(task, entered)
   const hops = firstHop === path[1] || firstHop === undefined ? laterHops : [firstHop]

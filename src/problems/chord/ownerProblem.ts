@@ -4,7 +4,8 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runAndObserve } from '../observedRun.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../problem.ts'
+import type { PracticeProblem, ProblemPart, SubmittedPartValues } from '../problem.ts'
+import { NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
 import {
   createPracticeRing,
@@ -14,7 +15,7 @@ import {
   type PracticeRing,
 } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
-import { createRingScenario } from './ringScenario.ts'
+import { createRingScenario, createStartKeyStep } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun, KEY_OWNERSHIP_RULE } from './ringText.ts'
 import { diagnoseSuccessorMistake } from './successorMistakes.ts'
 
@@ -29,12 +30,8 @@ export function generateOwnerProblem(seed: number): PracticeProblem {
   const { bits, nodes, keys } = task
   // The lookups start at a node that owns none of the keys, so that each lookup travels through the ring.
   const from = nodes.find((node) => keys.every((key) => firstNodeAtOrAfter(task, key) !== node))
-  const scenario = createRingScenario({
-    title: `The owners of ${formatIdsWithNoun('key', keys)}`,
-    ring: task,
-    keys,
-    actions: keys.map((key) => ({ do: 'lookup', from, key })),
-  })
+  const lookups = keys.map((key) => ({ do: 'lookup', from, key }))
+  const scenario = createRingScenario(`The owners of ${formatIdsWithNoun('key', keys)}`, task, keys, lookups)
   const run = runAndObserve(narratedChordProtocol, scenario, (world) =>
     world.operations.flatMap((operation) => toCheckedDhtLookup(operation).owner ?? []),
   )
@@ -43,7 +40,7 @@ export function generateOwnerProblem(seed: number): PracticeProblem {
     const key = keys[i] as DhtId
     return {
       label: `Owner of key ${key}`,
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: owner,
       working: `${key} ∈ (${lastNodeBefore(task, owner)}, ${owner}]`,
       explanation: `Key ${key} belongs to node ${owner}, ${reasonForOwner(key, owner)}.`,
@@ -52,12 +49,11 @@ export function generateOwnerProblem(seed: number): PracticeProblem {
     }
   })
   const keySteps = [
-    {
-      at: 'start',
-      check: [{ path: 'operations.length', equals: 0 }],
-      label: 'Start',
-      claim: `Node [${from}] will *look up the owners* of ${formatIdsWithNoun('key', keys)}.`,
-    },
+    createStartKeyStep(
+      'operations.length',
+      0,
+      `Node [${from}] will *look up the owners* of ${formatIdsWithNoun('key', keys)}.`,
+    ),
     ...parts.map(({ at, label, explanation, expected }, i) => ({
       at,
       label,
@@ -98,19 +94,15 @@ function chooseTask(random: ProblemRandom): OwnerTask {
     if (wrapping.length === 0 || misleading.length === 0) continue
     const keys = random.shuffle([wrapping, ring.nodes, misleading, freeIds, freeIds].map((ids) => random.pick(ids)))
     const haveDifferentOwners = new Set(keys.map((key) => firstNodeAtOrAfter(ring, key))).size === keys.length
-    // The boxes of two neighboring keys would overlap in the figure.
+    // Reject two consecutive keys, because their boxes would overlap in the figure.
     const haveRoom = keys.every((key) => !keys.includes((key + 1) % size))
     if (haveDifferentOwners && haveRoom) return { ...ring, keys }
   }
 }
 
-function drawOwners(
-  task: OwnerTask,
-  owners: readonly DhtId[],
-  submitted?: readonly (ProblemPartValue | undefined)[],
-): ProblemFigure {
+function drawOwners(task: OwnerTask, owners: readonly DhtId[], submitted?: SubmittedPartValues): ProblemFigure {
   const description = describePracticeRing(task)
-  // The position of a key would give its owner away.
+  // The keys are drawn only with the solution, because their positions would reveal their owners.
   if (submitted === undefined) return drawPracticeRing({ ring: task, description })
   return drawPracticeRing({
     ring: task,

@@ -50,7 +50,10 @@ export function isCloserToPreviousNode(ring: PracticeRing, id: DhtId): boolean {
   )
 }
 
-/** Returns a node's correct finger table. It serves to choose and explain a problem, whose answer comes from a run. */
+/**
+ * Returns a node's correct finger table. It is used only to choose and explain a problem. The expected answer comes
+ * from running the protocol.
+ */
 export function fingersOnPracticeRing(ring: PracticeRing, node: DhtId): DhtId[] {
   return integersBetween(0, ring.bits - 1).map((i) => firstNodeAtOrAfter(ring, fingerStart(node, i, 2 ** ring.bits)))
 }

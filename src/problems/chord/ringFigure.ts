@@ -1,12 +1,12 @@
 import { integersBetween } from '../../engine/text/collections.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import type { FigurePoint, FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import { drawFigureText } from '../figure.ts'
 import { clockwiseIdDistance, type PracticeRing } from './ring.ts'
 import {
   arrowheadPathAt,
   type FigureArea,
   type FigureCurve,
-  type FigurePoint,
   formatPathPoint,
   movePointToward,
   pointAroundRing,
@@ -23,7 +23,7 @@ export interface RingProblemArrow {
   readonly tone: FigureTone
 }
 
-export interface RingFigureContent {
+interface RingFigureContent {
   readonly ring: PracticeRing
   readonly description: string
   /** The node that the problem is about. It has a double outline. */
@@ -76,17 +76,7 @@ export function drawPracticeRing(content: RingFigureContent): ProblemFigure {
     ...arrows.flatMap(({ from, to, tone }) => drawArrow(curveBetween(at(from), at(to), tone === 'wrong'), tone)),
     ...drawRingLabels(labels, obstacles),
     ...ring.nodes.flatMap((node) => drawNode(at(node), node, nodeTones?.get(node) ?? 'ink', node === mainNode)),
-    ...legend.map(
-      ({ text, tone }, i): FigureShape => ({
-        kind: 'text',
-        x: 2,
-        y: 12 + 20 * i,
-        text,
-        tone,
-        size: 15,
-        anchor: 'start',
-      }),
-    ),
+    ...legend.map(({ text, tone }, i) => drawFigureText(2, 12 + 20 * i, text, { tone, size: 15, anchor: 'start' })),
   ]
   return { width: RING_FIGURE_SIZE, height: RING_FIGURE_SIZE, description, shapes }
 }
@@ -96,8 +86,8 @@ function curveBetween(from: FigurePoint, to: FigurePoint, isWrong: boolean): Fig
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
   const nearness = Math.hypot(middle.x - RING_FIGURE_CENTER.x, middle.y - RING_FIGURE_CENTER.y) / RADIUS
   const control = movePointToward(middle, RING_FIGURE_CENTER, (isWrong ? 100 : 55) * nearness)
-  const gap = MAIN_NODE_RADIUS + 1
-  return { from: movePointToward(from, control, gap), control, to: movePointToward(to, control, gap) }
+  const inset = MAIN_NODE_RADIUS + 1
+  return { from: movePointToward(from, control, inset), control, to: movePointToward(to, control, inset) }
 }
 
 function drawArrow({ from, control, to }: FigureCurve, tone: FigureTone): FigureShape[] {
@@ -108,7 +98,10 @@ function drawArrow({ from, control, to }: FigureCurve, tone: FigureTone): Figure
   ]
 }
 
-/** Draws a dot at `start`, and an arrow along the ring to the node that is `length` further. Both are in turns. */
+/**
+ * Draws a dot at `start`, and an arrow along the ring to the node that lies `length` further clockwise. Both values are
+ * fractions of the whole ring.
+ */
 function drawSearch(start: number, length: number): FigureShape[] {
   const turnsOf = (distance: number) => distance / (2 * Math.PI * RADIUS)
   const from = pointAroundRing(start, RADIUS)
@@ -132,7 +125,7 @@ function drawNode(center: FigurePoint, id: DhtId, tone: FigureTone, isMain: bool
     ...radii.map(
       (radius): FigureShape => ({ kind: 'circle', ...center, radius, fill: 'paper', stroke: tone, strokeWidth }),
     ),
-    { kind: 'text', ...center, text: String(id), size: 18, tone, anchor: 'middle', isBold: true },
+    drawFigureText(center.x, center.y, id, { size: 18, tone, isBold: true }),
   ]
 }
 
@@ -140,6 +133,6 @@ function drawKey({ x, y }: FigurePoint, id: DhtId, tone: FigureTone): FigureShap
   const corner = { x: x - KEY_BOX.width / 2, y: y - KEY_BOX.height / 2 }
   return [
     { kind: 'box', ...corner, ...KEY_BOX, fill: 'paper', stroke: tone, strokeWidth: 1.5 },
-    { kind: 'text', x, y, text: String(id), size: 16, tone, anchor: 'middle', isBold: true },
+    drawFigureText(x, y, id, { tone, isBold: true }),
   ]
 }

@@ -1,9 +1,6 @@
-export interface FigurePoint {
-  readonly x: number
-  readonly y: number
-}
+import type { FigurePoint } from '../figure.ts'
 
-/** A rectangle, given by its center. */
+/** A rectangle. `x` and `y` are the coordinates of its center. */
 export interface FigureArea extends FigurePoint {
   readonly width: number
   readonly height: number
@@ -23,7 +20,10 @@ export const RING_FIGURE_CENTER: FigurePoint = { x: RING_FIGURE_SIZE / 2, y: RIN
 /** Rounds a coordinate, which keeps exported pictures small and equal in every JavaScript engine. */
 const round = (value: number): number => Math.round(value * 10) / 10
 
-/** Returns the point at `turns` of a full clockwise turn from the top of the ring. */
+/**
+ * Returns a point at this distance from the ring's center. `turns` is the angle: 0 is the top, and 0.25 is the right
+ * side.
+ */
 export function pointAroundRing(turns: number, radius: number): FigurePoint {
   const angle = 2 * Math.PI * turns
   return {

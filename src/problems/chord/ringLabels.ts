@@ -1,4 +1,5 @@
 import type { FigureShape, FigureTone } from '../figure.ts'
+import { drawFigureText } from '../figure.ts'
 import {
   doFigureAreasOverlap,
   type FigureArea,
@@ -16,9 +17,8 @@ export interface RingFigureLabel {
   readonly isOptional?: boolean
 }
 
-const TEXT_SIZE = 16
 const LABEL_HEIGHT = 20
-/** The free space between a label and the center of the ring's track, which leaves space for ticks and nodes. */
+/** The smallest distance between a label and the ring's circle. It leaves room for the tick marks and the nodes. */
 const CLEARANCE = 22
 
 /** The positions that a label tries, best first: moved along the ring, farther out, or inside the ring. */
@@ -51,6 +51,6 @@ export function drawRingLabels(labels: readonly RingFigureLabel[], obstacles: re
     const area = areas.find(isFree)
     if (area === undefined) return []
     occupied.push(area)
-    return [{ kind: 'text', x: area.x, y: area.y, text, size: TEXT_SIZE, tone, anchor: 'middle' }]
+    return [drawFigureText(area.x, area.y, text, { tone })]
   })
 }

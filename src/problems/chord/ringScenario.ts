@@ -1,20 +1,18 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { problemScenarioHeader } from '../observedRun.ts'
 import type { PracticeRing } from './ring.ts'
 
-interface RingScenarioOptions {
-  readonly title: string
-  readonly ring: PracticeRing
-  readonly keys?: readonly DhtId[]
-  readonly actions: readonly Readonly<Record<string, unknown>>[]
-}
+type ScenarioFields = Record<string, unknown>
 
 /** Returns the scenario file of a Chord problem, without key steps. */
-export function createRingScenario({ title, ring, keys = [], actions }: RingScenarioOptions): Record<string, unknown> {
+export function createRingScenario(
+  title: string,
+  ring: PracticeRing,
+  keys: readonly DhtId[],
+  actions: ScenarioFields[],
+): ScenarioFields {
   return {
-    schema: 'clusterscope/1',
-    lab: 'chord',
-    title,
-    network: { latency_ms: 10 },
+    ...problemScenarioHeader('chord', title),
     config: {
       bits: ring.bits,
       nodes: ring.nodes,
@@ -25,8 +23,15 @@ export function createRingScenario({ title, ring, keys = [], actions }: RingScen
   }
 }
 
+/**
+ * Returns the first key step of a Chord problem. The key step checks that the result has the value `equals` at `path`.
+ */
+export function createStartKeyStep(path: string, equals: unknown, claim: string) {
+  return { at: 'start', check: [{ path, equals }], label: 'Start', claim }
+}
+
 /** Returns the actions that make `node` join, and that correct all successors and predecessors. */
-export function joinAndStabilizeActions(node: DhtId, predecessor: DhtId): Record<string, unknown>[] {
+export function joinAndStabilizeActions(node: DhtId, predecessor: DhtId): ScenarioFields[] {
   return [
     { do: 'join', node, via: predecessor },
     { do: 'stabilize', node },

@@ -1,12 +1,11 @@
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { formatProblemList } from '../problemText.ts'
 import type { PracticeRing } from './ring.ts'
-
-const LIST = new Intl.ListFormat('en-GB')
 
 /** Formats IDs with their noun: "node 4", "keys 4, 8 and 15". */
 export function formatIdsWithNoun(noun: 'node' | 'key' | 'finger', ids: readonly number[]): string {
-  return `${noun}${ids.length === 1 ? '' : 's'} ${LIST.format(ids.map(String))}`
+  return `${noun}${ids.length === 1 ? '' : 's'} ${formatProblemList(ids)}`
 }
 
 export function describePracticeRing({ bits, nodes }: PracticeRing): string {

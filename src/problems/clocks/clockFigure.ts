@@ -1,4 +1,5 @@
-import { createLeftAlignedLabeler, type FigureShape, type ProblemFigure } from '../figure.ts'
+import type { FigurePoint } from '../figure.ts'
+import { drawFigureText, type FigureShape, type ProblemFigure, withDefaultTextStyle } from '../figure.ts'
 import { CLOCK_NODES, formatVectorInBrackets, type TimestampedEvent } from './clockRun.ts'
 
 const WIDTH = 480
@@ -8,12 +9,11 @@ const ROW_HEIGHT = 84
 const RADIUS = 14
 const ARROWHEAD = { length: 10, halfWidth: 4.5 } as const
 const TABLE_ROW_HEIGHT = 24
-const FONT_SIZE = 16
 
 const yOf = (node: string) => TOP + CLOCK_NODES.indexOf(node) * ROW_HEIGHT
 const DIAGRAM_HEIGHT = 2 * TOP + (CLOCK_NODES.length - 1) * ROW_HEIGHT
 
-const label = createLeftAlignedLabeler(FONT_SIZE)
+const label = withDefaultTextStyle({ anchor: 'start' })
 
 /**
  * Draws a space-time diagram of the events, which are in the order of time.
@@ -33,13 +33,13 @@ export function drawClockFigure(
   const toneOf = (event: TimestampedEvent) => (wrongEvents?.includes(event) ? 'wrong' : 'ink')
   const shapes: FigureShape[] = [
     ...CLOCK_NODES.flatMap((node): FigureShape[] => [
-      label(2, yOf(node), node, 'ink', true),
+      label(2, yOf(node), node, { isBold: true }),
       { kind: 'path', d: `M${LINE_START} ${yOf(node)}H${WIDTH}`, stroke: 'muted', strokeWidth: 1 },
     ]),
     ...events.flatMap((event) => (event.send ? drawArrow(centerOf(event.send), centerOf(event)) : [])),
     ...events.flatMap((event): FigureShape[] => [
       { kind: 'circle', ...centerOf(event), radius: RADIUS, stroke: toneOf(event), fill: 'paper' },
-      { kind: 'text', ...centerOf(event), text: event.name, size: FONT_SIZE, anchor: 'middle', isBold: true },
+      drawFigureText(centerOf(event).x, yOf(event.node), event.name, { isBold: true }),
     ]),
   ]
   if (wrongEvents === undefined) return { width: WIDTH, height: DIAGRAM_HEIGHT, description, shapes }
@@ -48,14 +48,14 @@ export function drawClockFigure(
   const rowY = (row: number) => DIAGRAM_HEIGHT + (row + 1) * TABLE_ROW_HEIGHT
   const table = columns.flatMap((column, i) =>
     column.map((event, row) =>
-      label(2 + (i * WIDTH) / columns.length, rowY(row + 1), formatTimestamps(event), toneOf(event)),
+      label(2 + (i * WIDTH) / columns.length, rowY(row + 1), formatTimestamps(event), { tone: toneOf(event) }),
     ),
   )
   return {
     width: WIDTH,
     height: rowY(Math.max(...columns.map(({ length }) => length)) + 1),
     description: `${description} The timestamps are ${columns.flat().map(formatTimestamps).join('; ')}.`,
-    shapes: [...shapes, label(2, rowY(0), 'Lamport and vector timestamps', 'ink', true), ...table],
+    shapes: [...shapes, label(2, rowY(0), 'Lamport and vector timestamps', { isBold: true }), ...table],
   }
 }
 
@@ -63,7 +63,7 @@ const formatTimestamps = ({ name, lamport, vector }: TimestampedEvent) =>
   `${name}: ${lamport} and ${formatVectorInBrackets(vector)}`
 
 /** Draws an arrow that ends at the edge of the circle around `to`. */
-function drawArrow(from: { x: number; y: number }, to: { x: number; y: number }): FigureShape[] {
+function drawArrow(from: FigurePoint, to: FigurePoint): FigureShape[] {
   const length = Math.hypot(to.x - from.x, to.y - from.y)
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length]
   const point = (back: number, aside: number) =>

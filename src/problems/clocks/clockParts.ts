@@ -1,13 +1,17 @@
 import type { ProblemPart } from '../problem.ts'
+import { NUMBER_PART_INPUT } from '../problem.ts'
 import { CLOCK_NODES, formatVectorInBrackets as formatVector, type TimestampedEvent } from './clockRun.ts'
 
-/** An event that receives a message. */
+/** An event in which a node receives a message. `send` is the event in which that message was sent. */
 export type ReceiveEvent = TimestampedEvent & { readonly send: TimestampedEvent }
 
 const CONCURRENT = 'concurrent'
 const formatOrder = (first: TimestampedEvent, second: TimestampedEvent) => `${first.name} before ${second.name}`
 
-/** For two different events, whether the first event happens before the second event. */
+/**
+ * Whether no entry of the first event's vector is larger than in the second's. For two different events, this means
+ * that the first happens before the second.
+ */
 export const hasSmallerVector = (first: TimestampedEvent, second: TimestampedEvent): boolean =>
   first.vector.every((count, entry) => count <= (second.vector[entry] as number))
 
@@ -15,7 +19,7 @@ export function createLamportPart({ name, node, lamport, previous, send, at }: R
   const own = previous?.lamport ?? 0
   return {
     label: `Lamport timestamp of event ${name}`,
-    input: { kind: 'number' },
+    input: NUMBER_PART_INPUT,
     expected: lamport,
     working: `max(${own}, ${send.lamport}) + 1 = ${lamport}`,
     explanation: `Before event ${name}, the clock of ${node} is ${own}. The message from event ${send.name} has the timestamp ${send.lamport}. ${node} takes the maximum and adds 1, which gives ${lamport}.`,
@@ -50,7 +54,9 @@ export function createVectorPart({ name, node, vector, previous, send, at }: Rec
   }
 }
 
-/** `earlier` is further left in the diagram than `later`. */
+/**
+ * Asks whether one event happens before another, or whether they are concurrent. `earlier` occurs first in real time.
+ */
 export function createOrderPart(earlier: TimestampedEvent, later: TimestampedEvent): ProblemPart {
   const isOrdered = hasSmallerVector(earlier, later)
   const vectors = `Event ${earlier.name} has the vector timestamp ${formatVector(earlier.vector)}, and event ${later.name} has ${formatVector(later.vector)}.`

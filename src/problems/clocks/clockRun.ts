@@ -1,6 +1,5 @@
-import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { runAndObserve } from '../observedRun.ts'
+import { problemScenarioHeader, runAndObserve } from '../observedRun.ts'
 
 export const CLOCK_NODES: readonly string[] = ['P1', 'P2', 'P3']
 
@@ -54,18 +53,20 @@ interface Clocks {
 
 /** An event of a problem's diagram, with the timestamps that its node computed in the run. */
 export interface TimestampedEvent extends Clocks {
-  /** A letter. The letters go from left to right, as in the logical time diagram of the run. */
+  /**
+   * The event's name, a single letter. The letters go from left to right, as in the logical time diagram of the run.
+   */
   readonly name: string
   readonly node: string
   /** The event before this one at the same node. */
   readonly previous: TimestampedEvent | undefined
   /** For a receive event, the event that sent the message. */
   readonly send: TimestampedEvent | undefined
-  /** The event's step, in the form of a key step's `at`. */
+  /** The name of the step in which the event occurs, as the `at` field of a key step writes it. */
   readonly at: string
 }
 
-/** Uses the notation of the logical time diagram. */
+/** Formats a vector timestamp as the logical time diagram does: "[2,0,1]". */
 export const formatVectorInBrackets = (vector: readonly number[]): string => `[${vector.join(',')}]`
 
 /** Runs the commands. Returns the events in the order of time, and a scenario with a key step for each event. */
@@ -74,10 +75,7 @@ export function runClockCommands(commands: readonly ClockCommand[]): {
   scenario: Record<string, unknown>
 } {
   const document = {
-    schema: SCENARIO_SCHEMA_VERSION,
-    lab: 'custom',
-    title: 'Lamport and vector timestamps',
-    network: { latency_ms: LATENCY_MS },
+    ...problemScenarioHeader('custom', 'Lamport and vector timestamps', LATENCY_MS),
     config: { source: SOURCE },
     actions: commands.map(({ node, to }, i) => ({
       do: 'command',

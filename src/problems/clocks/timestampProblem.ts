@@ -29,7 +29,10 @@ function chooseCommands(random: ProblemRandom): ClockCommand[] {
   }
 }
 
-/** An arrow between P1 and P3 crosses the line of P2, at about the time of the next command or of the last arrival. */
+/**
+ * Whether the arrow of a message between P1 and P3 would cover an event of P2 in the figure. P2's line lies between the
+ * two.
+ */
 function hasArrowThroughEvent(commands: readonly ClockCommand[]): boolean {
   return commands.some(
     ({ node, to }, i) =>
@@ -50,7 +53,7 @@ function chooseQuestions(events: readonly TimestampedEvent[], random: ProblemRan
   const allPairs = events.flatMap((a, i) => events.slice(i + 1).map((b): EventPair => [a, b]))
   const candidates = random.shuffle(allPairs.filter(([a, b]) => a.node !== b.node && b.send !== a))
   const ordered = candidates.filter(([a, b]) => hasSmallerVector(a, b))
-  // The Lamport timestamps of these concurrent events suggest an order.
+  // Choose concurrent events with different Lamport timestamps, because these wrongly suggest an order.
   const concurrent = candidates.filter(([a, b]) => !hasSmallerVector(a, b) && a.lamport < b.lamport)
   if (vectorEvent === undefined || lamportEvent === undefined || Math.min(ordered.length, concurrent.length) < 2)
     return undefined

@@ -66,5 +66,7 @@ function formatShape(shape: FigureShape): string {
   return markupElement('rect', { x, y, width: round(shape.width), height: round(shape.height), rx: 4, ...paint })
 }
 
-/** JavaScript engines differ in the last digits of a sine. Rounding keeps those digits out of the file. */
+/**
+ * Rounds a coordinate, so that the file is the same in every browser. Browsers differ in the last digits of `Math.sin`.
+ */
 const round = (value: number): number => Math.round(100 * value) / 100

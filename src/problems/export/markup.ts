@@ -2,7 +2,7 @@
 export const escapeMarkup = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')
 
-/** An attribute whose value is undefined is left out. */
+/** The attributes of an XML or HTML element. An attribute whose value is undefined is not written. */
 type Attributes = Readonly<Record<string, string | number | undefined>>
 
 /** Writes an element around `children`, which must already be markup. Without children, the element closes itself. */
@@ -14,9 +14,13 @@ export function markupElement(name: string, attributes: Attributes, ...children:
   return children.length === 0 ? `<${start}/>` : `<${start}>${children.join('\n')}</${name}>`
 }
 
+/** Writes an element without attributes around `children`, which must already be markup. */
+export const wrapInMarkup = (name: string, ...children: readonly string[]): string =>
+  markupElement(name, {}, ...children)
+
 /** Writes an element that contains only text. */
 export const markupTextElement = (name: string, text: string | number, attributes: Attributes = {}): string =>
   markupElement(name, attributes, escapeMarkup(String(text)))
 
-/** Moodle rejects a file whose first line is not the XML declaration. */
+/** Writes a whole XML file. Moodle rejects a file whose first line is not the XML declaration. */
 export const formatXmlDocument = (root: string): string => `<?xml version="1.0" encoding="UTF-8"?>\n${root}\n`

@@ -2,7 +2,7 @@ import { strFromU8, strToU8 } from 'fflate'
 import type { ProblemFigure } from '../figure.ts'
 import type { PracticeProblem, ProblemPart, ProblemType } from '../problem.ts'
 import { formatFigureSvg } from './figureSvg.ts'
-import { escapeMarkup, formatXmlDocument, markupElement, markupTextElement } from './markup.ts'
+import { escapeMarkup, formatXmlDocument, markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
 import { drawProblemSolution, formatFigureImageHtml, formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
 import {
   ACCEPTED_LIST_SEPARATORS,
@@ -20,13 +20,13 @@ export function formatMoodleXml(groups: readonly ProblemVariants[]): string {
     formatCategory(type),
     ...problems.map((problem) => formatQuestion(type, problem)),
   ])
-  return formatXmlDocument(markupElement('quiz', {}, ...questions))
+  return formatXmlDocument(wrapInMarkup('quiz', ...questions))
 }
 
 function formatCategory({ topic, title }: ProblemType): string {
   // A single slash starts a subcategory, so Moodle doubles a slash that is part of a name.
   const path = ['$course$', 'Clusterscope', topic, title].map((name) => name.replaceAll('/', '//')).join('/')
-  return markupElement('question', { type: 'category' }, markupElement('category', {}, markupTextElement('text', path)))
+  return markupElement('question', { type: 'category' }, wrapInMarkup('category', markupTextElement('text', path)))
 }
 
 function formatQuestion(type: ProblemType, problem: PracticeProblem): string {
@@ -35,7 +35,7 @@ function formatQuestion(type: ProblemType, problem: PracticeProblem): string {
   const question = [
     formatPromptHtml(problem),
     formatFigureImageHtml(figure, '@@PLUGINFILE@@/problem.svg'),
-    markupElement('p', {}, markupTextElement('strong', problem.partsTitle)),
+    wrapInMarkup('p', markupTextElement('strong', problem.partsTitle)),
     ...describeListForm(problem.parts).map((sentence) => markupTextElement('p', sentence)),
     ...problem.parts.map(formatPart),
   ]
@@ -43,7 +43,7 @@ function formatQuestion(type: ProblemType, problem: PracticeProblem): string {
   return markupElement(
     'question',
     { type: 'cloze' },
-    markupElement('name', {}, markupTextElement('text', `${type.title}, seed ${problem.seed}`)),
+    wrapInMarkup('name', markupTextElement('text', `${type.title}, seed ${problem.seed}`)),
     formatHtmlField('questiontext', question, formatFigureFile('problem.svg', figure)),
     formatHtmlField('generalfeedback', feedback, formatFigureFile('solution.svg', solution)),
     markupTextElement('defaultgrade', problem.parts.length),
@@ -61,10 +61,13 @@ function formatFigureFile(name: string, figure: ProblemFigure): string {
 
 function formatPart(part: ProblemPart): string {
   const label = isListPart(part) ? `${part.label} (${describePartValue(part)})` : part.label
-  return markupElement('p', {}, formatLabeledValue(escapeMarkup(label), formatGap(part)))
+  return wrapInMarkup('p', formatLabeledValue(escapeMarkup(label), formatGap(part)))
 }
 
-/** Writes a cloze gap that is worth one point. `=` marks a right answer, and `~` separates the answers. */
+/**
+ * Writes one input field of a cloze (fill-in-the-blank) question, worth one point. `=` marks a right answer, and `~`
+ * separates the answers.
+ */
 function formatGap(part: ProblemPart): string {
   const { input, expected } = part
   if (input.kind === 'number') return `{1:NUMERICAL:=${String(expected)}}`
@@ -76,6 +79,9 @@ function formatGap(part: ProblemPart): string {
   return `{1:SHORTANSWER:${[...spellings].join('~')}}`
 }
 
-/** Moodle decodes character references after it has split a gap into answers, so they can hide the gap's syntax. */
+/**
+ * Escapes the characters that are special in a cloze field, such as `~`. HTML character references work for this,
+ * because Moodle decodes them only after it has parsed the field.
+ */
 const escapeGapText = (text: string): string =>
   text.replace(/^[=%]|[~#{}\\&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)

@@ -1,13 +1,13 @@
 import type { ProblemFigure } from '../figure.ts'
 import type { PracticeProblem } from '../problem.ts'
-import { escapeMarkup, markupElement, markupTextElement } from './markup.ts'
+import { escapeMarkup, markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
 import { formatExpectedValue, formatLabeledValue } from './typedAnswers.ts'
 
 /** Writes the task and its conventions as paragraphs, and its program as a code block. */
 export function formatPromptHtml({ prompt, rules, code }: PracticeProblem): string {
   const text = prompt.includes(rules) ? prompt : `${prompt}\n${rules}`
   if (code === undefined) return formatParagraphs(text)
-  const codeBlock = markupElement('pre', {}, markupTextElement('code', code))
+  const codeBlock = wrapInMarkup('pre', markupTextElement('code', code))
   return text.split(code).map(formatParagraphs).join(`\n${codeBlock}\n`)
 }
 
@@ -22,16 +22,15 @@ function formatParagraphs(text: string): string {
 /** Writes the right value of every part, with its calculation and its reason. */
 export function formatSolutionHtml({ parts }: PracticeProblem): string {
   const items = parts.map((part) =>
-    markupElement(
+    wrapInMarkup(
       'li',
-      {},
       markupTextElement('strong', formatLabeledValue(part.label, formatExpectedValue(part))),
       '<br/>',
       escapeMarkup(part.explanation),
       ...(part.working ? [markupTextElement('em', part.working)] : []),
     ),
   )
-  return markupElement('ul', {}, ...items)
+  return wrapInMarkup('ul', ...items)
 }
 
 export const drawProblemSolution = (problem: PracticeProblem): ProblemFigure =>
@@ -39,8 +38,7 @@ export const drawProblemSolution = (problem: PracticeProblem): ProblemFigure =>
 
 /** Writes a paragraph that shows the figure's file, which is at the URL `src`. */
 export const formatFigureImageHtml = ({ description, width, height }: ProblemFigure, src: string): string =>
-  markupElement(
+  wrapInMarkup(
     'p',
-    {},
     markupElement('img', { src, alt: description, width: Math.round(width), height: Math.round(height) }),
   )

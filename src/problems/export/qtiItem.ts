@@ -1,5 +1,5 @@
 import type { PracticeProblem } from '../problem.ts'
-import { markupElement, markupTextElement } from './markup.ts'
+import { markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
 import { formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
 import { createQtiQuestion, type QtiQuestion } from './qtiQuestion.ts'
 
@@ -19,30 +19,25 @@ export function formatQtiItem(problem: PracticeProblem, title: string, figureHtm
     assessment_question_identifierref: `${ident}_question`,
   }
   const fields = Object.entries(metadata).map(([label, entry]) =>
-    markupElement(
-      'qtimetadatafield',
-      {},
-      markupTextElement('fieldlabel', label),
-      markupTextElement('fieldentry', entry),
-    ),
+    wrapInMarkup('qtimetadatafield', markupTextElement('fieldlabel', label), markupTextElement('fieldentry', entry)),
   )
   const html = [formatPromptHtml(problem), figureHtml, question.instructionsHtml].join('\n')
   return markupElement(
     'item',
     { ident, title },
-    markupElement('itemmetadata', {}, markupElement('qtimetadata', {}, ...fields)),
-    markupElement('presentation', {}, formatMaterial(html), formatInput(question, optionIdOf)),
+    wrapInMarkup('itemmetadata', wrapInMarkup('qtimetadata', ...fields)),
+    wrapInMarkup('presentation', formatMaterial(html), formatInput(question, optionIdOf)),
     formatScoring(question, optionIdOf),
     markupElement(
       'itemfeedback',
       { ident: FEEDBACK_ID },
-      markupElement('flow_mat', {}, formatMaterial(formatSolutionHtml(problem))),
+      wrapInMarkup('flow_mat', formatMaterial(formatSolutionHtml(problem))),
     ),
   )
 }
 
 const formatMaterial = (text: string, texttype = 'text/html'): string =>
-  markupElement('material', {}, markupTextElement('mattext', text, { texttype }))
+  wrapInMarkup('material', markupTextElement('mattext', text, { texttype }))
 
 function formatInput({ type, options }: QtiQuestion, optionIdOf: (option: string) => string): string {
   const response = { ident: RESPONSE_ID, rcardinality: 'Single' }
@@ -50,7 +45,7 @@ function formatInput({ type, options }: QtiQuestion, optionIdOf: (option: string
     const labels = options.map((option) =>
       markupElement('response_label', { ident: optionIdOf(option) }, formatMaterial(option, 'text/plain')),
     )
-    return markupElement('response_lid', response, markupElement('render_choice', {}, ...labels))
+    return markupElement('response_lid', response, wrapInMarkup('render_choice', ...labels))
   }
   const fibtype = type === 'numerical_question' ? 'Decimal' : undefined
   const label = markupElement('response_label', { ident: 'answer1', rshuffle: 'No' })
@@ -59,21 +54,20 @@ function formatInput({ type, options }: QtiQuestion, optionIdOf: (option: string
 
 function formatScoring(question: QtiQuestion, optionIdOf: (option: string) => string): string {
   const score = { varname: 'SCORE', vartype: 'Decimal', minvalue: 0, maxvalue: 100 }
-  return markupElement(
+  return wrapInMarkup(
     'resprocessing',
-    {},
-    markupElement('outcomes', {}, markupElement('decvar', score)),
+    wrapInMarkup('outcomes', markupElement('decvar', score)),
     markupElement(
       'respcondition',
       { continue: 'Yes' },
-      markupElement('conditionvar', {}, markupElement('other', {})),
+      wrapInMarkup('conditionvar', markupElement('other', {})),
       markupElement('displayfeedback', { feedbacktype: 'Response', linkrefid: FEEDBACK_ID }),
     ),
     markupElement(
       'respcondition',
       { continue: 'No' },
       // Canvas writes and reads several `varequal` elements in one condition as alternatives.
-      markupElement('conditionvar', {}, ...formatAnswerTests(question, optionIdOf)),
+      wrapInMarkup('conditionvar', ...formatAnswerTests(question, optionIdOf)),
       markupTextElement('setvar', 100, { action: 'Set', varname: 'SCORE' }),
     ),
   )
@@ -85,6 +79,6 @@ function formatAnswerTests({ type, acceptedAnswers }: QtiQuestion, optionIdOf: (
     if (type === 'multiple_choice_question') return compare('varequal', optionIdOf(answer))
     if (type === 'short_answer_question') return compare('varequal')
     // The range also accepts other spellings of the number, such as 3.0.
-    return markupElement('or', {}, compare('varequal'), markupElement('and', {}, compare('vargte'), compare('varlte')))
+    return wrapInMarkup('or', compare('varequal'), wrapInMarkup('and', compare('vargte'), compare('varlte')))
   })
 }

@@ -2,12 +2,15 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { strToU8, zipSync } from 'fflate'
 import { formatFigureSvg } from './figureSvg.ts'
-import { formatXmlDocument, markupElement, markupTextElement } from './markup.ts'
+import { formatXmlDocument, markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
 import { formatFigureImageHtml } from './problemHtml.ts'
 import { formatQtiItem } from './qtiItem.ts'
 import { formatVariantsTitle, type ProblemVariants } from './variants.ts'
 
-/** A zip stores local time. A fixed date without a time zone gives the same bytes everywhere. */
+/**
+ * The date of every file in the zip. Zip files store local time, so a fixed date without a time zone gives the same
+ * bytes everywhere.
+ */
 const FILE_DATE = '2000-01-01T12:00:00'
 
 /** Creates a QTI 1.2 zip with one quiz, which draws one variant of each type for each student. */
@@ -42,14 +45,13 @@ export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array
 const hashText = (text: string): string => bytesToHex(sha256(strToU8(text))).slice(0, 16)
 
 function formatRandomSection(title: string, items: readonly string[]): string {
-  const selection = markupElement(
+  const selection = wrapInMarkup(
     'selection',
-    {},
     markupTextElement('selection_number', 1),
-    markupElement('selection_extension', {}, markupTextElement('points_per_item', 1)),
+    wrapInMarkup('selection_extension', markupTextElement('points_per_item', 1)),
   )
   const ident = `clusterscope_group_${hashText(items.join(''))}`
-  return markupElement('section', { ident, title }, markupElement('selection_ordering', {}, selection), ...items)
+  return markupElement('section', { ident, title }, wrapInMarkup('selection_ordering', selection), ...items)
 }
 
 function formatAssessment(ident: string, title: string, sections: readonly string[]): string {
@@ -98,14 +100,9 @@ function formatManifest(id: string, imagePaths: readonly string[]): string {
     markupElement(
       'manifest',
       { identifier: `${id}_manifest`, xmlns: 'http://www.imsglobal.org/xsd/imsccv1p1/imscp_v1p1' },
-      markupElement(
-        'metadata',
-        {},
-        markupTextElement('schema', 'IMS Content'),
-        markupTextElement('schemaversion', '1.1.3'),
-      ),
+      wrapInMarkup('metadata', markupTextElement('schema', 'IMS Content'), markupTextElement('schemaversion', '1.1.3')),
       markupElement('organizations', {}),
-      markupElement('resources', {}, ...resources),
+      wrapInMarkup('resources', ...resources),
     ),
   )
 }

@@ -1,5 +1,5 @@
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
-import { markupElement, markupTextElement } from './markup.ts'
+import { markupTextElement, wrapInMarkup } from './markup.ts'
 import {
   ACCEPTED_LIST_SEPARATORS,
   describeListForm,
@@ -9,7 +9,7 @@ import {
   isListPart,
 } from './typedAnswers.ts'
 
-/** How a QTI item asks for the answer to a problem. */
+/** The input field of a problem in QTI, the quiz format that Canvas imports, and the answers that it accepts. */
 export interface QtiQuestion {
   readonly type: 'numerical_question' | 'multiple_choice_question' | 'short_answer_question'
   readonly instructionsHtml: string
@@ -30,7 +30,7 @@ export function createQtiQuestion({ parts, partsTitle }: PracticeProblem): QtiQu
   }
   return {
     type: first.input.kind === 'choice' ? 'multiple_choice_question' : 'numerical_question',
-    instructionsHtml: markupElement('p', {}, markupTextElement('strong', first.label)),
+    instructionsHtml: wrapInMarkup('p', markupTextElement('strong', first.label)),
     options: first.input.kind === 'choice' ? first.input.options : [],
     acceptedAnswers: [formatExpectedValue(first)],
   }
@@ -68,8 +68,8 @@ function createShortAnswerQuestion(title: string, parts: readonly ProblemPart[])
   return {
     type: 'short_answer_question',
     instructionsHtml: [
-      markupElement('p', {}, markupTextElement('strong', title)),
-      markupElement('ol', {}, ...items),
+      wrapInMarkup('p', markupTextElement('strong', title)),
+      wrapInMarkup('ol', ...items),
       markupTextElement('p', sentences.join(' ')),
     ].join('\n'),
     options: [],

@@ -3,13 +3,13 @@ import { createQtiPackage } from './qtiPackage.ts'
 import type { ProblemVariants } from './variants.ts'
 import { formatWorksheetHtml } from './worksheet.ts'
 
-/** The values of `problem --format`. */
+/** The export formats, as the command line's `problem --format` option names them. */
 export type QuizFormatName = 'moodle' | 'qti' | 'html'
 
 interface QuizFormat {
   readonly extension: string
   readonly mediaType: string
-  /** The same variants always give the same bytes. */
+  /** Returns the content of the exported file. The same problems always give the same bytes. */
   readonly write: (groups: readonly ProblemVariants[]) => string | Uint8Array<ArrayBuffer>
 }
 

@@ -4,7 +4,7 @@ import type { ProblemPart } from '../problem.ts'
 // Quiz platforms compare typed text literally. So an export tells the student one form of the answer, and also accepts
 // the usual other ways to separate its values.
 
-/** The first separator is the one that the instructions ask for. */
+/** The separators that a student may type between the numbers of a list. The instructions ask for the first one. */
 export const ACCEPTED_LIST_SEPARATORS: readonly string[] = [', ', ',', ' ']
 
 const EMPTY_LIST = formatPartValue([])
@@ -18,7 +18,10 @@ export function formatExpectedValue({ input, expected }: ProblemPart, separator:
   return values.length === 0 ? EMPTY_LIST : values.join(separator)
 }
 
-/** Tells the student how to type lists and sets. It depends only on the kinds of the parts, so it reveals nothing. */
+/**
+ * Tells the student how to type lists and sets. It depends only on the kinds of the parts, so it does not hint at the
+ * answer.
+ */
 export function describeListForm(parts: readonly ProblemPart[]): string[] {
   if (!parts.some(isListPart)) return []
   const form = `Separate the numbers of a list with commas. If a list is empty, write "${EMPTY_LIST}".`
@@ -30,7 +33,7 @@ export function describeListForm(parts: readonly ProblemPart[]): string[] {
 export const formatLabeledValue = (label: string, value: string): string =>
   `${label}${label.endsWith('?') ? '' : ':'} ${value}`
 
-/** Names the kind of value that a part takes. */
+/** Tells the student what kind of answer a part expects, such as "a number" or "Yes or No". */
 export function describePartValue({ input }: ProblemPart): string {
   if (input.kind === 'choice') return input.options.join(' or ')
   return { number: 'a number', list: 'a list of numbers', set: 'a list of numbers in increasing order' }[input.kind]

@@ -4,7 +4,9 @@ import type { PracticeProblem, ProblemType } from '../problem.ts'
 /** The maximum number of problems in one export, summed over all its types. */
 const MAX_EXPORTED_PROBLEMS = 1000
 
-/** The Practice page accepts the same seeds in its URL. */
+/**
+ * The highest seed that an export can start with. It equals the highest seed that the Practice page accepts in its URL.
+ */
 export const MAX_FIRST_VARIANT_SEED = Number.MAX_SAFE_INTEGER
 
 /** After this many seeds in a row that repeat earlier problems, a type is assumed to have no further variants. */

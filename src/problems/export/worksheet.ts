@@ -1,6 +1,6 @@
 import type { PracticeProblem, ProblemPart, ProblemType } from '../problem.ts'
 import { formatFigureSvg } from './figureSvg.ts'
-import { markupElement, markupTextElement } from './markup.ts'
+import { markupElement, markupTextElement, wrapInMarkup } from './markup.ts'
 import { drawProblemSolution, formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
 import { formatVariantsTitle, type ProblemVariants } from './variants.ts'
 import { WORKSHEET_CSS } from './worksheetStyles.ts'
@@ -18,15 +18,14 @@ interface Sheet {
 export function formatWorksheetHtml(groups: readonly ProblemVariants[], { includesStyles = true } = {}): string {
   const title = formatVariantsTitle(groups.map(({ type }) => type))
   const sheets = divideIntoSheets(title, groups)
-  const head = markupElement(
+  const head = wrapInMarkup(
     'head',
-    {},
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     markupTextElement('title', title),
-    includesStyles ? markupElement('style', {}, WORKSHEET_CSS) : '',
+    includesStyles ? wrapInMarkup('style', WORKSHEET_CSS) : '',
   )
-  const body = markupElement('body', {}, ...sheets.map(formatSheet), ...sheets.map(formatAnswerKey))
+  const body = wrapInMarkup('body', ...sheets.map(formatSheet), ...sheets.map(formatAnswerKey))
   return `<!doctype html>\n${markupElement('html', { lang: 'en' }, head, body)}\n`
 }
 
@@ -50,38 +49,30 @@ function divideIntoSheets(title: string, groups: readonly ProblemVariants[]): Sh
 function formatSheet({ title, problems }: Sheet): string {
   const articles = problems.map(({ heading, problem }) => {
     const rows = problem.parts.map(formatAnswerRow)
-    const table = markupElement('table', {}, markupTextElement('caption', problem.partsTitle), ...rows)
-    return markupElement(
+    const table = wrapInMarkup('table', markupTextElement('caption', problem.partsTitle), ...rows)
+    return wrapInMarkup(
       'article',
-      {},
       markupTextElement('h2', heading),
       formatPromptHtml(problem),
       markupElement('div', { class: 'columns' }, formatFigureSvg(problem.draw()), table),
     )
   })
   const name = markupTextElement('span', 'Name:', { class: 'name' })
-  return markupElement('section', {}, markupElement('header', {}, markupTextElement('h1', title), name), ...articles)
+  return wrapInMarkup('section', wrapInMarkup('header', markupTextElement('h1', title), name), ...articles)
 }
 
 function formatAnswerRow({ label, input }: ProblemPart): string {
   const options = input.kind === 'choice' ? input.options : []
   const boxes = options.map((option) => markupTextElement('span', `☐ ${option}`, { class: 'option' }))
-  return markupElement(
-    'tr',
-    {},
-    markupTextElement('th', label, { scope: 'row' }),
-    markupElement('td', {}, boxes.join('')),
-  )
+  return wrapInMarkup('tr', markupTextElement('th', label, { scope: 'row' }), wrapInMarkup('td', boxes.join('')))
 }
 
 function formatAnswerKey({ title, problems }: Sheet): string {
   const articles = problems.map(({ heading, problem }) =>
-    markupElement(
+    wrapInMarkup(
       'article',
-      {},
-      markupElement(
+      wrapInMarkup(
         'header',
-        {},
         markupTextElement('h2', heading),
         markupTextElement('small', `${problem.type}, seed ${problem.seed}`),
       ),

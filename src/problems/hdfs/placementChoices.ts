@@ -1,7 +1,10 @@
 import type { DatanodeInRack } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { ProblemRandom } from '../problemRandom.ts'
 
-/** Lists datanodes by name, so that their order does not reveal which datanode comes first in the pipeline. */
+/**
+ * Lists datanodes in alphabetical order, so that their order does not reveal which datanode comes first in the
+ * pipeline.
+ */
 export const formatPlacementChoice = (replicas: readonly string[]): string => [...replicas].sort().join(', ')
 
 /** Returns placements that break the default policy, each with the reason. The cluster needs 3 racks of 3 datanodes. */

@@ -1,5 +1,6 @@
 import type { DatanodeInRack } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { FigureShape, ProblemFigure } from '../figure.ts'
+import { drawFigureText } from '../figure.ts'
 
 const WIDTH = 480
 const FILE_BAR = { x: 4, y: 34, width: 472, height: 40 } as const
@@ -11,7 +12,7 @@ interface PlacementFigureData {
   readonly block_mb: number
   readonly datanodes: readonly DatanodeInRack[]
   readonly writer: string
-  /** Absent until the student has submitted an answer. */
+  /** The blocks and replicas to draw. Absent until the student has submitted an answer. */
   readonly solution?: {
     readonly blockSizes_mb: readonly number[]
     readonly replicas: readonly string[]
@@ -20,23 +21,17 @@ interface PlacementFigureData {
   }
 }
 
-const text = (x: number, y: number, content: string, more?: Partial<FigureShape & { kind: 'text' }>): FigureShape => ({
-  kind: 'text',
-  x,
-  y,
-  text: content,
-  size: 16,
-  anchor: 'middle',
-  ...more,
-})
-
 function drawFile({ file_mb, block_mb, solution }: PlacementFigureData): FigureShape[] {
-  const title = text(FILE_BAR.x, 16, `File of ${file_mb} MB, in blocks of ${block_mb} MB`, {
+  const title = drawFigureText(FILE_BAR.x, 16, `File of ${file_mb} MB, in blocks of ${block_mb} MB`, {
     anchor: 'start',
     isBold: true,
   })
   if (solution === undefined) {
-    return [title, { kind: 'box', ...FILE_BAR, stroke: 'key', fill: 'paper' }, text(WIDTH / 2, 54, `${file_mb} MB`)]
+    return [
+      title,
+      { kind: 'box', ...FILE_BAR, stroke: 'key', fill: 'paper' },
+      drawFigureText(WIDTH / 2, 54, `${file_mb} MB`),
+    ]
   }
   const slot = FILE_BAR.width / solution.blockSizes_mb.length
   const blocks = solution.blockSizes_mb.flatMap((size_mb, i): FigureShape[] => {
@@ -44,7 +39,7 @@ function drawFile({ file_mb, block_mb, solution }: PlacementFigureData): FigureS
     return [
       { kind: 'box', ...box, stroke: 'muted', isDashed: true },
       { kind: 'box', ...box, width: (box.width * size_mb) / block_mb, stroke: 'key', fill: 'key' },
-      text(box.x + box.width / 2, 90, `${size_mb} MB`, { size: 15 }),
+      drawFigureText(box.x + box.width / 2, 90, `${size_mb} MB`, { size: 15 }),
     ]
   })
   return [title, ...blocks]
@@ -69,8 +64,8 @@ function drawDatanode(name: string, x: number, y: number, { writer, solution }: 
       strokeWidth: note ? 2.5 : 1,
       isDashed: isWrong,
     },
-    text(center, y + (note ? 16 : 25), name === writer ? `${name} (writer)` : name, { isBold: true }),
-    ...(note ? [text(center, y + 36, note, { size: 15, tone })] : []),
+    drawFigureText(center, y + (note ? 16 : 25), name === writer ? `${name} (writer)` : name, { isBold: true }),
+    ...(note ? [drawFigureText(center, y + 36, note, { size: 15, tone })] : []),
   ]
 }
 
@@ -80,7 +75,7 @@ export function drawHdfsPlacementFigure(data: PlacementFigureData, description: 
     const x = FILE_BAR.x + column * RACK.pitch
     return [
       { kind: 'box', x, y: RACK.y, width: RACK.width, height: RACK.height, stroke: 'track', strokeWidth: 2 },
-      text(x + RACK.width / 2, RACK.y + 19, `Rack ${rack}`, { tone: 'muted' }),
+      drawFigureText(x + RACK.width / 2, RACK.y + 19, `Rack ${rack}`, { tone: 'muted' }),
       ...data.datanodes
         .filter((datanode) => datanode.rack === rack)
         .flatMap(({ name }, row) => drawDatanode(name, x + DATANODE.margin, RACK.y + 38 + row * DATANODE.pitch, data)),

@@ -3,7 +3,8 @@ import { createDatanodesInRacks } from '../../page-models/hdfs/write-exercise/fi
 import { createFileWriteScenario, stepsOfFileWrite } from '../../page-models/hdfs/write-exercise/scenario.ts'
 import { simulateSmallHadoopRun } from '../../page-models/mapreduce/simulateSmallRun.ts'
 import type { BlockInfo } from '../../protocols/hdfs/state.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../problem.ts'
+import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { diagnoseFromMistakeList, NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom } from '../problemRandom.ts'
 import { createWrongPlacements, formatPlacementChoice } from './placementChoices.ts'
 import { drawHdfsPlacementFigure } from './placementFigure.ts'
@@ -22,15 +23,11 @@ interface SizeAnswers {
   readonly storage_mb: number
 }
 
-/** Returns a `diagnose` function for a list of usual wrong values, each with its sentence. */
-const diagnoseFrom = (mistakes: readonly (readonly [ProblemPartValue, string])[]) => (value: ProblemPartValue) =>
-  mistakes.find(([wrong]) => wrong === value)?.[1]
-
 function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string): ProblemPart[] {
   const { file_mb, block_mb, replication } = given
   const { blocks, last_block_mb, storage_mb } = answer
   const at = stepsOfFileWrite(writer, blocks)
-  const input = { kind: 'number' } as const
+  const input = NUMBER_PART_INPUT
   return [
     {
       label: 'Number of blocks',
@@ -38,7 +35,7 @@ function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string)
       expected: blocks,
       working: `${file_mb} / ${block_mb}, rounded up`,
       explanation: `The file fills ${blocks - 1} blocks and part of one more, so it has ${blocks} blocks.`,
-      diagnose: diagnoseFrom([
+      diagnose: diagnoseFromMistakeList([
         [blocks - 1, 'You rounded down, but the rest of the file needs a block too.'],
         [blocks * replication, 'You counted the replicas. The question asks for the blocks of the file.'],
       ]),
@@ -50,7 +47,7 @@ function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string)
       expected: last_block_mb,
       working: `${file_mb} − ${blocks - 1} × ${block_mb}`,
       explanation: `The ${blocks - 1} full blocks hold ${file_mb - last_block_mb} MB, so ${last_block_mb} MB remain for the last block.`,
-      diagnose: diagnoseFrom([
+      diagnose: diagnoseFromMistakeList([
         [block_mb, 'You gave the full block size, but HDFS does not fill the rest of the last block.'],
         [block_mb - last_block_mb, 'You gave the unused part of the last block.'],
       ]),
@@ -62,7 +59,7 @@ function createSizeParts(given: GivenSizes, answer: SizeAnswers, writer: string)
       expected: storage_mb,
       working: `${replication} × ${file_mb}`,
       explanation: `Each byte of the file is stored ${replication} times, so the datanodes store ${storage_mb} MB.`,
-      diagnose: diagnoseFrom([
+      diagnose: diagnoseFromMistakeList([
         [
           blocks * block_mb * replication,
           'You counted the last block as full, but it takes only the space of its data.',
@@ -80,7 +77,7 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
   const random = createProblemRandom(TYPE, seed)
   const block_mb = random.pick([64, 128, 128, 256])
   const fullBlocks = random.integer(2, 6)
-  // A last block of exactly half the block size would equal its unused part, which hides a usual mistake.
+  // Avoid a last block that is exactly half full. A student who wrongly gives its unused part would then be right.
   const sizes = Array.from({ length: block_mb - 9 }, (_, i) => fullBlocks * block_mb + 5 + i)
   const file_mb = random.pick(sizes.filter((size) => size % 10 === 0 && size % block_mb !== block_mb / 2))
   const replication = random.pick([2, 3, 3, 3])
@@ -116,7 +113,7 @@ export function generateHdfsPlacementProblem(seed: number): PracticeProblem {
     input: { kind: 'choice', options: placements },
     expected: answer.placement,
     explanation: `The first replica stays on the writer’s datanode ${writer}. ${replication === 2 ? `Datanode ${replicas[1]} is` : `Datanodes ${replicas[1]} and ${replicas[2]} are both`} in another rack, ${remoteRack}.`,
-    diagnose: diagnoseFrom([...wrongPlacements]),
+    diagnose: diagnoseFromMistakeList([...wrongPlacements]),
     at: stepsOfFileWrite(writer, blocks.length).placement,
   }
   const parts = [...createSizeParts(given, answer, writer), placementPart]

@@ -1,8 +1,9 @@
 import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import { drawFigureText } from '../figure.ts'
 import { formatShufflePair, type ShufflePair, type ShuffleTask } from './shuffleTask.ts'
 
 /** For each reducer, the pairs that it has fetched from each map task. */
-export type FetchedShufflePairs = readonly (readonly (readonly ShufflePair[])[])[]
+type FetchedShufflePairs = readonly (readonly (readonly ShufflePair[])[])[]
 
 const WIDTH = 480
 const GAP = 12
@@ -31,7 +32,7 @@ export function drawShuffleFigure(task: ShuffleTask, fetched?: FetchedShufflePai
     ]
   })
   const reducerCards = Array.from({ length: reducers }, (_, i) => {
-    const groups = fetched === undefined ? undefined : groupByKey(fetched[i]?.flat() ?? [])
+    const groups = fetched && groupByKey(fetched[i]?.flat() ?? [])
     const lines = groups?.map(([other, values]) => ({ text: `${other}: ${values.join(', ')}`, tone: toneOf(other) }))
     return drawCard(
       columnOf(i, reducers),
@@ -93,18 +94,9 @@ function drawCard(
 ): FigureShape[] {
   return [
     { kind: 'box', x: center - width / 2, y: top, width, height, fill: 'paper', stroke: 'muted', strokeWidth: 1.5 },
-    { kind: 'text', x: center, y: top + 16, text: title, size: 16, tone: 'ink', anchor: 'middle', isBold: true },
-    ...lines.map(
-      ({ text, tone }, i): FigureShape => ({
-        kind: 'text',
-        x: center,
-        y: top + 50 + LINE_HEIGHT * i,
-        text,
-        size: 18,
-        tone,
-        anchor: 'middle',
-        isBold: tone === 'key',
-      }),
+    drawFigureText(center, top + 16, title, { isBold: true }),
+    ...lines.map(({ text, tone }, i) =>
+      drawFigureText(center, top + 50 + LINE_HEIGHT * i, text, { size: 18, tone, isBold: tone === 'key' }),
     ),
   ]
 }

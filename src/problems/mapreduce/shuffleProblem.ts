@@ -2,9 +2,11 @@ import type { World } from '../../engine/kernel/world.ts'
 import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
 import { parseKeysWithValues, parsePairs } from '../../protocols/mapreduce/data/pairs.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { runAndObserve } from '../observedRun.ts'
+import { problemScenarioHeader, runAndObserve } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom } from '../problemRandom.ts'
+import { formatProblemList } from '../problemText.ts'
 import { describeMapOutputs, drawShuffleFigure } from './shuffleFigure.ts'
 import {
   diagnoseShuffleOutput,
@@ -22,7 +24,6 @@ import {
 } from './shuffleTask.ts'
 
 const TYPE = 'mapreduce-shuffle'
-const LIST = new Intl.ListFormat('en-GB')
 
 export function generateShuffleProblem(seed: number): PracticeProblem {
   const task = chooseShuffleTask(createProblemRandom(TYPE, seed))
@@ -48,11 +49,11 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
   const shuffledAt = firstStepWhere((seen) => seen.pieces.length === pieces.length)
   const reducedAt = firstStepWhere((seen) => seen.output !== null)
   const partition = `${key.charCodeAt(0)} mod ${reducers} = ${reducer}`
-  const valueList = LIST.format(values.map(String))
+  const valueList = formatProblemList(values)
   const parts: ProblemPart[] = [
     {
       label: `Reducer that receives key ${key}`,
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: reducer,
       working: partition,
       explanation: `Key ${key} goes to reducer ${reducer}, because its hash is ${key.charCodeAt(0)} and ${partition}.`,
@@ -71,7 +72,7 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
     },
     {
       label: `Output value for key ${key}`,
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: output,
       working: `${values.join(' + ')} = ${output}`,
       explanation: `Reduce adds up the values ${valueList}, and outputs (${key}, ${output}).`,
@@ -80,10 +81,10 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
     },
     {
       label: `Total number of pairs that reach the reducer of key ${key}`,
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: pairCount,
       working: `${pieces.map(({ records }) => records).join(' + ')} = ${pairCount}`,
-      explanation: `Reducer ${reducer} is responsible for keys ${LIST.format(keysOfSameReducer(task))}. The map tasks send it ${pairCount} pairs with these keys.`,
+      explanation: `Reducer ${reducer} is responsible for keys ${formatProblemList(keysOfSameReducer(task))}. The map tasks send it ${pairCount} pairs with these keys.`,
       diagnose: (value) => diagnoseShufflePairCount(task, answer, value),
       at: shuffledAt,
     },
@@ -139,7 +140,7 @@ function rulesOf(task: ShuffleTask): string {
   const hashes = shuffleKeysOf(task).map((key) => `${key} = ${key.charCodeAt(0)}`)
   return [
     `A key goes to reducer hash(key) mod ${task.reducers}, and reducers are numbered from 0.`,
-    `The hashes are ${LIST.format(hashes)}.`,
+    `The hashes are ${formatProblemList(hashes)}.`,
     task.combiner
       ? 'The combiner runs once on the whole output of each map task. Both the combiner and reduce add up the values of a key.'
       : 'The job has no combiner. Reduce adds up the values of a key.',
@@ -149,10 +150,7 @@ function rulesOf(task: ShuffleTask): string {
 
 function scenarioOf({ key, mapOutputs, reducers, combiner }: ShuffleTask): Record<string, unknown> {
   return {
-    schema: 'clusterscope/1',
-    lab: 'mapreduce',
-    title: `The shuffle of key ${key}`,
-    network: { latency_ms: 10 },
+    ...problemScenarioHeader('mapreduce', `The shuffle of key ${key}`),
     config: {
       input: { pairs: mapOutputs },
       reducers,
@@ -160,7 +158,7 @@ function scenarioOf({ key, mapOutputs, reducers, combiner }: ShuffleTask): Recor
       partitioner: 'hash',
       replication: 1,
       workers: mapOutputs.length,
-      // With the default rates, so few pairs would take no visible time on the timeline.
+      // The job has so few pairs that, at the default speeds, its tasks would be too short to see on the timeline.
       costs: { read_mb_s: 1, map_mb_s: 0.00001, reduce_mb_s: 0.00001, net_mb_s: 0.001 },
     },
     actions: [{ do: 'submit' }],

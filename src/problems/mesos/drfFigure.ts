@@ -1,15 +1,14 @@
 import { formatCount } from '../../engine/text/plural.ts'
 import { type DrfExercise, type DrfSolution, drfShareOf } from '../../page-models/mesos/drf-exercise/drfRounds.ts'
 import type { FigureShape, ProblemFigure } from '../figure.ts'
-import type { ProblemPartValue } from '../problem.ts'
+import { withDefaultTextStyle } from '../figure.ts'
+import type { SubmittedPartValues } from '../problem.ts'
 
 interface Submission {
   readonly solution: DrfSolution
   /** The student's number of tasks for each framework. */
-  readonly taskCounts: readonly (ProblemPartValue | undefined)[]
+  readonly taskCounts: SubmittedPartValues
 }
-
-type TextOptions = Omit<Extract<FigureShape, { kind: 'text' }>, 'kind' | 'x' | 'y' | 'text'>
 
 const WIDTH = 480
 const MARGIN = 12
@@ -19,15 +18,7 @@ const BAR = { width: WIDTH - 2 * MARGIN, height: 38, spacing: 78 }
 /** The right edges of the table's columns. */
 const COLUMNS = { cpus: 205, mem_gb: 300, weight: 385, tasks: WIDTH - MARGIN }
 
-const text = (x: number, y: number, content: string | number, options: TextOptions = {}): FigureShape => ({
-  kind: 'text',
-  x,
-  y,
-  text: String(content),
-  size: 17,
-  anchor: 'end',
-  ...options,
-})
+const text = withDefaultTextStyle({ size: 17, anchor: 'end' })
 
 const rowCenter = (row: number) => (row + 0.5) * ROW_HEIGHT
 
@@ -59,7 +50,10 @@ function drawTable({ capacity, frameworks }: DrfExercise, submission: Submission
   ]
 }
 
-/** Writes a line below the table for each wrong number of tasks. A very long number would not fit. */
+/**
+ * Writes a line below the table for each wrong number of tasks. Skips an answer of more than six characters, which
+ * would not fit.
+ */
 function drawWrongTaskCounts({ frameworks }: DrfExercise, { solution, taskCounts }: Submission): FigureShape[] {
   const lines = frameworks.flatMap(({ name }, index) => {
     const [entered, tasks] = [taskCounts[index], drfShareOf(solution.final, name).allocations]
@@ -89,7 +83,10 @@ function drawResourceBar(exercise: DrfExercise, kind: 'cpus' | 'mem_gb', y: numb
   ]
 }
 
-/** Draws the capacity and the demands as a table, above a bar for each resource. `given` says the same in words. */
+/**
+ * Draws the capacity and the demands as a table, above a bar for each resource. `given` describes them for screen
+ * readers.
+ */
 export function drawDrfProblem(exercise: DrfExercise, given: string, submission?: Submission): ProblemFigure {
   const mistakes = submission ? drawWrongTaskCounts(exercise, submission) : []
   const barsTop = (exercise.frameworks.length + 2) * ROW_HEIGHT + mistakes.length * LINE_HEIGHT + 44

@@ -17,7 +17,9 @@ import { dominantShare } from '../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import { RESOURCE_LABELS, type Resources } from '../../protocols/mesos/resources.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
+import { formatProblemList } from '../problemText.ts'
 import { drawDrfProblem } from './drfFigure.ts'
 
 const TYPE = 'mesos-drf'
@@ -99,7 +101,7 @@ function dominantResourcePart(
       value === largerNumber && demand.cpus !== demand.mem_gb
         ? 'You may have compared the amounts. Divide each amount by the capacity of the cluster first.'
         : undefined,
-    // In this round, every framework runs exactly one task.
+    // Show the round in which every framework has exactly one task, so that its shares are those of a single task.
     at: drfRoundKeyStepName(rounds[frameworks.length] as DrfRound),
   }
 }
@@ -111,7 +113,7 @@ function taskCountPart(
   { rounds, final }: DrfSolution,
 ): ProblemPart {
   const { dominant, resource } = drfShareOf(final, name)
-  const ownRounds = rounds.flatMap(({ picked }, index) => (picked === name ? [String(index + 1)] : []))
+  const ownRounds = rounds.flatMap(({ picked }, index) => (picked === name ? [index + 1] : []))
   const unweighted = solveDrfExercise({
     ...exercise,
     frameworks: exercise.frameworks.map((framework) => ({ ...framework, weight: 1 })),
@@ -120,10 +122,10 @@ function taskCountPart(
   const inEqualSplit = Math.floor(Math.min(cpus / demand.cpus, mem_gb / demand.mem_gb) / exercise.frameworks.length)
   return {
     label: `Tasks of ${name}`,
-    input: { kind: 'number' },
+    input: NUMBER_PART_INPUT,
     expected,
     working: `${expected} × ${demand[resource]}/${exercise.capacity[resource]} = ${formatDrfShare(dominant)}`,
-    explanation: `${name} launches a task in rounds ${new Intl.ListFormat('en-GB').format(ownRounds)}, so it runs ${expected} tasks. Its dominant share is then ${formatDrfShare(dominant)}${weight === 1 ? '' : `, which counts as ${formatDrfShare(dominant / weight)} because of its weight`}.`,
+    explanation: `${name} launches a task in rounds ${formatProblemList(ownRounds)}, so it runs ${expected} tasks. Its dominant share is then ${formatDrfShare(dominant)}${weight === 1 ? '' : `, which counts as ${formatDrfShare(dominant / weight)} because of its weight`}.`,
     diagnose(value) {
       if (value === drfShareOf(unweighted.final, name).allocations)
         return 'Your answer is the result without weights. Divide each dominant share by the framework’s weight before you compare.'

@@ -7,6 +7,7 @@ import {
   withQuorumKeyStepClaims,
 } from '../../experiments/quorum/requestRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { diagnoseFromMistakeList, NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom } from '../problemRandom.ts'
 import { drawReplicaRows } from './replicaRows.ts'
 
@@ -29,12 +30,14 @@ type Evidence = readonly [
   blockedWrite: QuorumRequestOutcome,
 ]
 
-/** Asks what follows from N, W and R. The run tries the worst case of each question. */
+/**
+ * Asks which guarantees follow from N, W and R. The answers come from a run that tries the worst case of each question.
+ */
 export function generateQuorumOverlapProblem(seed: number): PracticeProblem {
   const random = createProblemRandom(TYPE, seed)
   const n = random.integer(6, 10)
   const w = random.integer(3, n - 2)
-  // R is above its minimum, so that it does not reveal the smallest R.
+  // Choose R larger than necessary, because one question asks for the smallest R that guarantees an overlap.
   const r = random.integer(n - w + 2, n - 1)
   const nodes = numberedReplicaNames(n)
   const [writeQuorum, others] = [nodes.slice(0, w), nodes.slice(w)]
@@ -93,18 +96,15 @@ function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
   const shared = givenRead.repliedBy.filter((name) => write.repliedBy.includes(name)).length
   const smallest = (tooSmallRead.isStale ? smallestRead : tooSmallRead).repliedBy.length
   const tolerated = (blockedWrite.isOk ? blockedWrite : write).replicas.filter(({ isUp }) => !isUp).length
-  const diagnoseFrom =
-    (mistakes: readonly (readonly [number, string])[]): NonNullable<ProblemPart['diagnose']> =>
-    (value) =>
-      mistakes.find(([wrong]) => wrong === value)?.[1]
+
   return [
     {
       label: 'Fewest replicas shared by a read and a write',
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: shared,
       working: `${w} + ${r} − ${n} = ${shared}`,
       explanation: `Only ${n - w} replicas lie outside a write quorum, so a read of ${r} replicas shares at least ${shared} with it.`,
-      diagnose: diagnoseFrom([
+      diagnose: diagnoseFromMistakeList([
         [Math.min(w, r), 'That is the largest possible overlap. The question asks for the smallest.'],
         [1, 'The quorums share only one replica if W + R = N + 1. Here W + R is larger.'],
       ]),
@@ -112,11 +112,11 @@ function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
     },
     {
       label: `Smallest R that always overlaps W = ${w}`,
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: smallest,
       working: `${n} − ${w} + 1 = ${smallest}`,
       explanation: `A write can miss ${n - w} replicas, so a read needs one more than that: R = ${smallest}.`,
-      diagnose: diagnoseFrom([
+      diagnose: diagnoseFromMistakeList([
         [n - w, 'With that R, W + R equals N, so a read can use exactly the replicas that the write missed.'],
         [Math.floor(n / 2) + 1, 'That is a majority of the replicas, but the smallest R depends on W.'],
       ]),
@@ -124,11 +124,11 @@ function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
     },
     {
       label: 'Failures that writes tolerate',
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: tolerated,
       working: `${n} − ${w} = ${tolerated}`,
       explanation: `A write needs ${w} of the ${n} replicas, so ${formatCount(tolerated, 'replica')} can be down. One more failure blocks it.`,
-      diagnose: diagnoseFrom([
+      diagnose: diagnoseFromMistakeList([
         [n - w + 1, `With that many failures, only ${w - 1} replicas are up, which is one too few.`],
         [n - r, 'That is N − R, the number of failures that reads tolerate.'],
         [w - 1, 'That is W − 1, the number of lost disks that a completed write survives.'],

@@ -1,4 +1,5 @@
 import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import { drawFigureText } from '../figure.ts'
 
 /** A titled row with one cell for each replica. An undefined cell is a replica that takes no part. */
 export interface ReplicaFigureRow {
@@ -10,7 +11,6 @@ const WIDTH = 480
 const HEADER_HEIGHT = 34
 const ROW_HEIGHT = 72
 const RADIUS = 16
-const FONT_SIZE = 16
 
 /** Draws a column for each replica and a row for each request. */
 export function drawReplicaRows(
@@ -19,23 +19,13 @@ export function drawReplicaRows(
   rows: readonly ReplicaFigureRow[],
 ): ProblemFigure {
   const xOf = (column: number) => ((column + 0.5) * WIDTH) / nodes.length
-  const names = nodes.map(
-    (text, i): FigureShape => ({
-      kind: 'text',
-      x: xOf(i),
-      y: 16,
-      text,
-      size: FONT_SIZE,
-      anchor: 'middle',
-      isBold: true,
-    }),
-  )
+  const names = nodes.map((name, i) => drawFigureText(xOf(i), 16, name, { isBold: true }))
   const body = rows.flatMap(({ title, cells }, row): FigureShape[] => {
     const top = HEADER_HEIGHT + row * ROW_HEIGHT
     const y = top + 48
     return [
       { kind: 'path', d: `M0 ${top}H${WIDTH}`, stroke: 'track', strokeWidth: 1 },
-      { kind: 'text', x: 2, y: top + 14, text: title, size: FONT_SIZE, tone: 'ink', anchor: 'start' },
+      drawFigureText(2, top + 14, title, { anchor: 'start' }),
       ...cells.flatMap((cell, i): FigureShape[] =>
         cell === undefined
           ? [{ kind: 'circle', x: xOf(i), y, radius: 4, fill: 'track' }]
@@ -49,7 +39,7 @@ export function drawReplicaRows(
                 fill: 'paper',
                 strokeWidth: cell.tone === 'ink' ? 1.5 : 3,
               },
-              { kind: 'text', x: xOf(i), y, text: cell.text, size: FONT_SIZE, anchor: 'middle', isBold: true },
+              drawFigureText(xOf(i), y, cell.text, { isBold: true }),
             ],
       ),
     ]

@@ -4,7 +4,8 @@ import {
   type QuorumRequestOutcome,
   runQuorumRequests,
 } from '../../experiments/quorum/requestRun.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../problem.ts'
+import type { PracticeProblem, ProblemPart, SubmittedPartValues } from '../problem.ts'
+import { NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom, type ProblemRandom } from '../problemRandom.ts'
 import { drawReplicaRows, type ReplicaFigureRow } from './replicaRows.ts'
 
@@ -79,7 +80,7 @@ function createVersionPart({ value, repliedBy, replicas, at }: QuorumRequestOutc
   const versions = asked.map((replica) => Number(replica.value))
   return {
     label: `Version that read ${index + 1} returns`,
-    input: { kind: 'number' },
+    input: NUMBER_PART_INPUT,
     expected: Number(value),
     working: `max(${versions.join(', ')}) = ${value}`,
     explanation: `${asked.map((replica) => `${replica.name} has version ${replica.value}`).join(', ')}. The read returns the newest of these, version ${value}.`,
@@ -117,7 +118,7 @@ function createStaleReadsPart(gets: readonly QuorumRequestOutcome[], staleReads:
 function drawRead(
   { value, isStale, repliedBy, replicas }: QuorumRequestOutcome,
   index: number,
-  submitted: readonly (ProblemPartValue | undefined)[] | undefined,
+  submitted: SubmittedPartValues | undefined,
 ): ReplicaFigureRow {
   const cells = replicas.map((replica) => {
     if (!repliedBy.includes(replica.name)) return undefined

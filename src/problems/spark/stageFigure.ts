@@ -1,5 +1,6 @@
 import type { Rdd } from '../../protocols/spark/program/types.ts'
-import { createLeftAlignedLabeler, type FigureShape, type ProblemFigure } from '../figure.ts'
+import type { FigurePoint } from '../figure.ts'
+import { type FigureShape, type ProblemFigure, withDefaultTextStyle } from '../figure.ts'
 import { formatRddList } from './stageReasons.ts'
 
 const WIDTH = 480
@@ -7,9 +8,8 @@ const BOX = { width: 220, height: 28 } as const
 const ROW_HEIGHT = 56
 /** The margin of a stage's background around each of its RDDs. */
 const MARGIN = 4
-const FONT_SIZE = 15
 
-const label = createLeftAlignedLabeler(FONT_SIZE)
+const label = withDefaultTextStyle({ size: 15, anchor: 'start' })
 
 /**
  * Draws the lineage graph from top to bottom. The graph must be a tree with at most one join.
@@ -18,19 +18,21 @@ const label = createLeftAlignedLabeler(FONT_SIZE)
  */
 export function drawStageFigure(rdds: readonly Rdd[], stages?: readonly (readonly number[])[]): ProblemFigure {
   const corners = placeRdds(rdds)
-  const cornerOf = (id: number) => corners.get(id) as Corner
+  const cornerOf = (id: number) => corners.get(id) as FigurePoint
   const backgrounds: FigureShape[] = []
   const shapes: FigureShape[] = []
   for (const { id, name, operation, dependencies } of rdds) {
     const { x, y } = cornerOf(id)
     shapes.push(
       { kind: 'box', x, y, ...BOX, fill: 'paper', stroke: 'muted', strokeWidth: 1.25 },
-      label(x + 8, y + BOX.height / 2, name ?? '', 'ink', true),
+      label(x + 8, y + BOX.height / 2, name ?? '', { isBold: true }),
       label(x + 52, y + BOX.height / 2, operation),
     )
     if (stages !== undefined) {
       backgrounds.push(drawBackground(x, y, BOX.width, BOX.height))
-      shapes.push(label(x + 162, y + BOX.height / 2, `stage ${stages.findIndex((ids) => ids.includes(id))}`, 'muted'))
+      shapes.push(
+        label(x + 162, y + BOX.height / 2, `stage ${stages.findIndex((ids) => ids.includes(id))}`, { tone: 'muted' }),
+      )
     }
     for (const { kind, parent } of dependencies) {
       const from = cornerOf(parent)
@@ -40,7 +42,7 @@ export function drawStageFigure(rdds: readonly Rdd[], stages?: readonly (readonl
       const center = left + overlap / 2
       const isShuffle = stages !== undefined && kind === 'shuffle'
       shapes.push(...drawArrow(center, top, y, isShuffle))
-      if (isShuffle) shapes.push(label(center + 10, (top + y) / 2, 'shuffle', 'key', true))
+      if (isShuffle) shapes.push(label(center + 10, (top + y) / 2, 'shuffle', { tone: 'key', isBold: true }))
       else if (stages !== undefined) backgrounds.push(drawBackground(left, top, overlap, y - top))
     }
   }
@@ -53,16 +55,11 @@ export function drawStageFigure(rdds: readonly Rdd[], stages?: readonly (readonl
   }
 }
 
-interface Corner {
-  readonly x: number
-  readonly y: number
-}
-
 /** Returns the top left corner of each RDD. The two inputs of a join are side by side above it. */
-function placeRdds(rdds: readonly Rdd[]): Map<number, Corner> {
+function placeRdds(rdds: readonly Rdd[]): Map<number, FigurePoint> {
   const parentsOf = (id: number) => rdds[id]?.dependencies.map(({ parent }) => parent) ?? []
   const depthOf = (id: number): number => Math.max(-1, ...parentsOf(id).map(depthOf)) + 1
-  const corners = new Map<number, Corner>()
+  const corners = new Map<number, FigurePoint>()
   const place = (id: number, x: number, row: number): void => {
     corners.set(id, { x, y: MARGIN + row * ROW_HEIGHT })
     const [first, second] = parentsOf(id)

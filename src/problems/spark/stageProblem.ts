@@ -2,8 +2,9 @@ import type { World } from '../../engine/kernel/world.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { type SparkState, sparkDriverOf } from '../../protocols/spark/state.ts'
-import { runAndObserve } from '../observedRun.ts'
+import { problemScenarioHeader, runAndObserve } from '../observedRun.ts'
 import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { NUMBER_PART_INPUT } from '../problem.ts'
 import { createProblemRandom } from '../problemRandom.ts'
 import { drawStageFigure } from './stageFigure.ts'
 import { chooseStageProgram } from './stageProgram.ts'
@@ -23,10 +24,7 @@ export function generateStageProblem(seed: number): PracticeProblem {
   const given = chooseStageProgram(createProblemRandom(TYPE, seed))
   const { partitions, program } = given
   const scenario = {
-    schema: 'clusterscope/1',
-    lab: 'spark',
-    title: 'The stages of a job',
-    network: { latency_ms: 10 },
+    ...problemScenarioHeader('spark', 'The stages of a job'),
     config: { executors: partitions, program },
     actions: [{ do: 'submit' }],
   }
@@ -55,7 +53,7 @@ export function generateStageProblem(seed: number): PracticeProblem {
     },
     {
       label: 'Number of stages',
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: answer.stages,
       working: `${shuffles} + 1 = ${answer.stages}`,
       explanation: `The job has ${answer.stages} stages, because each shuffle ends a stage, and the action ends the last stage. ${contents.join('. ')}.`,
@@ -64,7 +62,7 @@ export function generateStageProblem(seed: number): PracticeProblem {
     },
     {
       label: 'Number of tasks',
-      input: { kind: 'number' },
+      input: NUMBER_PART_INPUT,
       expected: answer.tasks,
       working: `${answer.stages} × ${partitions} = ${answer.tasks}`,
       explanation: `The job runs ${answer.tasks} tasks, because each of its ${answer.stages} stages has one task for each of the ${partitions} partitions.`,

@@ -2,14 +2,14 @@ import type { ProblemRandom } from '../problemRandom.ts'
 
 type OperationKind = 'narrow' | 'byKey'
 
-/** The operations after `parallelize` in a program without a join. */
+/** The possible sequences of operations in a program without a join. The generator picks one at random. */
 const CHAINS: readonly (readonly OperationKind[])[] = [
   ['byKey', 'narrow', 'byKey', 'narrow'],
   ['narrow', 'byKey', 'narrow', 'byKey'],
   ['byKey', 'narrow', 'narrow', 'byKey'],
 ]
 
-/** The operations that create one input of a join. */
+/** The possible sequences of operations that create one input of a join. */
 const JOIN_INPUTS: readonly (readonly OperationKind[])[] = [
   ['narrow'],
   ['byKey'],
@@ -24,13 +24,18 @@ const CALLS_AFTER_JOIN: readonly (readonly string[])[] = [
   ['map(([k, v]) => [k, v[0]])', 'groupByKey()'],
 ]
 
-/** On a laptop, the lab's figure would fold a longer lineage, and "Show me" would hide some RDDs. */
+/**
+ * The most RDDs in a program. With more, the Spark lab would hide some of them on a laptop screen when it shows the
+ * solution.
+ */
 const MAX_RDDS = 7
 
-export interface StageProgram {
+interface StageProgram {
   /** The number of partitions of every RDD. */
   readonly partitions: number
-  /** Names its RDDs `rdd1`, `rdd2` and so on, in the order of their creation. */
+  /**
+   * The JavaScript source of the program. It names its RDDs `rdd1`, `rdd2` and so on, in the order of their creation.
+   */
   readonly program: string
 }
 

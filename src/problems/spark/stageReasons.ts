@@ -1,11 +1,11 @@
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { ProblemPartValue } from '../problem.ts'
+import { formatProblemList } from '../problemText.ts'
 
-const LIST = new Intl.ListFormat('en-GB')
 const OPERATIONS_BY_KEY: readonly Rdd['operation'][] = ['reduceByKey', 'groupByKey', 'partitionBy', 'join']
 
 export const formatRddList = (rdds: readonly Rdd[], ids: readonly number[]): string =>
-  LIST.format(ids.map((id) => rdds[id]?.name ?? ''))
+  formatProblemList(ids.map((id) => rdds[id]?.name ?? ''))
 
 export const isOperationByKey = ({ operation }: Rdd): boolean => OPERATIONS_BY_KEY.includes(operation)
 
