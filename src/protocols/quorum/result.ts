@@ -1,7 +1,7 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import {
   didOperationSucceed,
-  isQuorumPut,
+  isPutRequest,
   type QuorumOperationVerdict,
   quorumRequestOf,
 } from './invariants/checkOperation.ts'
@@ -74,7 +74,7 @@ export function classifyQuorumOperationResult(
 ): 'fresh' | 'stale' | 'NIL' | 'stored' | 'refused' | 'unknown' | null {
   const { result: found, returned_us, judgement } = operation
   if (returned_us === undefined) return null
-  const isPut = isQuorumPut(operation)
+  const isPut = isPutRequest(operation)
   if (!didOperationSucceed(operation)) return isPut ? 'unknown' : 'refused'
   if (isPut) return 'stored'
   if ((found as QuorumGetResult).copy === null) return 'NIL'

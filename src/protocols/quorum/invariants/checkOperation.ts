@@ -39,7 +39,7 @@ interface QuorumReadVerdict {
 }
 
 export function checkQuorumOperation(operation: UserOperation, world: World<unknown>): QuorumOperationVerdict {
-  const isGet = !isQuorumPut(operation) && didOperationSucceed(operation)
+  const isGet = !isPutRequest(operation) && didOperationSucceed(operation)
   const invoked = world.operations.length
   return isGet ? { invoked, get: checkGet(operation, world.operations) } : { invoked }
 }
@@ -54,7 +54,7 @@ const MIN_INDEXED_OPERATIONS = 64
 function findPutsRelevantToGet(get: UserOperation, operations: readonly UserOperation[]): UserOperation[] {
   const { key } = get.description as QuorumRequest
   if (operations.length < MIN_INDEXED_OPERATIONS)
-    return operations.filter((operation) => isQuorumPut(operation) && quorumRequestOf(operation).key === key)
+    return operations.filter((operation) => isPutRequest(operation) && quorumRequestOf(operation).key === key)
   const index = indexPutsToKey(operations, key)
   if (index === undefined) return []
   const putAt = (position: number) => operations[position] as UserOperation
@@ -135,11 +135,11 @@ export function singleValueOfReadResult(
 }
 
 const isPutOfVersion = (operation: UserOperation, version: WriteVersion): boolean =>
-  isQuorumPut(operation) && isSamePut(versionWrittenByPut(operation), version)
+  isPutRequest(operation) && isSamePut(versionWrittenByPut(operation), version)
 
 export const quorumRequestOf = ({ description }: UserOperation): QuorumRequest => description as QuorumRequest
 
-export const isQuorumPut = (operation: UserOperation): boolean => quorumRequestOf(operation).do === 'put'
+export const isPutRequest = (operation: UserOperation): boolean => quorumRequestOf(operation).do === 'put'
 
 /**
  * Returns the puts that no other put supersedes. There are several only if vector clocks show them to be concurrent.

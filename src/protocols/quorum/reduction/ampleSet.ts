@@ -3,7 +3,7 @@ import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitio
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
-import { isQuorumPut, quorumRequestOf } from '../invariants/checkOperation.ts'
+import { isPutRequest, quorumRequestOf } from '../invariants/checkOperation.ts'
 import type { QuorumMessage, QuorumMessageOf, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { hasNewerVersion } from '../versions.ts'
 import { isWriteObsolete } from './equivalentStates.ts'
@@ -106,7 +106,7 @@ export function createQuorumAmpleSet(traits: QuorumSearchTraits): (context: Cont
     const receiver = world.state(to)
     if (receiver?.role !== 'replica' || receiver.refusing > 0) return false
     const { operations } = world
-    const pendingPuts = operations.filter((operation) => operation.returned_us === undefined && isQuorumPut(operation))
+    const pendingPuts = operations.filter((operation) => operation.returned_us === undefined && isPutRequest(operation))
     if (dependsOnlyOnQuorums(operations, traits))
       return !pendingPuts.some(({ id, idInNodeStates = id }) => idInNodeStates === write.operation)
     // Every put that starts later gets a newer version, so this value cannot count as a replica of such a put.

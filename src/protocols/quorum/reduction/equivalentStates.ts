@@ -2,7 +2,7 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import {
   didOperationSucceed,
-  isQuorumPut,
+  isPutRequest,
   type QuorumOperationVerdict,
   quorumRequestOf,
 } from '../invariants/checkOperation.ts'
@@ -117,7 +117,7 @@ export function relevantQuorumResult(
 ): unknown {
   const { checks } = traits
   if (!didOperationSucceed(operation)) return false
-  if (isQuorumPut(operation)) {
+  if (isPutRequest(operation)) {
     if (!checks('SetsOverlap')) return checks('EveryPutOnWReplicas', 'FreshReads', 'Linearizable', 'ReplicasAgree')
     if (dependsOnlyOnQuorums(history, traits) && isPutSupersededForAllGets(operation, history)) return false
     return (operation.result as QuorumPutResult).acks.toSorted()
@@ -139,11 +139,11 @@ export function relevantQuorumResult(
  */
 function isPutSupersededForAllGets(put: UserOperation, history: readonly UserOperation[]): boolean {
   const sameKey = history.filter((other) => quorumRequestOf(other).key === quorumRequestOf(put).key)
-  const pendingGets = sameKey.filter((other) => !isQuorumPut(other) && other.returned_us === undefined)
+  const pendingGets = sameKey.filter((other) => !isPutRequest(other) && other.returned_us === undefined)
   return sameKey.some(
     (later) =>
       later.id > put.id &&
-      isQuorumPut(later) &&
+      isPutRequest(later) &&
       didOperationSucceed(later) &&
       pendingGets.every((get) => (later.judgement as QuorumOperationVerdict).invoked < get.id),
   )
@@ -163,7 +163,7 @@ export function isQuorumOrderRelevant(
   if (checks('Linearizable')) return true
   return (
     checks('FreshReads', 'SetsOverlap') &&
-    isQuorumPut(earlier) &&
-    (isQuorumPut(later) || later.returned_us === undefined)
+    isPutRequest(earlier) &&
+    (isPutRequest(later) || later.returned_us === undefined)
   )
 }

@@ -1,7 +1,7 @@
 import type { ModelCheckBounds, ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { isQuorumPut } from '../invariants/checkOperation.ts'
+import { isPutRequest } from '../invariants/checkOperation.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { createQuorumAmpleSet } from './ampleSet.ts'
 import {
@@ -22,7 +22,7 @@ type QuorumReduction = ModelCheckReduction<QuorumNodeState, QuorumMessage, Quoru
 const IGNORED_ACTIONS = ['advance', 'delay', 'drop']
 
 const isReturnedGet = (operation: UserOperation): boolean =>
-  operation.returned_us !== undefined && !isQuorumPut(operation)
+  operation.returned_us !== undefined && !isPutRequest(operation)
 
 /** Returns the rules that make a search smaller and are sound for this scenario, property and bounds. */
 export function createQuorumReduction(

@@ -1,6 +1,6 @@
 import { isModelCheckerOperationId } from '../../../engine/checker/nodeTransitions.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
-import { isQuorumPut } from '../invariants/checkOperation.ts'
+import { isPutRequest } from '../invariants/checkOperation.ts'
 import type { QuorumSearchTraits } from './scenarioTraits.ts'
 
 /**
@@ -10,7 +10,7 @@ import type { QuorumSearchTraits } from './scenarioTraits.ts'
 export function areVersionsInStartOrder(operations: readonly UserOperation[], traits: QuorumSearchTraits): boolean {
   if (!traits.hasExactTimestamps) return false
   return (
-    traits.hasOneWriter || operations.filter(isQuorumPut).every((put) => isModelCheckerOperationId(put.idInNodeStates))
+    traits.hasOneWriter || operations.filter(isPutRequest).every((put) => isModelCheckerOperationId(put.idInNodeStates))
   )
 }
 
