@@ -1,6 +1,7 @@
-import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { useSessionStore } from '../../../store/session/session.ts'
+import { EditorStatusLine, useDraftCheck } from '../../../ui/code-editor/draftCheck.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
@@ -34,25 +35,20 @@ function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose
   const { config } = scenario
   const [store] = useState(openJobDrafts)
   const drafts = useCodeDraft(store, jobDraftIdOf(config), draftOfConfig(config))
-  const { draft, earlierDrafts, removal, storageWarning } = drafts
+  const { draft, earlierDrafts } = drafts
   const [wantedJob, selectJob] = useState(0)
   const [error, setError] = useState<DraftError>()
-  const [isChecking, setChecking] = useState(false)
-  const check = useRef<AbortController>(undefined)
-  useEffect(() => () => check.current?.abort(), [])
+  const check = useDraftCheck()
 
   const runningFiles = useMemo(() => inputFilesOfScenario(scenario), [scenario])
   const files = draft.files ?? runningFiles
   const examples = useMemo(() => listDraftExamples(files === undefined ? 'pairs' : 'words'), [files])
   const isEdited = !isSameDraft(draft, draftOfConfig(config))
 
-  const cancelCheck = () => {
-    check.current?.abort()
-    setChecking(false)
-  }
   const edit: EditJobDraft = (change, removed) => {
-    cancelCheck()
-    // A function's error stays while the user fixes it. After a removal, it could point to the wrong job.
+    check.cancel()
+    // A function's error stays visible while the user fixes it. A removal clears the error, which could otherwise point
+    // to the wrong job.
     if (removed !== undefined || error?.kind === 'general') setError(undefined)
     drafts.edit(change, removed)
   }
@@ -72,34 +68,33 @@ function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose
   const applyDraft = (old: MapReduceScenario) =>
     applyDraftToScenario(draft, old, findExampleOfDraft(examples, draft)?.title ?? 'Your job')
   /** Calls `onSuccess` if the draft runs without an error. Otherwise, shows the error. */
-  const ifDraftWorks = async (onSuccess: () => void) => {
-    cancelCheck()
-    const controller = new AbortController()
-    check.current = controller
+  const ifDraftWorks = (onSuccess: () => void) => {
     setError(undefined)
-    setChecking(true)
-    const found = await checkDraft(draft, () => applyDraft(scenario), controller)
-    if (check.current === controller) setChecking(false)
-    if (controller.signal.aborted) return
-    setError(found)
-    if (found === undefined) onSuccess()
-    else if (found.kind === 'function') selectJob(found.job)
+    check.start(
+      (controller) => checkDraft(draft, () => applyDraft(scenario), controller),
+      (found) => {
+        setError(found)
+        if (found === undefined) onSuccess()
+        else if (found.kind === 'function') selectJob(found.job)
+      },
+    )
   }
   const session = useSessionStore()
   // A file or link may hold a job whose code fails. The editor then marks that error at once.
   const showErrorOfRun = useEffectEvent(() => {
     const { opened } = session.getState()
     const failure = opened?.protocol.progress?.userCodeFailure?.(opened.recording.frame(opened.length))
-    if (failure !== undefined && !isEdited) void ifDraftWorks(() => {})
+    if (failure !== undefined && !isEdited) ifDraftWorks(() => {})
   })
   useEffect(() => queueMicrotask(() => showErrorOfRun()), [])
   const run = () => {
-    // With other input, the steps of the new run are unrelated to the current step.
+    // If the input has changed, the new run restarts at step 0, because its steps are unrelated to those of the old
+    // run.
     drafts.finish(() => editMapReduceScenario('functions', applyDraft, draft.files === undefined ? undefined : 0))
     onClose()
   }
   const download = () =>
-    isEdited ? void ifDraftWorks(() => downloadHadoopBundle(applyDraft(scenario))) : downloadHadoopBundle(scenario)
+    isEdited ? ifDraftWorks(() => downloadHadoopBundle(applyDraft(scenario))) : downloadHadoopBundle(scenario)
   const restoreBuiltInJob = () => {
     editMapReduceConfig('functions', { job: 'wordcount' })
     onClose()
@@ -149,25 +144,15 @@ function JobEditor({ scenario, onClose }: { scenario: MapReduceScenario; onClose
             ))}
           </div>
         )}
-        <Button weight="solid" onClick={() => void ifDraftWorks(run)}>
+        <Button weight="solid" onClick={() => ifDraftWorks(run)}>
           Run these functions
         </Button>
         <Button onClick={download} title="Download this job as scripts for Hadoop Streaming or for a local shell">
           Download for Hadoop
         </Button>
-        <p className={styles.status} role="status">
-          {isChecking ? (
-            <>
-              Running your functions… <Button onClick={cancelCheck}>Cancel</Button>
-            </>
-          ) : removal ? (
-            <>
-              {removal.message} <Button onClick={removal.undo}>Undo</Button>
-            </>
-          ) : (
-            storageWarning
-          )}
-        </p>
+        <EditorStatusLine check={check} drafts={drafts}>
+          Running your functions…
+        </EditorStatusLine>
       </footer>
     </EditorDialog>
   )

@@ -1,9 +1,10 @@
-import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
 import { DEFAULT_INPUT_NAME } from '../../../protocols/textInput.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
+import { EditorStatusLine, useDraftCheck } from '../../../ui/code-editor/draftCheck.tsx'
 import { EarlierDraftOptions } from '../../../ui/code-editor/EarlierDraftOptions.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
@@ -31,7 +32,8 @@ function listInputFiles({ config, files }: SparkScenario): readonly InputFileDra
 
 function applyDraft(scenario: SparkScenario, { program, files }: ProgramDraft): SparkScenario {
   if (files === undefined) return withSparkConfig(scenario, { program })
-  // With other input, the run is no longer a variant of a lesson.
+  // Once the input has changed, the scenario is no longer a variant of a built-in lesson, so it loses the lesson's
+  // title and key steps.
   const input = files.length > 0 ? { files: [...files] } : { text: '' }
   const { basedOn: _lesson, beats: _keySteps, ...own } = withSparkConfig(scenario, { program, input })
   return { ...own, title: 'Your program and input', summary: '', expect: [] }
@@ -39,7 +41,7 @@ function applyDraft(scenario: SparkScenario, { program, files }: ProgramDraft): 
 
 interface ProgramEditorProps {
   readonly scenario: SparkScenario
-  /** Runs the draft at once, to show its error. */
+  /** Whether to run the draft as soon as the editor opens, so that its error is shown. */
   readonly checksOnOpen?: boolean
   onClose(): void
 }
@@ -48,22 +50,16 @@ interface ProgramEditorProps {
 export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: ProgramEditorProps) {
   const original = scenario.config.program
   const drafts = useCodeDraft(programDrafts, original, { program: original })
-  const { draft, earlierDrafts, removal, storageWarning } = drafts
+  const { draft, earlierDrafts } = drafts
   const [error, setError] = useState<UserCodeError>()
-  const [isChecking, setChecking] = useState(false)
   const [progress, setProgress] = useState('')
-  const check = useRef<AbortController>(undefined)
-  useEffect(() => () => check.current?.abort(), [])
+  const check = useDraftCheck()
   const errorMark = useMemo(() => error && { line: error.line }, [error])
   const language = error && detectOtherLanguage(draft.program)
   const isEdited = draft.program !== original || draft.files !== undefined
 
-  const cancelCheck = () => {
-    check.current?.abort()
-    setChecking(false)
-  }
   const edit: typeof drafts.edit = (change, removed) => {
-    cancelCheck()
+    check.cancel()
     if (removed !== undefined) setError(undefined)
     drafts.edit(change, removed)
   }
@@ -77,22 +73,20 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
     )
     if (messages.length > 0) setError(new UserCodeError(messages.join(' ')))
   }
-  const run = async () => {
-    cancelCheck()
-    check.current = new AbortController()
-    const { signal } = check.current
+  const run = () => {
     setError(undefined)
-    setChecking(true)
     setProgress('')
-    const found = await findSparkProgramError(applyDraft(scenario, draft), check.current, setProgress)
-    if (signal.aborted) return
-    setChecking(false)
-    setError(found)
-    if (found !== undefined) return
-    drafts.finish(() => editSparkScenario('the program', (old) => applyDraft(old, draft), 0))
-    onClose()
+    check.start(
+      (controller) => findSparkProgramError(applyDraft(scenario, draft), controller, setProgress),
+      (found) => {
+        setError(found)
+        if (found !== undefined) return
+        drafts.finish(() => editSparkScenario('the program', (old) => applyDraft(old, draft), 0))
+        onClose()
+      },
+    )
   }
-  const checkOnOpen = useEffectEvent(() => checksOnOpen && void run())
+  const checkOnOpen = useEffectEvent(() => checksOnOpen && run())
   useEffect(() => queueMicrotask(() => checkOnOpen()), [])
 
   return (
@@ -148,22 +142,12 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, onClose }: Program
             {language && <p>This looks like {language}, but the program must be JavaScript.</p>}
           </div>
         )}
-        <Button weight="solid" onClick={() => void run()}>
+        <Button weight="solid" onClick={run}>
           Run this program
         </Button>
-        <p className={styles.status} role="status">
-          {isChecking ? (
-            <>
-              Running your program… {progress} <Button onClick={cancelCheck}>Cancel</Button>
-            </>
-          ) : removal ? (
-            <>
-              {removal.message} <Button onClick={removal.undo}>Undo</Button>
-            </>
-          ) : (
-            storageWarning
-          )}
-        </p>
+        <EditorStatusLine check={check} drafts={drafts}>
+          Running your program… {progress}
+        </EditorStatusLine>
       </footer>
     </EditorDialog>
   )
