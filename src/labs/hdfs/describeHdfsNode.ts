@@ -14,8 +14,8 @@ function formatDiskSpace(used: number, disk: number | undefined): string {
 }
 
 /** Returns a one-line summary of a node for the HDFS view. */
-export function describeHdfsNode(node: string, world: World<MapReduceState>, { racks }: HdfsViewModel): string {
-  const datanode = racks.flatMap(({ datanodes }) => datanodes).find(({ name }) => name === node)
+export function describeHdfsNode(node: string, world: World<MapReduceState>, { datanodes }: HdfsViewModel): string {
+  const datanode = datanodes.find(({ name }) => name === node)
   if (datanode === undefined) return describeMapReduceNode(world, node)
   const { blocks, used, disk, missed, silent_s } = datanode
   const stored = formatCountWithSeparators(blocks.filter(({ status }) => status !== 'coming').length, 'block')

@@ -1,7 +1,7 @@
 import { type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 
 /** Returns the names of the racks, in the order of their first datanodes. */
-export function listRackNames(config: Pick<MapReduceConfig, 'workers'>): string[] {
+export function listRackNames(config: MapReduceConfig): string[] {
   return [...new Set(workerConfigsOf(config).map(({ rack }) => rack))]
 }
 

@@ -1,6 +1,6 @@
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
+import { categoryStyleOf } from '../../scene/graphics/categoryStyle.ts'
 import { curveToSvgPath, type PixelRect, pointOnCurve } from '../../scene/graphics/geometry.ts'
 import { HdfsPreview } from '../hdfs/components/HdfsPreview.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
@@ -18,22 +18,29 @@ function JobThumbnail(props: ThumbnailProps) {
 }
 
 function JobPreview({ frame, config, width, height }: ThumbnailProps) {
-  const model = buildJobViewModel(frame, getDisplayedStepDetails(frame), config, true)
+  const model = buildJobViewModel(frame, config)
   const job = layOutJobThumbnail(model, frame, width, height)
   return (
     <g>
-      {job.pieces.map((piece) => (
-        <ShuffleLine key={`${piece.map} ${piece.reducer}`} piece={piece} />
+      {job.pieces.map((piece, i) => (
+        <ShuffleLine key={i} {...piece} />
       ))}
       {model.maps.map(({ index, status, again, partitions }) => {
-        const [split, map, partition] = [job.splits[index], job.maps[index], job.partitions[index]]
-        if (split === undefined || map === undefined || partition === undefined) return null
+        const [split, map, partition] = [
+          job.boxAt('split', index),
+          job.boxAt('map', index),
+          job.boxAt('partition', index),
+        ]
         return (
           <g key={index}>
             <DocumentShape box={split} zoom={0.6} />
             <PlaceholderLines box={split} widths={[0.5, 0.62]} />
-            <RoundedBox box={map} look={again ? 'again' : status === 'waiting' ? 'pale' : ''} />
-            <RoundedBox box={partition} look="quiet" />
+            <rect
+              className={`${styles.box} ${again ? styles.again : status === 'waiting' ? styles.pale : ''}`}
+              {...map}
+              rx={8}
+            />
+            <rect className={`${styles.box} ${styles.quiet}`} {...partition} rx={4} />
             {partitions?.map(({ records }, reducer) => {
               const part = (partition.height - 6) / partitions.length
               return (
@@ -42,7 +49,7 @@ function JobPreview({ frame, config, width, height }: ThumbnailProps) {
                     key={reducer}
                     fill={reducerFillStyle(reducer)}
                     x={partition.x + 5}
-                    y={partition.y + 3 + reducer * part + part * 0.15}
+                    y={partition.y + 3 + (reducer + 0.15) * part}
                     width={partition.width * Math.min(0.7, 0.3 + 0.1 * records)}
                     height={part * 0.7}
                     rx={1.5}
@@ -54,18 +61,21 @@ function JobPreview({ frame, config, width, height }: ThumbnailProps) {
         )
       })}
       {model.reduces.map(({ index, status, rows }) => {
-        const [box, output] = [job.reduces[index], job.outputs[index]]
-        if (box === undefined || output === undefined) return null
+        const [box, output] = [job.boxAt('reduce', index), job.boxAt('output', index)]
         const stored = model.outputs[index]?.status === 'stored'
         const pale = status === 'waiting' || status === 'planned'
         return (
           <g key={index}>
-            <RoundedBox box={box} look={index === job.active ? 'active' : pale ? 'pale' : ''} />
+            <rect
+              className={`${styles.box} ${index === job.active ? styles.active : pale ? styles.pale : ''}`}
+              {...box}
+              rx={8}
+            />
             <rect fill={reducerFillStyle(index)} x={box.x + 7} y={box.y + 7} width={11} height={11} rx={2} />
             <PlaceholderLines
               box={{ ...box, x: box.x + 4, y: box.y + 12 }}
               widths={rows.slice(0, 2).map((row) => (row.values.length > 0 ? 0.62 : 0.25))}
-              quiet
+              className={styles.line}
             />
             <DocumentShape box={output} zoom={0.6} className={stored ? '' : boxes.pale} />
             {stored && <PlaceholderLines box={output} widths={[0.6, 0.45, 0.55]} />}
@@ -76,36 +86,28 @@ function JobPreview({ frame, config, width, height }: ThumbnailProps) {
   )
 }
 
-const LOOKS = { again: styles.again, quiet: styles.quiet, pale: styles.pale, active: styles.active, '': '' }
-
-function RoundedBox({ box, look }: { box: PixelRect; look: keyof typeof LOOKS }) {
-  return <rect className={`${styles.box} ${LOOKS[look]}`} {...box} rx={look === 'quiet' ? 4 : 8} />
-}
-
-interface PlaceholderLinesProps {
+/** Horizontal strokes that represent lines of text. */
+function PlaceholderLines({
+  box,
+  widths,
+  className = styles.data,
+}: {
   box: PixelRect
   widths: readonly number[]
-  quiet?: boolean
-}
-
-/** Horizontal strokes that represent lines of text. */
-function PlaceholderLines({ box, widths, quiet = false }: PlaceholderLinesProps) {
+  className?: string
+}) {
   return widths.map((width, i) => (
-    <path
-      key={i}
-      className={quiet ? styles.line : styles.data}
-      d={`M${box.x + 7} ${box.y + 13 + i * 7}h${box.width * width}`}
-    />
+    <path key={i} className={className} d={`M${box.x + 7} ${box.y + 13 + i * 7}h${box.width * width}`} />
   ))
 }
 
-function ShuffleLine({ piece: { curve, status, reducer, isNext } }: { piece: ThumbnailShuffleLine }) {
+function ShuffleLine({ curve, status, reducer, isNext }: ThumbnailShuffleLine) {
   const at = pointOnCurve(curve, 0.55)
   return (
     <>
       <path
         className={`${styles.path} ${isNext ? styles.next : status === 'here' ? styles.here : styles.coming}`}
-        stroke={!isNext && status === 'here' ? `var(--cat-${(reducer % 5) + 1})` : undefined}
+        stroke={!isNext && status === 'here' ? `var(--cat-${categoryStyleOf(reducer)})` : undefined}
         d={curveToSvgPath(curve)}
       />
       {isNext && <circle className={styles.message} cx={at.x} cy={at.y} r={6} />}

@@ -10,3 +10,12 @@ export function getOrCreate<K, V>(
   map.set(key, value)
   return value
 }
+
+/** Returns a function like `getOrCreate` with its own map. The map is emptied whenever it has reached `maxSize`. */
+export function createBoundedCache<V>(maxSize: number): (key: string, create: () => V) => V {
+  const cache = new Map<string, V>()
+  return (key, create) => {
+    if (cache.size >= maxSize && !cache.has(key)) cache.clear()
+    return getOrCreate(cache, key, create)
+  }
+}

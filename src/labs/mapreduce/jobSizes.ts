@@ -1,13 +1,26 @@
+import { sum } from 'd3-array'
 import { countInputSplits, inputSplitRanges } from '../../engine/input/inputSplits.ts'
 import { splitTextIntoLines } from '../../engine/input/lineEndings.ts'
 import { byteRangeOfLinesInSplit } from '../../engine/input/recordReader.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
+import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
 import type { MapReduceScenario } from './typedRun.ts'
+
+/** Returns the contents of a job's input files. */
+export const inputContentsOf = ({
+  config,
+  files,
+}: {
+  config: Pick<MapReduceConfig, 'input'>
+  files?: MapReduceScenario['files']
+}): ByteString[] => jobInputFiles(config, files).map(({ data }) => data)
+
+export const totalLengthOf = (files: readonly ByteString[]): number => sum(files, ({ length }) => length)
 
 /** Returns the total number of splits that the files are divided into. */
 export function countSplitsOfFiles(files: readonly ByteString[], splitBytes: number): number {
-  return files.reduce((count, { length }) => count + countInputSplits(length, splitBytes), 0)
+  return sum(files, ({ length }) => countInputSplits(length, splitBytes))
 }
 
 /**
@@ -20,8 +33,8 @@ export function findSplitSizeForMapCount(
   maps: number,
   otherwise: 'more' | 'fewer',
 ): number | undefined {
-  const bytes = files.reduce((sum, { length }) => sum + length, 0)
-  const lines = files.reduce((sum, data) => sum + splitTextIntoLines(data).length, 0)
+  const bytes = totalLengthOf(files)
+  const lines = sum(files, (data) => splitTextIntoLines(data).length)
   const maxSplits = Math.min(MAPREDUCE_LIMITS.splits, lines)
   const [first, step] = otherwise === 'more' ? [maps, 1] : [Math.min(maps, maxSplits), -1]
   for (let count = first; count >= files.length && count <= maxSplits; count += step) {
@@ -51,7 +64,7 @@ function hasLineInEverySplit(data: ByteString, splitBytes: number): boolean {
 }
 
 /** Returns the split size of a scenario, which defaults to the block size. */
-export function configuredSplitBytes(config: Pick<MapReduceConfig, 'split_bytes' | 'block_bytes'>): number {
+export function configuredSplitBytes(config: MapReduceConfig): number {
   return config.split_bytes ?? config.block_bytes
 }
 
@@ -72,7 +85,7 @@ export function withWorkerCount(config: MapReduceConfig, count: number): MapRedu
 }
 
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
-export function minWorkerCount({ config, actions }: Pick<MapReduceScenario, 'config' | 'actions'>): number {
+export function minWorkerCount({ config, actions }: MapReduceScenario): number {
   const names = workerConfigsOf(config).map(({ name }) => name)
   return actions.reduce((count, { node }) => Math.max(count, names.indexOf(String(node)) + 1), 1)
 }

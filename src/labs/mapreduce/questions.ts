@@ -30,7 +30,10 @@ function doneMaps(state: unknown): MapAttempt[] {
 
 const allDoneMaps = (world: World<unknown>) => world.addresses.flatMap((id) => doneMaps(world.state(id)))
 
-/** Returns the keys in the map outputs, sorted by how much of the text they take up, largest first. */
+/**
+ * Returns the keys in the map outputs, sorted by their length times their count, largest first. Long, frequent words
+ * make the best questions.
+ */
 function keysByWeight(maps: readonly MapAttempt[]): ByteString[] {
   const weights = new Map<ByteString, number>()
   for (const { data } of maps.flatMap(({ output }) => output))
@@ -68,7 +71,8 @@ function explainPartitioner(
 const askReducer: QuestionGenerator<MapReduceConfig> = (step, { recording, config }) => {
   const had = doneMaps(step.before).map(({ task }) => task)
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
-  // A recorded job can hash any part of a key, and the question does not explain that.
+  // Ask nothing about a recorded Hadoop Streaming job. It can hash any part of a key, which the question does not
+  // explain.
   if (map === undefined || recordedJobOf(config)) return undefined
   // In a chain, ask only during the first job: later, the workers may hold map outputs of different jobs.
   if (((step.after as MapReduceWorkerState).chain?.job ?? 1) > 1) return undefined

@@ -1,10 +1,14 @@
-import type { ByteString } from '../../engine/input/utf8.ts'
 import { decodeUtf8, encodeUtf8 } from '../../engine/input/utf8.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
 import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
-import { configuredSplitBytes, countSplitsOfFiles, findSplitSizeForMapCount } from './jobSizes.ts'
+import {
+  configuredSplitBytes,
+  countSplitsOfFiles,
+  findSplitSizeForMapCount,
+  inputContentsOf,
+  totalLengthOf,
+} from './jobSizes.ts'
 import type { MapReduceScenario } from './typedRun.ts'
 
 /** A sample text that ships with the app. */
@@ -57,22 +61,30 @@ export function createScenarioFromText(
   return createScenarioFromInput(name, { text }, open)
 }
 
-/** Like `createScenarioFromText`, but the input may also be several named files. */
+/**
+ * Like `createScenarioFromText`, but the input may also be several named files. Throws a RangeError with a message for
+ * the user if the input is too large to simulate.
+ */
 export function createScenarioFromInput(
   name: string,
   input: NonNullable<MapReduceConfig['input']>,
   open: MapReduceScenario | undefined,
 ): MapReduceScenario {
-  const contents = jobInputFiles({ input }).map(({ data }) => data)
-  const bytes = checkedByteLength(contents)
-  // A recording belongs to its own input, so it cannot be kept.
+  const contents = inputContentsOf({ config: { input } })
+  const bytes = totalLengthOf(contents)
+  if (bytes > MAPREDUCE_LIMITS.bytes) {
+    throw new RangeError(
+      `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts and job output”.`,
+    )
+  }
+  // A recorded Hadoop Streaming job can only replay its original input, so the new scenario does not keep such a job.
   const current = open?.config?.input && !recordedJobOf(open?.config) ? open : undefined
   const base = current?.config
-  const files = base === undefined ? [] : jobInputFiles(base, current?.files).map(({ data }) => data)
+  const files = current === undefined ? [] : inputContentsOf(current)
   const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))
   const mappers = contents.length > 1 ? contents.length : Math.min(splits, DEFAULT_MAPPERS * 2)
   const part = findSplitSizeForMapCount(contents, mappers, 'fewer')
-  const before = files.reduce((sum, { length }) => sum + length, 0) || DEFAULT_INPUT_BYTES
+  const before = totalLengthOf(files) || DEFAULT_INPUT_BYTES
   const config = {
     ...(base ?? DEFAULT_CONFIG),
     input,
@@ -126,29 +138,12 @@ export function truncateToFitFigure(text: string): string {
 }
 
 /**
- * Returns the total size of the files in bytes. Throws a RangeError with a message for the user if they are too large to
- * simulate.
- */
-function checkedByteLength(files: readonly ByteString[]): number {
-  const bytes = files.reduce((sum, { length }) => sum + length, 0)
-  if (bytes <= MAPREDUCE_LIMITS.bytes) return bytes
-  throw new RangeError(
-    `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts and job output”.`,
-  )
-}
-
-/**
  * Multiplies the speeds of the disks, the network and the workers by `factor`, so that a larger text takes as long as
  * the previous text.
  */
 function scaleCosts(costs: MapReduceConfig['costs'], factor: number): MapReduceConfig['costs'] {
-  const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = costs
-  const faster = (rate: number) => Math.min(1e6, rate * factor)
-  return {
-    read_mb_s: faster(read_mb_s),
-    map_mb_s: faster(map_mb_s),
-    reduce_mb_s: faster(reduce_mb_s),
-    net_mb_s: faster(net_mb_s),
-    task_start_s,
-  }
+  const scaled = { ...costs }
+  for (const rate of ['read_mb_s', 'map_mb_s', 'reduce_mb_s', 'net_mb_s'] as const)
+    scaled[rate] = Math.min(1e6, costs[rate] * factor)
+  return scaled
 }

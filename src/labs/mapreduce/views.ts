@@ -1,5 +1,3 @@
-import type { Address } from '../../engine/kernel/role.ts'
-import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { inapplicableOutputProperties } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
@@ -90,7 +88,7 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
   wordTracing: followedWordExplainer,
   legend: mapReduceLegend,
   lanes: nodesOnMapReduceTimeline,
-  laneState: (frame: Frame<MapReduceState>, address: Address) =>
+  laneState: (frame, address) =>
     frame.status(address) === undefined ? 'absent' : frame.status(address) === 'up' ? 'member' : 'down',
   bars: mapReduceTaskBars,
   formatLane: formatMapReduceTimelineRow,

@@ -2,7 +2,6 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { buildJobViewModel } from '../../../labs/mapreduce/model/jobViewModel.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { ThumbnailFileIcon, ThumbnailLabeledBox } from './coverShapes.tsx'
 import type { TopicThumbnail } from './topicCover.ts'
 
@@ -11,12 +10,7 @@ const reduceTop = (index: number) => 7 + 41 * index
 
 /** Input splits, map tasks and reducers, with a curve for each partition that has pairs. */
 function Drawing({ frame }: { frame: Frame<unknown> }) {
-  const { maps, reduces } = buildJobViewModel(
-    frame as Frame<MapReduceState>,
-    getDisplayedStepDetails(frame),
-    frame.config as MapReduceConfig,
-    true,
-  )
+  const { maps, reduces } = buildJobViewModel(frame as Frame<MapReduceState>, frame.config as MapReduceConfig, true)
   return (
     <>
       {maps.map(({ index, partitions }) => {

@@ -1,7 +1,13 @@
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { DiskBlockViewModel } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
 
-export type BlockIconStyle = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'free' | 'missing'
+type BlockIconStyle = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'free' | 'missing'
+
+export function iconStyleOfDiskBlock({ id, status }: DiskBlockViewModel, chosen: string | undefined): BlockIconStyle {
+  return status === 'stored' ? (id === chosen ? 'chosen' : 'plain') : status
+}
 
 interface HdfsBlockIconProps {
   box: PixelRect
@@ -11,7 +17,8 @@ interface HdfsBlockIconProps {
 }
 
 /** Draws a block as a document icon with a folded corner. */
-export function HdfsBlockIcon({ box: { x, y, width, height }, look, label, size }: HdfsBlockIconProps) {
+export function HdfsBlockIcon({ box, look, label, size }: HdfsBlockIconProps) {
+  const { x, y, width, height } = box
   const cut = Math.min(width * 0.2, height * 0.28)
   const hasFold = width > 20 && look !== 'free'
   return (
@@ -19,7 +26,7 @@ export function HdfsBlockIcon({ box: { x, y, width, height }, look, label, size 
       <path d={`M${x} ${y}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`} />
       {hasFold && <path className={styles.fold} d={`M${x + width - cut} ${y}v${cut}h${cut}`} />}
       {label !== undefined && (
-        <text x={x + width / 2} y={y + height / 2} dy={height > 40 ? '0.45em' : '0.36em'} fontSize={size}>
+        <text {...rectCenter(box)} dy={height > 40 ? '0.45em' : '0.36em'} fontSize={size}>
           {label}
         </text>
       )}

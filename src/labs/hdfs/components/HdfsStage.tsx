@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
@@ -8,7 +9,9 @@ import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { hdfsMenuItems } from '../controls/menuItems.ts'
-import { HdfsDiagram } from '../diagrams/HdfsDiagram.tsx'
+import { DiskUsageDiagram } from '../diagrams/DiskUsageDiagram.tsx'
+import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
+import { ReadPathDiagram } from '../diagrams/ReadPathDiagram.tsx'
 import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { layOutHdfs } from '../layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
@@ -25,10 +28,10 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const hasJob = config.input !== undefined
   const Actions = hasJob ? JobActionBar : HdfsActionBar
   const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
-  const blocks = useMemo(() => {
-    const replicas = viewModel.racks.flatMap((rack) => rack.datanodes).flatMap((datanode) => datanode.blocks)
-    return [...new Set(replicas.map(({ id }) => id))]
-  }, [viewModel])
+  const blocks = useMemo(
+    () => [...new Set(viewModel.datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)))],
+    [viewModel],
+  )
   // In presenter mode, every block of the run gets a fixed position in advance, so that blocks do not move between
   // steps. In normal mode, only the current blocks are laid out.
   const slots = useMemo(
@@ -41,10 +44,15 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
     const layout = layOutHdfs(size, zoom, viewModel.racks, presenting)
     return layOutHdfsFigureAtStep(frame, viewModel, layout, toggles, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, presenting, toggles, slots])
-  const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))
+  const datanodes = viewModel.datanodes.map(({ name }) => name)
+  const drawDiagram = (area: PixelRect) => {
+    const props = { frame, hdfs: viewModel, area }
+    if (toggles.readPath) return <ReadPathDiagram {...props} />
+    if (toggles.disks) return <DiskUsageDiagram {...props} />
+    return toggles.cluster ? <HadoopClusterDiagram {...props} /> : undefined
+  }
   const area = findDiagramArea(size, presenting)
-  const kind = (['readPath', 'disks', 'cluster'] as const).find((name) => toggles[name])
-  const diagram = area && kind && <HdfsDiagram kind={kind} frame={frame} hdfs={viewModel} area={area} />
+  const diagram = area && drawDiagram(area)
   return (
     <StageFigure
       stage={{ ...stage, selected: chosen }}
@@ -52,16 +60,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       menuTitle={String}
       menuOf={(id) => hdfsMenuItems(String(id), frame, viewModel)}
-      staticShapes={
-        diagram ??
-        (frameLayout && (
-          <HdfsFigure
-            drawing={frameLayout}
-            selected={chosen}
-            down={[MAPREDUCE_CLIENT, NAMENODE].filter((address) => frame.status(address) !== 'up')}
-          />
-        ))
-      }
+      staticShapes={diagram ?? (frameLayout && <HdfsFigure drawing={frameLayout} selected={chosen} />)}
       messages={diagram ? undefined : frameLayout?.messages}
       tableView={<HdfsTable model={viewModel} />}
       showActionsOnPhone={!hasJob}

@@ -1,29 +1,26 @@
 import { formatBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { CenteredText } from '../../mapreduce/components/shapes.tsx'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { type NamenodeBlockShape, type NamenodeFileShape, namenodePadding } from '../layout/namenodeFiles.ts'
+import { countLiveReplicas } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
 import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
+import { nodeCardAttributes } from './nodeCardAttributes.ts'
 import { ReReplicationQueue } from './ReReplicationQueue.tsx'
 
 /** Draws the namenode's metadata: the location of every replica, and the re-replication queue. */
-export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFigureAtStep; isUp: boolean }) {
+export function NamenodeBox({ drawing }: { drawing: HdfsFigureAtStep }) {
   const { layout, map, viewModel } = drawing
   const { namenode, queue, fontSizes, zoom } = layout
-  const inset = namenodePadding(layout)
-  const looks = [styles.card, styles.namenode, !isUp && styles.down]
-  const isActive = viewModel.active.has(NAMENODE)
+  const attributes = nodeCardAttributes(viewModel, NAMENODE)
   return (
-    <g
-      className={`${looks.filter(Boolean).join(' ')} ${isActive ? styles.active : ''}`}
-      data-node={NAMENODE}
-      data-standing={isUp ? 'up' : 'down'}
-    >
+    <g {...attributes} className={`${attributes.className} ${styles.namenode}`}>
       <rect className={styles.frame} {...namenode} rx={12 * zoom} />
       <path className={styles.hairline} d={`M${queue.x} ${queue.y + 1}v${queue.height - 2}`} />
-      <text x={namenode.x + inset} y={namenode.y + fontSizes.title + (layout.isShort ? 4 : 8) * zoom}>
-        <tspan className={styles.title} fontSize={fontSizes.title}>
+      <text x={namenode.x + namenodePadding(layout)} y={namenode.y + fontSizes.title + (layout.isShort ? 4 : 8) * zoom}>
+        <tspan className={styles.strong} fontSize={fontSizes.title}>
           namenode
         </tspan>
         {layout.map.width > 300 * zoom && (
@@ -63,29 +60,31 @@ function subtitleOf({ toggles, viewModel }: HdfsFigureAtStep): string {
 }
 
 function FileRow({ mark, drawing }: { mark: NamenodeFileShape; drawing: HdfsFigureAtStep }) {
-  const { fontSizes } = drawing.layout
+  const { file, name, caption, captionX, x, y, blocks } = mark
   return (
-    <g data-file={mark.file.name}>
-      <text y={mark.y} fontSize={fontSizes.text}>
-        <tspan className={styles.strong} x={mark.x}>
-          {mark.name}
+    <g data-file={file.name}>
+      <text y={y} fontSize={drawing.layout.fontSizes.text}>
+        <tspan className={styles.strong} x={x}>
+          {name}
         </tspan>
-        <tspan className={styles.plain} x={mark.captionX}>
-          {mark.caption}
+        <tspan className={styles.plain} x={captionX}>
+          {caption}
         </tspan>
       </text>
-      {mark.blocks.map((block) => (
-        <Block key={block.block.id} mark={block} drawing={drawing} isOpen={mark.file.isOpen} />
+      {blocks.map((block) => (
+        <Block key={block.block.id} mark={block} drawing={drawing} isOpen={file.isOpen} />
       ))}
     </g>
   )
 }
 
 function Block({ mark, drawing, isOpen }: { mark: NamenodeBlockShape; drawing: HdfsFigureAtStep; isOpen: boolean }) {
-  const { layout, block: chosen } = drawing
+  const {
+    layout: { fontSizes },
+    block: chosen,
+  } = drawing
   const { block, label, replicas } = mark
-  const { zoom, fontSizes } = layout
-  const live = block.locations.filter(({ status }) => status === 'live').length
+  const live = countLiveReplicas(block)
   // If the replica locations are not drawn, the block's own style shows that it is under-replicated.
   const isMissing = replicas.length === 0 && !isOpen && live < drawing.viewModel.targetReplicas
   const look = block.id === chosen ? 'chosen' : isOpen && live === 0 ? 'coming' : isMissing ? 'missing' : 'plain'
@@ -93,12 +92,12 @@ function Block({ mark, drawing, isOpen }: { mark: NamenodeBlockShape; drawing: H
     <g data-node={block.id} data-live={live}>
       <title>{`${block.id}, ${formatCount(live, 'live replica')}`}</title>
       <HdfsBlockIcon box={mark} look={look} label={label} size={fontSizes.text} />
-      {replicas.map(({ datanode, status, label: name, x, y, width, height }) => (
+      {replicas.map(({ datanode, status, ...box }) => (
         <g key={datanode} className={`${styles.copy} ${styles[status]}`}>
-          <rect x={x} y={y} width={width} height={height} rx={height / 2} />
-          <text x={x + width / 2} y={y + height / 2} dy="0.35em" fontSize={Math.max(13, 13 * zoom)}>
-            {name}
-          </text>
+          <rect {...box} rx={box.height / 2} />
+          <CenteredText box={box} fontSize={fontSizes.small}>
+            {datanode}
+          </CenteredText>
         </g>
       ))}
     </g>

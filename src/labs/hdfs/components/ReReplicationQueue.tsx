@@ -1,41 +1,48 @@
-import type { UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
+import { range } from 'd3-array'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import styles from './figure.module.css'
 import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
 
 /** Draws the under-replicated blocks in the order in which they will be copied. */
 export function ReReplicationQueue({ drawing }: { drawing: HdfsFigureAtStep }) {
-  const { layout, queue, block, viewModel } = drawing
-  const { fontSizes, zoom } = layout
-  const box = layout.queue
-  const inset = (box.width < 230 * zoom ? 10 : 15) * zoom
-  const isEmpty = viewModel.lacking.length === 0
+  const { layout, block, viewModel } = drawing
+  const { fontSizes, zoom, isShort, queue: box } = layout
+  const count = viewModel.lacking.length
+  const rowHeight = isShort ? fontSizes.text + 6 * zoom : 31 * zoom
+  const top = box.y + fontSizes.text + (isShort ? 9 : 22) * zoom
+  const maxRows = Math.max(1, Math.floor((box.y + box.height - top - (isShort ? 0 : 4 * zoom)) / rowHeight))
+  const rows = viewModel.lacking.slice(0, maxRows)
+  const isNarrow = box.width < 230 * zoom
+  const inset = (isNarrow ? 10 : 15) * zoom
   const [x, end] = [box.x + inset, box.x + box.width - inset]
-  const hasCopies = box.width > 268 * zoom
-  const isLong = queue.rows.some(({ lack }) => lack.block.length > 5)
-  const sheetWidth = ((box.width < 230 * zoom ? 42 : 54) + (isLong ? 6 : 0)) * zoom
+  const hasReplicaIcons = box.width > 268 * zoom
+  const isLong = rows.some((lack) => lack.block.length > 5)
+  const sheetWidth = ((isNarrow ? 42 : 54) + (isLong ? 6 : 0)) * zoom
   const left = x + sheetWidth + 9 * zoom
   return (
-    <g data-queue={viewModel.lacking.length}>
-      <text x={x} y={box.y + fontSizes.text + (layout.isShort ? 4 : 10) * zoom} fontSize={fontSizes.text}>
+    <g data-queue={count}>
+      <text x={x} y={box.y + fontSizes.text + (isShort ? 4 : 10) * zoom} fontSize={fontSizes.text}>
         <tspan className={styles.strong}>
           {box.width > 220 * zoom ? 'Re-replication queue' : 'Re-replication'}
-          {viewModel.lacking.length > queue.rows.length && ` (${viewModel.lacking.length})`}
+          {count > maxRows && ` (${count})`}
         </tspan>
-        {isEmpty && (
+        {count === 0 && (
           <tspan className={styles.plain} x={x} dy="1.3em">
             empty
           </tspan>
         )}
       </text>
-      {queue.rows.map(({ lack, y }) => {
-        const middle = y + queue.rowHeight / 2
+      {rows.map((lack, row) => {
+        const y = top + row * rowHeight
+        const middle = y + rowHeight / 2
         const chosen = lack.block === block
+        const iconCount = Math.min(4, lack.wanted)
+        const textAttributes = { y: middle, dy: '0.35em', fontSize: fontSizes.text }
         const sheet = {
           x,
-          y: y + (layout.isShort ? 1 : 2) * zoom,
+          y: y + (isShort ? 1 : 2) * zoom,
           width: sheetWidth,
-          height: queue.rowHeight - (layout.isShort ? 3 : 5) * zoom,
+          height: rowHeight - (isShort ? 3 : 5) * zoom,
         }
         return (
           <g key={lack.block} data-node={lack.block} data-lacking={lack.block}>
@@ -44,7 +51,7 @@ export function ReReplicationQueue({ drawing }: { drawing: HdfsFigureAtStep }) {
               x={box.x + 6 * zoom}
               y={y - 1}
               width={box.width - 12 * zoom}
-              height={queue.rowHeight}
+              height={rowHeight}
               rx={6 * zoom}
             />
             <HdfsBlockIcon
@@ -53,22 +60,25 @@ export function ReReplicationQueue({ drawing }: { drawing: HdfsFigureAtStep }) {
               label={lack.block}
               size={Math.max(13, 14 * zoom)}
             />
-            {hasCopies && <ReplicaIcons lack={lack} x={left} y={middle} zoom={zoom} />}
+            {hasReplicaIcons &&
+              range(iconCount).map((i) => (
+                <HdfsBlockIcon
+                  key={i}
+                  box={{ x: left + i * 18 * zoom, y: middle - 8 * zoom, width: 14 * zoom, height: 16 * zoom }}
+                  look={i < lack.live ? 'chosen' : 'missing'}
+                />
+              ))}
             <text
               className={chosen ? styles.strong : styles.ink}
-              x={hasCopies ? left + (18 * Math.min(4, lack.wanted) + 5) * zoom : left}
-              y={middle}
-              dy="0.35em"
-              fontSize={fontSizes.text}
+              x={hasReplicaIcons ? left + (18 * iconCount + 5) * zoom : left}
+              {...textAttributes}
             >
               {`${lack.live} of ${lack.wanted}`}
             </text>
             <text
               className={`${styles.end} ${lack.copy === null ? styles.plain : styles.order}`}
               x={end}
-              y={middle}
-              dy="0.35em"
-              fontSize={fontSizes.text}
+              {...textAttributes}
             >
               {lack.copy === null ? 'waiting' : `${lack.copy.from} → ${lack.copy.to}`}
             </text>
@@ -77,15 +87,4 @@ export function ReReplicationQueue({ drawing }: { drawing: HdfsFigureAtStep }) {
       })}
     </g>
   )
-}
-
-/** Draws a small icon for each live replica and for each missing replica. */
-function ReplicaIcons({ lack, x, y, zoom }: { lack: UnderReplicatedBlock; x: number; y: number; zoom: number }) {
-  return Array.from({ length: Math.min(4, lack.wanted) }, (_, i) => (
-    <HdfsBlockIcon
-      key={i}
-      box={{ x: x + i * 18 * zoom, y: y - 8 * zoom, width: 14 * zoom, height: 16 * zoom }}
-      look={i < lack.live ? 'chosen' : 'missing'}
-    />
-  ))
 }

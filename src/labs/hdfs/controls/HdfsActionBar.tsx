@@ -1,10 +1,8 @@
-import type { Address } from '../../../engine/kernel/role.ts'
-import type { World } from '../../../engine/kernel/world.ts'
 import { MAX_BYTES_WITH_CONTENTS } from '../../../protocols/hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
 import { allHdfsFileNames } from '../../../protocols/hdfs/namenode/writeLeases.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
-import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField, textField } from '../../../ui/controls/actionFields.ts'
@@ -12,19 +10,24 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import styles from '../../mapreduce/controls/JobActionBar.module.css'
+import type { HadoopActionBarProps } from '../../mapreduce/controls/JobActionBar.tsx'
 import { useMapReduceToggles } from '../../mapreduce/controls/useMapReduceToggles.ts'
 import { listWorkerNames } from '../../mapreduce/model/jobViewModel.ts'
+import { findNamenodeState } from '../../mapreduce/model/nodeStates.ts'
 
 /** The buttons under the HDFS figure, for file operations and for crashing or recovering datanodes. */
-export function HdfsActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
+export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
   const { toggles } = useMapReduceToggles()
   const datanodes = listWorkerNames(world)
-  const up = datanodes.filter((name) => world.status(name) === 'up')
-  const down = datanodes.filter((name) => world.status(name) !== 'up')
-  const namenode = world.state(NAMENODE)
-  const files = namenode?.role === 'namenode' ? allHdfsFileNames(namenode) : []
-  const users = [MAPREDUCE_CLIENT, ...datanodes].filter((name) => world.status(name) === 'up')
-  const clientField = choiceField('client', 'Client', users)
+  const isUp = (name: string) => world.status(name) === 'up'
+  const down = datanodes.filter((name) => !isUp(name))
+  const namenode = findNamenodeState(world)
+  const files = namenode ? allHdfsFileNames(namenode) : []
+  const clientField = choiceField('client', 'Client', [MAPREDUCE_CLIENT, ...datanodes].filter(isUp))
+  const renderDatanodeForm = (label: string, verb: string, names: readonly string[]) =>
+    names.length > 0 && (
+      <ActionForm label={label} fields={[choiceField('node', 'Datanode', names, selected)]} onSubmit={{ do: verb }} />
+    )
   const file = choiceField('file', 'File', files)
   const canRebalance = mapReducePreconditionErrors({ do: 'rebalance' }, world).length === 0
   return (
@@ -50,13 +53,7 @@ export function HdfsActionBar({ world, selected }: { world: World<MapReduceState
           onSubmit={{ do: 'read' }}
         />
       )}
-      {up.length > 0 && (
-        <ActionForm
-          label="Crash a datanode"
-          fields={[choiceField('node', 'Datanode', up, selected)]}
-          onSubmit={{ do: 'crash' }}
-        />
-      )}
+      {renderDatanodeForm('Crash a datanode', 'crash', datanodes.filter(isUp))}
       {(files.length > 0 || down.length > 0) && (
         <MoreActionsMenu>
           {files.length > 0 && (
@@ -70,13 +67,7 @@ export function HdfsActionBar({ world, selected }: { world: World<MapReduceState
               {canRebalance && <Button onClick={() => performAction({ do: 'rebalance' })}>Rebalance</Button>}
             </>
           )}
-          {down.length > 0 && (
-            <ActionForm
-              label="Recover a datanode"
-              fields={[choiceField('node', 'Datanode', down, selected)]}
-              onSubmit={{ do: 'recover' }}
-            />
-          )}
+          {renderDatanodeForm('Recover a datanode', 'recover', down)}
         </MoreActionsMenu>
       )}
     </ActionBar>

@@ -13,8 +13,6 @@ export function HdfsParameters({ scenario }: { scenario: MapReduceScenario }) {
   const { config } = scenario
   const datanodes = workerConfigsOf(config).length
   const racks = listRackNames(config).length
-  const edit = editMapReduceConfig
-  const bind = createConfigFieldBinder(config)
   return (
     <>
       <NumberStepper
@@ -23,12 +21,14 @@ export function HdfsParameters({ scenario }: { scenario: MapReduceScenario }) {
         value={datanodes}
         min={Math.max(racks, minWorkerCount(scenario))}
         max={MAPREDUCE_LIMITS.workers}
-        onChange={(count) => edit('datanodes', (old) => withRackCount(withWorkerCount(old, count), racks))}
+        onChange={(count) =>
+          editMapReduceConfig('datanodes', (old) => withRackCount(withWorkerCount(old, count), racks))
+        }
       />
       <NumberStepper
         label="Replicas"
         title="Replication factor: the number of datanodes that store each block"
-        {...bind('replication', 'copies')}
+        {...createConfigFieldBinder(config)('replication', 'copies')}
         min={1}
         max={MAX_REPLICAS}
       />
@@ -38,7 +38,7 @@ export function HdfsParameters({ scenario }: { scenario: MapReduceScenario }) {
         value={racks}
         min={1}
         max={datanodes}
-        onChange={(count) => edit('racks', (old) => withRackCount(old, count))}
+        onChange={(count) => editMapReduceConfig('racks', (old) => withRackCount(old, count))}
       />
     </>
   )

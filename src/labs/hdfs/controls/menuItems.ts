@@ -1,29 +1,25 @@
+import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { performAction } from '../../../store/session/performAction.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
+import { createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { mapReduceNodeActions } from '../../mapreduce/controls/nodeActions.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 
 /** Returns the actions that are available for a node or a block now. */
-export function hdfsMenuItems(id: string, world: World<MapReduceState>, { files }: HdfsViewModel): MenuItem[] {
+export function hdfsMenuItems(id: string, world: World<MapReduceState>, { blocks }: HdfsViewModel): MenuItem[] {
   if (world.status(id) !== undefined) return mapReduceNodeActions(id, world, { hasJob: false })
-  const file = files.find(({ blocks }) => blocks.some((block) => block.id === id))
-  const index = file?.blocks.findIndex((block) => block.id === id) ?? 0
-  const length = file?.blocks[index]?.bytes
-  if (file === undefined || length === undefined) return []
-  const offset = file.blocks.slice(0, index).reduce((sum, { bytes = 0 }) => sum + bytes, 0)
-  const { name } = file
+  const block = blocks.find((other) => other.id === id)
+  if (block?.bytes === undefined) return []
+  const { file, index, bytes: length } = block
+  const position = blocks.indexOf(block)
+  const offset = sum(blocks.slice(position - index, position), ({ bytes }) => bytes)
+  const request = { client: MAPREDUCE_CLIENT, file }
   return [
-    {
-      label: 'Read',
-      hint: `The client reads this block of ${name}`,
-      run: () => performAction({ do: 'read', client: MAPREDUCE_CLIENT, file: name, offset, length }),
-    },
-    {
-      label: `Delete ${name}`,
-      hint: 'Removes the file name now. Garbage collection deletes the blocks later.',
-      run: () => performAction({ do: 'delete', client: MAPREDUCE_CLIENT, file: name }),
-    },
+    createActionMenuItem('Read', `The client reads this block of ${file}`, { do: 'read', ...request, offset, length }),
+    createActionMenuItem(`Delete ${file}`, 'Removes the file name now. Garbage collection deletes the blocks later.', {
+      do: 'delete',
+      ...request,
+    }),
   ]
 }

@@ -1,5 +1,6 @@
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { DiagramBox, divideEvenly } from '../../mapreduce/diagrams/diagramParts.tsx'
+import { DiagramBox } from '../../mapreduce/diagrams/diagramParts.tsx'
+import { columnOfRect } from '../../mapreduce/layout/evenDivision.ts'
 
 const GAP = 10
 const TILE = { minWidth: 96, maxHeight: 52, minHeight: 40 } as const
@@ -19,8 +20,11 @@ export function DiagramBlockTiles({ box, blocks, highlighted = [] }: BlockTilesP
     blocks.length <= capacity ? blocks : [...blocks.slice(0, capacity - 1), `+${blocks.length - capacity + 1}`]
   const height = Math.min(TILE.maxHeight, (box.height + GAP) / Math.ceil(labels.length / columns) - GAP)
   return labels.map((label, i) => {
-    const { from, size } = divideEvenly(box.x, box.x + box.width, columns, GAP, i % columns)
-    const tile = { x: from, y: box.y + Math.floor(i / columns) * (height + GAP), width: size, height }
+    const tile = {
+      ...columnOfRect(box, columns, GAP, i % columns),
+      y: box.y + Math.floor(i / columns) * (height + GAP),
+      height,
+    }
     const look = highlighted.includes(label) ? 'changed' : 'data'
     return <DiagramBox key={label} box={tile} radius={4} look={look} label={label} fontSize={28} />
   })

@@ -1,23 +1,20 @@
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { DiagramArrow, DiagramBox, DiagramText, divideEvenly } from '../../mapreduce/diagrams/diagramParts.tsx'
+import { rectAround } from '../../../scene/graphics/geometry.ts'
+import { DiagramArrow, DiagramBox, DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
-import type { DatanodeViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
+import { divideEvenly } from '../../mapreduce/layout/evenDivision.ts'
+import { findNamenodeState } from '../../mapreduce/model/nodeStates.ts'
+import type { DatanodeViewModel } from '../model/hdfsViewModel.ts'
+import type { HdfsDiagramProps } from './diagramProps.ts'
 
 const TOP = 70
 const LABEL_HEIGHT = 106
-const ARROW_Y = 34
-
-interface DiskUsageDiagramProps {
-  readonly hdfs: HdfsViewModel
-  /** The move that the balancer is making, if any. */
-  readonly move: { readonly block: string; readonly from: string; readonly to: string } | undefined
-  readonly area: PixelRect
-}
+const ARROW_Y = 24
 
 /** Draws each datanode's disk as a stack of blocks, so that full and empty disks can be compared. */
-export function DiskUsageDiagram({ hdfs, move, area }: DiskUsageDiagramProps) {
-  const datanodes = hdfs.racks.flatMap((rack) => rack.datanodes)
+export function DiskUsageDiagram({ frame, hdfs: { datanodes, blockBytes }, area }: HdfsDiagramProps) {
+  const move = findNamenodeState(frame)?.balancing?.moves.find(({ phase }) => phase === 'copying')
   const columnOf = (name: string) =>
     divideEvenly(
       0,
@@ -35,23 +32,21 @@ export function DiskUsageDiagram({ hdfs, move, area }: DiskUsageDiagramProps) {
             const { from, size } = columnOf(datanode.name)
             const box = { x: from, y: TOP, width: size, height: height - TOP - LABEL_HEIGHT }
             const moving = datanode.name === move?.from ? move.block : undefined
-            return (
-              <Disk key={datanode.name} datanode={datanode} box={box} blockBytes={hdfs.blockBytes} moving={moving} />
-            )
+            return <Disk key={datanode.name} datanode={datanode} box={box} blockBytes={blockBytes} moving={moving} />
           })}
           {move && (
             <>
               <DiagramArrow
                 points={[
-                  { x: fromX, y: TOP },
-                  { x: fromX, y: ARROW_Y - 10 },
-                  { x: toX, y: ARROW_Y - 10 },
-                  { x: toX, y: TOP },
+                  [fromX, TOP],
+                  [fromX, ARROW_Y],
+                  [toX, ARROW_Y],
+                  [toX, TOP],
                 ]}
                 tone="current"
               />
               <DiagramBox
-                box={{ x: (fromX + toX) / 2 - 120, y: 0, width: 240, height: 48 }}
+                box={rectAround({ x: (fromX + toX) / 2, y: ARROW_Y }, 240, 48)}
                 radius={24}
                 look="current"
                 label={`move ${move.block}`}

@@ -1,29 +1,34 @@
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { DiagramArrow, DiagramBox, DiagramText, divideEvenly } from '../../mapreduce/diagrams/diagramParts.tsx'
+import { rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { DiagramPoint } from '../../mapreduce/diagrams/diagramParts.tsx'
+import { DiagramArrow, DiagramBox, DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
+import { columnOfRect } from '../../mapreduce/layout/evenDivision.ts'
 import { DiagramBlockTiles } from './BlockTiles.tsx'
+import type { HdfsDiagramProps } from './diagramProps.ts'
 import type { WorkerMachine } from './workerMachines.ts'
+import { listWorkerMachines } from './workerMachines.ts'
 
 /** The two coordinating machines. Each has a horizontal line at `busY`, from which arrows lead to the workers. */
-const NAMENODE_MACHINE = { x: 400, busY: 152, title: 'Namenode', daemon: 'namenode daemon', tone: 2 } as const
-const JOB_MACHINE = { x: 976, busY: 178, title: 'Job submission node', daemon: 'jobtracker', tone: 1 } as const
+const NAMENODE_MACHINE = { x: 400, busY: 152, title: 'Namenode', daemon: 'namenode daemon', tone: 2 }
+const JOB_MACHINE = { x: 976, busY: 178, title: 'Job submission node', daemon: 'jobtracker', tone: 1 }
 const COORDINATOR_SIZE = { width: 400, height: 126 } as const
 const TOP = 206
 const TASKTRACKER = { y: TOP + 20, height: 108 } as const
 const DATANODE = { y: TOP + 138, height: 58 } as const
 
 /** Draws the daemons of a Hadoop cluster on their machines, with the tasks that run and the blocks that are stored. */
-export function HadoopClusterDiagram({ machines, area }: { machines: readonly WorkerMachine[]; area: PixelRect }) {
+export function HadoopClusterDiagram({ frame, hdfs, area }: HdfsDiagramProps) {
+  const machines = listWorkerMachines(frame, hdfs.blockBytes)
   return (
     <ScaledDiagram area={area} name="cluster">
       {(height) => {
-        const boxes = machines.map((_, i): PixelRect => {
-          const { from, size } = divideEvenly(24, DIAGRAM_WIDTH, machines.length, 26, i)
-          return { x: from, y: TOP, width: size, height: height - TOP }
-        })
+        const workerArea = { x: 24, y: TOP, width: DIAGRAM_WIDTH - 24, height: height - TOP }
+        const boxAt = (i: number) => columnOfRect(workerArea, machines.length, 26, i)
         return (
           <>
+            {' '}
             {[NAMENODE_MACHINE, JOB_MACHINE].map(({ x, title, daemon }) => (
               <g key={title}>
                 <DiagramBox box={{ x, y: 0, ...COORDINATOR_SIZE }} look="group" />
@@ -39,10 +44,10 @@ export function HadoopClusterDiagram({ machines, area }: { machines: readonly Wo
               </g>
             ))}
             {machines.map((machine, i) => (
-              <MachineBox key={machine.name} machine={machine} box={boxes[i] as PixelRect} />
-            ))}
-            {boxes.map((box) => (
-              <CoordinatorArrows key={box.x} box={box} />
+              <MachineBox key={machine.name} machine={machine} box={boxAt(i)} />
+            ))}{' '}
+            {machines.map(({ name }, i) => (
+              <CoordinatorArrows key={name} box={boxAt(i)} />
             ))}
           </>
         )
@@ -53,31 +58,15 @@ export function HadoopClusterDiagram({ machines, area }: { machines: readonly Wo
 
 /** The arrows from the jobtracker to a machine's tasktracker, and from the namenode to its datanode. */
 function CoordinatorArrows({ box }: { box: PixelRect }) {
-  const startOf = ({ x, busY }: { x: number; busY: number }) => {
+  const drawArrow = ({ x, busY, tone }: typeof NAMENODE_MACHINE, downX: number, ...rest: DiagramPoint[]) => {
     const center = x + COORDINATOR_SIZE.width / 2
-    return [
-      { x: center, y: 112 },
-      { x: center, y: busY },
-    ] as const
+    return <DiagramArrow points={[[center, 112], [center, busY], [downX, busY], ...rest]} tone={tone} width={4} />
   }
-  const [side, middle, datanodeY] = [box.x - 13, box.x + box.width / 2, DATANODE.y + DATANODE.height / 2]
+  const [side, middle, datanodeY] = [box.x - 13, rectCenter(box).x, DATANODE.y + DATANODE.height / 2]
   return (
     <>
-      <DiagramArrow
-        points={[
-          ...startOf(NAMENODE_MACHINE),
-          { x: side, y: NAMENODE_MACHINE.busY },
-          { x: side, y: datanodeY },
-          { x: box.x + 12, y: datanodeY },
-        ]}
-        tone={NAMENODE_MACHINE.tone}
-        width={4}
-      />
-      <DiagramArrow
-        points={[...startOf(JOB_MACHINE), { x: middle, y: JOB_MACHINE.busY }, { x: middle, y: TASKTRACKER.y }]}
-        tone={JOB_MACHINE.tone}
-        width={4}
-      />
+      {drawArrow(NAMENODE_MACHINE, side, [side, datanodeY], [box.x + 12, datanodeY])}
+      {drawArrow(JOB_MACHINE, middle, [middle, TASKTRACKER.y])}
     </>
   )
 }

@@ -1,10 +1,12 @@
+import { sort } from 'd3-array'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectAround } from '../../../scene/graphics/geometry.ts'
 import { DiagramArrow, DiagramBox, DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import type { DatanodeViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
 import { DiagramBlockTiles } from './BlockTiles.tsx'
-import { type BlockReadPath, READ_PATH_MESSAGES, type ReadPathMessageKind } from './readPath.ts'
+import type { HdfsDiagramProps } from './diagramProps.ts'
+import { type BlockReadPath, READ_PATH_MESSAGES, type ReadPathMessageKind, traceLatestBlockRead } from './readPath.ts'
 
 const CLIENT_WIDTH = 270
 const SERVER_X = 1010
@@ -19,18 +21,13 @@ const MESSAGE_TITLES: Record<ReadPathMessageKind, string> = {
   data: 'block data',
 }
 
-interface ReadPathDiagramProps {
-  readonly path: BlockReadPath
-  readonly hdfs: HdfsViewModel
-  readonly area: PixelRect
-}
-
 /** Draws the four messages of a read. Two go between client and namenode, and two between client and datanode. */
-export function ReadPathDiagram({ path, hdfs, area }: ReadPathDiagramProps) {
+export function ReadPathDiagram({ frame, hdfs, area }: HdfsDiagramProps) {
+  const path = traceLatestBlockRead(frame)
   const shownBlock = path.block ?? hdfs.files[0]?.blocks[0]?.id
   const storesBlock = ({ blocks }: DatanodeViewModel) => blocks.some(({ id }) => id === shownBlock)
   const rank = (datanode: DatanodeViewModel) => (datanode.name === path.datanode ? 0 : storesBlock(datanode) ? 1 : 2)
-  const datanodes = hdfs.racks.flatMap((rack) => rack.datanodes).sort((a, b) => rank(a) - rank(b))
+  const datanodes = sort(hdfs.datanodes, rank)
   return (
     <ScaledDiagram area={area} name="readPath">
       {(height) => {
@@ -53,10 +50,14 @@ export function ReadPathDiagram({ path, hdfs, area }: ReadPathDiagramProps) {
               return <DatanodeBox key={datanode.name} box={box} datanode={datanode} block={path.block} />
             })}
             <ControlArrows top={serverHeight} bottom={datanodeY} />
-            {path.contents.map((content, i) => {
-              const y = (i < 2 ? 0 : datanodeY) + serverHeight * (i % 2 === 0 ? 0.3 : 0.82)
-              return <ReadMessage key={i} index={i} content={content} y={y} isLatest={i === path.contents.length - 1} />
-            })}
+            {path.contents.map((_, i) => (
+              <ReadMessage
+                key={i}
+                path={path}
+                index={i}
+                y={(i < 2 ? 0 : datanodeY) + serverHeight * (i % 2 === 0 ? 0.3 : 0.82)}
+              />
+            ))}
           </>
         )
       }}
@@ -64,28 +65,19 @@ export function ReadPathDiagram({ path, hdfs, area }: ReadPathDiagramProps) {
   )
 }
 
-function ReadMessage({
-  index,
-  content,
-  y,
-  isLatest,
-}: {
-  index: number
-  content: string
-  y: number
-  isLatest: boolean
-}) {
+function ReadMessage({ path: { contents }, index, y }: { path: BlockReadPath; index: number; y: number }) {
   const kind = READ_PATH_MESSAGES[index] as ReadPathMessageKind
-  const [client, server] = [
-    { x: CLIENT_WIDTH, y },
-    { x: SERVER_X, y },
-  ]
-  const x = (CLIENT_WIDTH + SERVER_X) / 2
-  const label = truncateLabel(content, 32)
+  const isLatest = index === contents.length - 1
+  const [fromX, toX] = index % 2 === 0 ? [CLIENT_WIDTH, SERVER_X] : [SERVER_X, CLIENT_WIDTH]
+  const x = (fromX + toX) / 2
+  const label = truncateLabel(contents[index] ?? '', 32)
   return (
     <g data-read-message={kind}>
       <DiagramArrow
-        points={index % 2 === 0 ? [client, server] : [server, client]}
+        points={[
+          [fromX, y],
+          [toX, y],
+        ]}
         tone={isLatest ? 'current' : 'done'}
         width={kind === 'data' ? 20 : 5}
       />
@@ -102,7 +94,13 @@ function ReadMessage({
   )
 }
 
-function NamespaceBox({ box, hdfs, block }: { box: PixelRect; hdfs: HdfsViewModel; block: string | undefined }) {
+interface ServerBoxProps {
+  box: PixelRect
+  /** The block that the client reads. */
+  block: string | undefined
+}
+
+function NamespaceBox({ box, hdfs, block }: ServerBoxProps & { hdfs: HdfsViewModel }) {
   const file = hdfs.files.find(({ blocks }) => blocks.some(({ id }) => id === block)) ?? hdfs.files[0]
   const blocks = file?.blocks ?? []
   const first = Math.max(0, blocks.findIndex(({ id }) => id === block) - MAX_LISTED_BLOCKS + 1)
@@ -131,15 +129,7 @@ function NamespaceBox({ box, hdfs, block }: { box: PixelRect; hdfs: HdfsViewMode
   )
 }
 
-function DatanodeBox({
-  box,
-  datanode,
-  block,
-}: {
-  box: PixelRect
-  datanode: DatanodeViewModel
-  block: string | undefined
-}) {
+function DatanodeBox({ box, datanode, block }: ServerBoxProps & { datanode: DatanodeViewModel }) {
   const disk = { x: box.x + 20, y: box.y + 88, width: box.width - 40, height: box.height - 108 }
   return (
     <>
@@ -160,7 +150,7 @@ function DatanodeBox({
   )
 }
 
-/** The regular exchange between the namenode and the datanodes, which is not part of a read. */
+/** Draws the heartbeat traffic between the namenode and the datanodes, which is not part of a read. */
 function ControlArrows({ top, bottom }: { top: number; bottom: number }) {
   const [down, up] = [SERVER_X + 60, DIAGRAM_WIDTH - 60]
   const y = (top + bottom) / 2
@@ -168,8 +158,8 @@ function ControlArrows({ top, bottom }: { top: number; bottom: number }) {
     <>
       <DiagramArrow
         points={[
-          { x: down, y: top },
-          { x: down, y: bottom },
+          [down, top],
+          [down, bottom],
         ]}
         tone="planned"
       />
@@ -178,8 +168,8 @@ function ControlArrows({ top, bottom }: { top: number; bottom: number }) {
       </DiagramText>
       <DiagramArrow
         points={[
-          { x: up, y: bottom },
-          { x: up, y: top },
+          [up, bottom],
+          [up, top],
         ]}
         tone="planned"
       />

@@ -24,21 +24,18 @@ const NO_READ: BlockReadPath = { reader: undefined, datanode: undefined, block: 
 export function traceLatestBlockRead({ recording, cursor }: Frame<MapReduceState>): BlockReadPath {
   let path = NO_READ
   let operation: string | undefined
-  for (let step = 1; step <= cursor; step++) {
-    for (const id of recording.step(step)?.sent ?? []) {
-      const record = recording.message(id)
-      if (record === undefined) continue
-      const message = record.message as MapReduceMessage
-      if (message.kind === 'locate') {
-        operation = message.reader
-        path = { ...NO_READ, reader: record.from, contents: [`${message.file}, block ${message.index + 1}`] }
-      } else if ('reader' in message && message.reader === operation) path = addMessage(path, message, record.to)
-    }
+  for (const record of recording.messages) {
+    if (record.sentStep > cursor) break
+    const message = record.message as MapReduceMessage
+    if (message.kind === 'locate') {
+      operation = message.reader
+      path = { ...NO_READ, reader: record.from, contents: [`${message.file}, block ${message.index + 1}`] }
+    } else if ('reader' in message && message.reader === operation) path = addMessage(path, message, record.to)
   }
   return path
 }
 
-/** A retry replaces the earlier message of the same kind, and the messages after it. */
+/** Adds a message to the path. A retried message replaces the earlier message of its kind and all later messages. */
 function addMessage(path: BlockReadPath, message: MapReduceMessage, to: Address): BlockReadPath {
   const endWith = (kind: ReadPathMessageKind, text: string) => [
     ...path.contents.slice(0, READ_PATH_MESSAGES.indexOf(kind)),

@@ -3,7 +3,7 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { hasAttemptEnded } from '../../mapreduce/model/attempts.ts'
 
-/** The work of the two daemons on one worker machine. */
+/** A worker machine, with the tasks of its tasktracker and the blocks of its datanode. */
 export interface WorkerMachine {
   readonly name: string
   readonly isUp: boolean

@@ -1,34 +1,32 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
-import type { HdfsFilePlacement } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
-import type { HdfsExerciseSettings } from '../../../page-models/hdfs/write-exercise/settings.ts'
-import { DiagramText, divideEvenly } from '../../mapreduce/diagrams/diagramParts.tsx'
+import { DiagramText } from '../../mapreduce/diagrams/diagramParts.tsx'
+import { divideEvenly } from '../../mapreduce/layout/evenDivision.ts'
 import {
   DatanodeRacks,
+  MAX_RACKS_PER_ROW,
   PartlyFilledBlock,
   STORED_BLOCK_SLOTS,
   StoredReplicaTiles,
 } from '../../mapreduce/pages/blocks/storedFileParts.tsx'
+import type { HdfsAnswerProps } from './HdfsExerciseTables.tsx'
 import { listShownBlockIndexes } from './shownBlocks.ts'
 
 const WIDTH = 800
 const RACKS_Y = 250
-const MAX_RACK_COLUMNS = 3
+
 const DATANODE_PITCH = 78
 const RACK_FRAME_HEIGHT = 66
 
-interface HdfsExerciseFigureProps {
-  readonly settings: HdfsExerciseSettings
-  readonly placement: HdfsFilePlacement
-}
-
-/** Draws the blocks of the file above the racks. If there are many blocks, each datanode shows only their number. */
-export function HdfsExerciseFigure({ settings, placement }: HdfsExerciseFigureProps) {
+/**
+ * Draws the blocks of the file above the racks. If there are many blocks, each datanode shows only how many replicas it
+ * has.
+ */
+export function HdfsExerciseFigure({ write: settings, placement }: HdfsAnswerProps) {
   const { blockCount, blockAt, datanodes } = placement
   const indexes = listShownBlockIndexes(blockCount, STORED_BLOCK_SLOTS)
   const blocks = blockCount <= STORED_BLOCK_SLOTS ? indexes.map((_, index) => blockAt(index)) : undefined
-  const columns = Math.min(MAX_RACK_COLUMNS, settings.racks)
   const racksHeight =
-    Math.ceil(settings.racks / columns) * (settings.datanodesPerRack * DATANODE_PITCH + RACK_FRAME_HEIGHT)
+    Math.ceil(settings.racks / MAX_RACKS_PER_ROW) * (settings.datanodesPerRack * DATANODE_PITCH + RACK_FRAME_HEIGHT)
   return (
     <svg
       fontWeight={600}
@@ -72,7 +70,6 @@ export function HdfsExerciseFigure({ settings, placement }: HdfsExerciseFigurePr
       <DatanodeRacks
         datanodes={datanodes}
         area={{ x: 0, y: RACKS_Y, width: WIDTH, height: racksHeight }}
-        columns={columns}
         isNarrow
         renderDisk={(datanode, space) =>
           blocks ? (

@@ -16,7 +16,7 @@ import { HdfsExerciseFigure } from './HdfsExerciseFigure.tsx'
 import { HdfsBlocksSection, HdfsStorageSection } from './HdfsExerciseTables.tsx'
 import { formatHdfsExerciseHeadline } from './headline.ts'
 
-/** Gives the blocks, placement and storage of a file of any size. */
+/** The exercise page that computes a file's blocks, the placement of their replicas, and the disk space used. */
 export function HdfsExercisePage(props: LabPageProps) {
   const [settings, update] = usePageState(props, hdfsExerciseUrlCodec)
   const write = { ...settings, datanodes: createDatanodesInRacks(settings.racks, settings.datanodesPerRack) }
@@ -67,7 +67,7 @@ export function HdfsExercisePage(props: LabPageProps) {
       headline={formatHdfsExerciseHeadline(write, placement)}
       note={notes.filter(Boolean).join(' ')}
       scenario={() => createFileWriteScenario(write)}
-      figure={<HdfsExerciseFigure settings={settings} placement={placement} />}
+      figure={<HdfsExerciseFigure write={write} placement={placement} />}
     >
       <HdfsBlocksSection write={write} placement={placement} />
       <HdfsStorageSection write={write} placement={placement} />

@@ -1,27 +1,17 @@
 import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { HdfsFilePlacement, HdfsFileWrite } from '../../../page-models/hdfs/write-exercise/fileWrite.ts'
+import type { HdfsExerciseSettings } from '../../../page-models/hdfs/write-exercise/settings.ts'
 import { ExerciseSection } from '../../../ui/exercise/ExercisePage.tsx'
+import { TableColumnTitles } from '../../mapreduce/components/TableColumnTitles.tsx'
 import { listShownBlockIndexes } from './shownBlocks.ts'
 
 const MAX_BLOCK_ROWS = 10
 
-interface HdfsAnswerProps {
-  readonly write: HdfsFileWrite
+export interface HdfsAnswerProps {
+  readonly write: HdfsFileWrite & HdfsExerciseSettings
   readonly placement: HdfsFilePlacement
 }
-
-const ColumnTitles = ({ titles }: { titles: readonly string[] }) => (
-  <thead>
-    <tr>
-      {titles.map((title) => (
-        <th key={title} scope="col">
-          {title}
-        </th>
-      ))}
-    </tr>
-  </thead>
-)
 
 /** Describes the placement rules that apply to this cluster. */
 function describePlacementPolicy({
@@ -59,7 +49,7 @@ export function HdfsBlocksSection(props: HdfsAnswerProps) {
       }
     >
       <table>
-        <ColumnTitles titles={['Block', 'Size', 'Datanodes', 'Their racks']} />
+        <TableColumnTitles titles={['Block', 'Size', 'Datanodes', 'Their racks']} />
         <tbody>
           {listShownBlockIndexes(blockCount, MAX_BLOCK_ROWS).map((index) =>
             index === undefined ? (
@@ -86,28 +76,23 @@ export function HdfsBlocksSection(props: HdfsAnswerProps) {
 
 export function HdfsStorageSection({ write, placement }: HdfsAnswerProps) {
   const { blockCount, replicasPerBlock, storedBytes, datanodes } = placement
-  const stored = formatExactBinarySize(storedBytes)
+  const total = { name: 'Total', replicaCount: blockCount * replicasPerBlock, bytes: storedBytes }
   return (
     <ExerciseSection
       title="Storage"
-      subtitle={`${replicasPerBlock} × ${formatExactBinarySize(write.fileBytes)} = ${stored}`}
+      subtitle={`${replicasPerBlock} × ${formatExactBinarySize(write.fileBytes)} = ${formatExactBinarySize(storedBytes)}`}
       explanation="A block takes only as much disk space as its data, even if it is smaller than the block size."
     >
       <table>
-        <ColumnTitles titles={['Datanode', 'Replicas', 'Storage']} />
+        <TableColumnTitles titles={['Datanode', 'Replicas', 'Storage']} />
         <tbody>
-          {datanodes.map(({ name, replicaCount, bytes }) => (
+          {[...datanodes, total].map(({ name, replicaCount, bytes }) => (
             <tr key={name}>
               <th scope="row">{name}</th>
               <td>{replicaCount.toLocaleString('en')}</td>
               <td>{formatExactBinarySize(bytes)}</td>
             </tr>
           ))}
-          <tr>
-            <th scope="row">Total</th>
-            <td>{(blockCount * replicasPerBlock).toLocaleString('en')}</td>
-            <td>{stored}</td>
-          </tr>
         </tbody>
       </table>
     </ExerciseSection>

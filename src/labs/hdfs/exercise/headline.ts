@@ -12,7 +12,7 @@ function formatBlockSizes(blockBytes: number, { blockCount, lastBlockBytes }: Hd
   return `: ${formatCountWithSeparators(blockCount - 1, 'block')} of ${full} and a last block of ${last}`
 }
 
-/** States the answer. Text between asterisks is highlighted. */
+/** Returns the answer to the exercise as a headline. Text between asterisks is highlighted. */
 export function formatHdfsExerciseHeadline(
   { fileBytes, blockBytes }: HdfsFileWrite,
   placement: HdfsFilePlacement,

@@ -1,5 +1,9 @@
-/** Chooses the blocks for `slots` rows or boxes: all blocks if they fit, or else the first blocks, a gap and the last. */
+import { range } from 'd3-array'
+
+/**
+ * Returns the indexes of the blocks to show in `slots` rows or boxes. If not all blocks fit, returns the first indexes,
+ * then `undefined` for the omitted blocks, and then the last index.
+ */
 export function listShownBlockIndexes(blockCount: number, slots: number): (number | undefined)[] {
-  const first = (length: number) => Array.from({ length }, (_, index) => index)
-  return blockCount <= slots ? first(blockCount) : [...first(slots - 2), undefined, blockCount - 1]
+  return blockCount <= slots ? range(blockCount) : [...range(slots - 2), undefined, blockCount - 1]
 }

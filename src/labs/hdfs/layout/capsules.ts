@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -11,7 +12,6 @@ import {
 } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
-import { blockIdOfMessage } from '../model/currentBlock.ts'
 import type { DatanodeShape } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import { findHdfsMessageWaypoints } from './messageRoutes.ts'
@@ -29,9 +29,9 @@ const LANE_HEIGHT = 33
 const CANDIDATE_POSITIONS = [0.5, 0.4, 0.6, 0.25, 0.75, 0.1, 0.9, 0, 1]
 
 /**
- * Lays out the messages in flight. They all pass through the corridor, the horizontal gap between the namenode and the
- * racks. Each message label is placed there so that it touches no other label. If no position is free, the message is
- * drawn as a dot.
+ * Lays out the messages in flight. Every message passes through the corridor, the horizontal gap between the namenode
+ * and the racks. Its label is placed in the corridor, where it touches no other label. If no position is free, the
+ * message is drawn as a dot.
  */
 export function layOutHdfsMessages(
   frame: Frame<MapReduceState>,
@@ -40,11 +40,10 @@ export function layOutHdfsMessages(
   toggles: { readonly heartbeats: boolean },
 ): DrawnMessage<RoundedPolyline>[] {
   const { corridor, zoom, size } = layout
-  const busy: number[] = []
+  const usedGaps: number[] = []
   const inFlight = messagesByImportance(frame).map(({ record, look }) => {
     const message = record.message as MapReduceMessage
-    const ends = { from: record.from, to: record.to, block: blockIdOfMessage(message) }
-    const { from, to } = findHdfsMessageWaypoints(ends, layout, datanodes, busy)
+    const { from, to } = findHdfsMessageWaypoints(record, layout, datanodes, usedGaps)
     const route = {
       record,
       look,
@@ -59,7 +58,7 @@ export function layOutHdfsMessages(
   const shown = inFlight.filter(({ route }) => !route.small || (toggles.heartbeats && !hasNarrated))
   const height = corridor.bottom - corridor.top
   const placeInLanes = (lanes: number) => {
-    const ys = Array.from({ length: lanes }, (_, i) => corridor.top + ((i + 0.5) * height) / lanes)
+    const ys = range(lanes).map((i) => corridor.top + ((i + 0.5) * height) / lanes)
     const routes = shown.map(({ route, from, to, xs: [start, end] }) => ({
       ...route,
       *candidates() {

@@ -7,7 +7,7 @@ export interface HdfsToggleVisibility {
 }
 
 /** The boxes for the software on a worker machine: a tasktracker and a datanode, above the local file system. */
-export interface DaemonBoxesLayout {
+interface DaemonBoxesLayout {
   readonly tasktracker: PixelRect
   readonly datanode: PixelRect
   readonly files: PixelRect
@@ -40,7 +40,11 @@ const FILE_SYSTEM_LABEL_PX = 112
 /** Width of the label "datanode" with its padding, before zoom. */
 const ROLE_WIDTH = 70
 
-/** @param longest the longest datanode name, so that all cards get the same layout. */
+/**
+ * Positions the name, the disk and the optional parts on a datanode's card.
+ *
+ * @param longest the longest name of any datanode. Every card reserves space for it, so that all cards look alike.
+ */
 export function layOutDatanodeCard(
   card: PixelRect,
   longest: string,

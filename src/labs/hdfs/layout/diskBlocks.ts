@@ -1,13 +1,14 @@
-import type { BlockId } from '../../../protocols/hdfs/state.ts'
+import { greatest, range } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DatanodeViewModel, DiskBlockViewModel } from '../model/hdfsViewModel.ts'
+import { shortenBlockId } from '../model/hdfsViewModel.ts'
 import type { FixedBlockPositions } from '../model/reservedSlots.ts'
 import { type DatanodeCardLayout, type HdfsToggleVisibility, layOutDatanodeCard } from './datanodeCard.ts'
 import type { DatanodeCardBox, HdfsLayout } from './hdfsLayout.ts'
 
 /** A block drawn on a disk. It has no label if it is too small for one. */
-export interface DiskBlockShape extends PixelRect, DiskBlockViewModel {
+interface DiskBlockShape extends PixelRect, DiskBlockViewModel {
   readonly label: string | undefined
 }
 
@@ -15,22 +16,22 @@ export interface DiskBlockShape extends PixelRect, DiskBlockViewModel {
 export interface DatanodeShape extends DatanodeCardBox, DatanodeCardLayout {
   readonly viewModel: DatanodeViewModel
   readonly blockShapes: readonly DiskBlockShape[]
-  /** The empty slots beside the blocks. They are drawn only if there are few enough to count. */
+  /** The empty slots beside the blocks. The list is empty if the disk has too much free space to draw. */
   readonly free: readonly PixelRect[]
-  /** The number of blocks. Set only if there are too many to draw. */
+  /** The number of blocks, shown instead of the blocks if there are too many to draw. Otherwise undefined. */
   readonly count: number | undefined
 }
 
 /** The possible sizes of a block on a disk, largest first. */
 const BLOCK_SIZES = [
-  { width: 74, height: 80, gap: 7, label: (block: BlockId) => block },
-  { width: 50, height: 54, gap: 5, label: (block: BlockId) => block },
-  { width: 46, height: 30, gap: 5, label: (block: BlockId) => block },
-  { width: 26, height: 28, gap: 4, label: (block: BlockId) => block.replace(/^blk_/, '') },
-  { width: 17, height: 24, gap: 3, label: (block: BlockId) => block.replace(/^blk_/, '') },
-  { width: 15, height: 17, gap: 2, label: (block: BlockId) => block.replace(/^blk_/, '') },
+  { width: 74, height: 80, gap: 7, label: String },
+  { width: 50, height: 54, gap: 5, label: String },
+  { width: 46, height: 30, gap: 5, label: String },
+  { width: 26, height: 28, gap: 4, label: shortenBlockId },
+  { width: 17, height: 24, gap: 3, label: shortenBlockId },
+  { width: 15, height: 17, gap: 2, label: shortenBlockId },
   { width: 11, height: 12, gap: 3, label: () => undefined },
-] as const
+]
 
 /**
  * A block size is chosen only if at least this many blocks of that size fit on a disk. Otherwise, the drawing would
@@ -57,7 +58,7 @@ export function layOutDatanodes(
   const slotCount = Math.max(1, ...datanodes.map(slotsOn), ...reservedSlots.map(([, slot]) => slot + 1))
   const [first] = cards
   if (first === undefined) return []
-  const longest = datanodes.reduce((name, one) => (one.name.length > name.length ? one.name : name), '')
+  const longest = greatest(datanodes, ({ name }) => name.length)?.name ?? ''
   const { disk, isTiny } = layOutDatanodeCard(first, longest, zoom, toggles)
   const grids = BLOCK_SIZES.map((sheet) => ({
     ...sheet,
@@ -89,7 +90,7 @@ export function layOutDatanodes(
     })
     const kept = blocks.flatMap(({ id }) => reserved?.disks.get(viewModel.name)?.get(id) ?? [])
     const slots = new Set(kept).size === blocks.length ? kept : [...blocks.keys()]
-    const empty = Array.from({ length: slotCount }, (_, k) => k).filter((k) => !slots.includes(k))
+    const empty = range(slotCount).filter((k) => !slots.includes(k))
     return {
       ...shape,
       blockShapes: blocks.map((block, k) => ({ ...block, ...slotBox(slots[k] as number), label: label(block.id) })),

@@ -1,6 +1,8 @@
 import { sum } from 'd3-array'
+import { integersBetween } from '../../../engine/text/collections.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import { GAP_BEFORE_CODE_PANE_PX } from '../../mapreduce/layout/jobLayout.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
 
@@ -39,7 +41,6 @@ export interface HdfsLayout {
   readonly cards: readonly DatanodeCardBox[]
 }
 
-const PHONE_WIDTH_PX = 560
 /** The height reserved for the action buttons below the figure. It is smaller on a phone. */
 const ACTION_BAR_HEIGHT_PX = { phone: 56, other: 68 } as const
 
@@ -48,10 +49,10 @@ const IDEAL_CARD_SIZE = { width: 280, height: 92 } as const
 export function layOutHdfs(
   size: ElementSize,
   zoom: number,
-  racks: readonly Pick<RackViewModel, 'name' | 'datanodes'>[],
+  racks: readonly RackViewModel[],
   presenting = false,
 ): HdfsLayout {
-  const isPhone = size.width < PHONE_WIDTH_PX
+  const isPhone = size.width < STAGE_PHONE_BREAKPOINT_px
   const margin = isPhone ? 12 : size.width < 700 ? 20 : 32
   const top = 6
   const height = Math.max(
@@ -59,55 +60,40 @@ export function layOutHdfs(
     size.height - top - (presenting ? 8 : isPhone ? ACTION_BAR_HEIGHT_PX.phone : ACTION_BAR_HEIGHT_PX.other),
   )
   const width = size.width - 2 * margin - (presenting && !isPhone ? GAP_BEFORE_CODE_PANE_PX : 0)
-  const isLow = height < 330 * zoom
+  const isShort = height < 330 * zoom
   const headHeight = Math.min((isPhone ? 0.4 : 0.36) * height, 152 * zoom)
   const corridor = clamp(0.18 * height, 38 * zoom, 100 * zoom)
+  // On a phone, the client is a single line above the namenode. Otherwise it is beside the namenode.
   const head = { x: margin, y: top, width, height: headHeight }
-  const { client, namenode } = isPhone ? stacked(head) : sideBySide(head, zoom)
+  const client = isPhone ? { ...head, height: 24 } : { ...head, width: Math.min(180 * zoom, 0.2 * width) }
+  const [dx, dy] = isPhone ? [0, client.height + 5] : [client.width + 16 * zoom, 0]
+  const namenode = { x: margin + dx, y: top + dy, width: width - dx, height: headHeight - dy }
+  const queueWidth = Math.min(0.54 * namenode.width, clamp(0.37 * namenode.width, 230 * zoom, 300 * zoom))
+  const map = { ...namenode, width: namenode.width - queueWidth }
   const bottom = top + headHeight + corridor
   const area = { x: margin, y: bottom, width, height: top + height - bottom }
-  const text = Math.max(13, (isLow ? 13.5 : 14.5) * zoom)
+  const text = Math.max(13, (isShort ? 13.5 : 14.5) * zoom)
   return {
     size,
     zoom,
-    isShort: isLow,
-    fontSizes: { title: isLow ? text : 17 * zoom, text, small: Math.max(13, 13 * zoom) },
+    isShort,
+    fontSizes: { title: isShort ? text : 17 * zoom, text, small: Math.max(13, 13 * zoom) },
     client,
     namenode,
-    ...splitNamenodeBox(namenode, zoom),
+    map,
+    queue: { ...namenode, x: map.x + map.width, width: queueWidth },
     corridor: { top: top + headHeight, bottom },
     ...placeRacks(area, racks, zoom, isPhone),
   }
 }
 
-function sideBySide({ x, y, width, height }: PixelRect, zoom: number): Pick<HdfsLayout, 'client' | 'namenode'> {
-  const clientWidth = Math.min(180 * zoom, 0.2 * width)
-  const between = 16 * zoom
-  return {
-    client: { x, y, width: clientWidth, height },
-    namenode: { x: x + clientWidth + between, y, width: width - clientWidth - between, height },
-  }
-}
-
-/** On a phone, the client is a single line above the namenode. */
-function stacked({ x, y, width, height }: PixelRect): Pick<HdfsLayout, 'client' | 'namenode'> {
-  const line = 24
-  const between = 5
-  return {
-    client: { x, y, width, height: line },
-    namenode: { x, y: y + line + between, width, height: height - line - between },
-  }
-}
-
-function splitNamenodeBox({ x, y, width, height }: PixelRect, zoom: number): Pick<HdfsLayout, 'map' | 'queue'> {
-  const right = Math.min(0.54 * width, Math.max(230 * zoom, Math.min(300 * zoom, 0.37 * width)))
-  return { map: { x, y, width: width - right, height }, queue: { x: x + width - right, y, width: right, height } }
-}
+const cardScore = ({ width, height }: ElementSize) =>
+  Math.min(width / IDEAL_CARD_SIZE.width, height / IDEAL_CARD_SIZE.height)
 
 /** Places the racks side by side. Each rack is as wide as its columns of datanodes. */
 function placeRacks(
   area: PixelRect,
-  racks: readonly Pick<RackViewModel, 'name' | 'datanodes'>[],
+  racks: readonly RackViewModel[],
   zoom: number,
   isPhone: boolean,
 ): Pick<HdfsLayout, 'racks' | 'cards'> {
@@ -117,19 +103,17 @@ function placeRacks(
   // Messages to the lower datanodes pass between the racks.
   const beside = pad + 0.45 * between
   const gap = (isPhone ? 5 : 8) * zoom
-  const columnsFor = (rows: number) => racks.map(({ datanodes }) => Math.ceil(datanodes.length / rows))
   const cardFor = (rows: number) => {
-    const columns = columnsFor(rows)
+    const columns = racks.map(({ datanodes }) => Math.ceil(datanodes.length / rows))
     const count = sum(columns)
     const free = area.width - (racks.length - 1) * between - racks.length * 2 * pad
     const inner = (count - racks.length) * 2 * gap
     return { columns, width: (free - inner) / count, height: (area.height - label - pad - (rows - 1) * gap) / rows }
   }
   const maxRows = Math.max(1, ...racks.map(({ datanodes }) => datanodes.length))
-  const fits = Array.from({ length: maxRows }, (_, i) => ({ rows: i + 1, ...cardFor(i + 1) }))
-  const score = (card: { width: number; height: number }) =>
-    Math.min(card.width / IDEAL_CARD_SIZE.width, card.height / IDEAL_CARD_SIZE.height)
-  const best = fits.reduce((a, b) => (score(b) > score(a) ? b : a))
+  const best = integersBetween(1, maxRows)
+    .map(cardFor)
+    .reduce((a, b) => (cardScore(b) > cardScore(a) ? b : a))
   const rackBoxes: RackBox[] = []
   const cards: DatanodeCardBox[] = []
   let x = area.x

@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { max, sum } from 'd3-array'
 import { formatCount, formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
@@ -8,12 +8,9 @@ import type {
   HdfsFileViewModel,
   HdfsViewModel,
 } from '../model/hdfsViewModel.ts'
+import { shortenBlockId } from '../model/hdfsViewModel.ts'
 import type { FixedBlockPositions } from '../model/reservedSlots.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-
-interface ReplicaLocationChip extends PixelRect, BlockReplicaLocation {
-  readonly label: string
-}
 
 /**
  * A block in the namenode's metadata. It is drawn as a document icon with its replica locations, or as a small square.
@@ -21,7 +18,7 @@ interface ReplicaLocationChip extends PixelRect, BlockReplicaLocation {
 export interface NamenodeBlockShape extends PixelRect {
   readonly block: HdfsBlockViewModel
   readonly label: string | undefined
-  readonly replicas: readonly ReplicaLocationChip[]
+  readonly replicas: readonly (PixelRect & BlockReplicaLocation)[]
 }
 
 export interface NamenodeFileShape extends Point {
@@ -40,6 +37,17 @@ export interface NamenodeFilesLayout {
   readonly moreAt: Point
 }
 
+const widest = (texts: readonly string[], size: number) =>
+  Math.max(0, ...texts.map((text) => estimateTextWidth(text, size)))
+
+const blocksOf = (files: readonly HdfsFileViewModel[]) => files.flatMap(({ blocks }) => blocks)
+
+const datanodesOf = (files: readonly HdfsFileViewModel[]) =>
+  blocksOf(files).flatMap(({ locations }) => locations.map(({ datanode }) => datanode))
+
+const maxReplicaCount = (files: readonly HdfsFileViewModel[]) =>
+  max(blocksOf(files), ({ locations }) => locations.length) ?? 0
+
 /** Returns the padding between the edge of the namenode's box and its text. */
 export const namenodePadding = ({ map, zoom }: HdfsLayout) => (map.width < 320 * zoom ? 10 : 18) * zoom
 
@@ -52,30 +60,29 @@ export function layOutNamenodeFiles(
   files: readonly HdfsFileViewModel[],
   wanted: number,
 ): NamenodeFilesLayout {
-  const { map, zoom, fontSizes } = layout
+  const { map, zoom, fontSizes, isShort } = layout
   const inset = namenodePadding(layout)
-  const head = fontSizes.title * 1.25 + (layout.isShort ? 7 : 12) * zoom
+  const head = fontSizes.title * 1.25 + (isShort ? 7 : 12) * zoom
   const area = {
     x: map.x + inset,
     y: map.y + head,
     width: map.width - 2 * inset,
-    height: map.height - head - (layout.isShort ? 2 : 6) * zoom,
+    height: map.height - head - (isShort ? 2 : 6) * zoom,
   }
-  // A block may temporarily have more replicas than normal. If they do not fit in two rows, the second attempt below
-  // puts them all in one row.
-  const maxCount = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
-  return (
+  // A block may temporarily have extra replicas, which need a second row. If that row does not fit, the second attempt
+  // puts all replicas in one row.
+  const maxCount = maxReplicaCount(files)
+  const shapes =
     layOutWithReplicas(area, files, wanted, Math.min(wanted, 3), layout) ??
     layOutWithReplicas(area, files, wanted, maxCount, layout) ??
     layOutInColumns(area, files, maxCount, layout) ??
-    layOutInColumns(area, files, 0, layout) ??
-    layOutInLines(area, files, layout)
-  )
+    layOutInColumns(area, files, 0, layout)
+  return shapes ? { files: shapes, more: 0, moreAt: area } : layOutInLines(area, files, layout)
 }
 
 /**
- * Lays out the current files at positions that stay fixed for the whole run. Returns undefined if no position was
- * reserved for some block.
+ * Lays out the current files at positions that stay fixed for the whole run. Returns undefined if a block has no
+ * reserved position.
  */
 export function layOutFilesAtFixedPositions(
   layout: HdfsLayout,
@@ -96,7 +103,7 @@ export function layOutFilesAtFixedPositions(
       if (slot === undefined) return []
       const replicas = slot.replicas.flatMap((box, k) => {
         const place = block.locations[k]
-        return place === undefined ? [] : { ...box, ...place, label: place.datanode }
+        return place === undefined ? [] : { ...box, ...place }
       })
       return { ...slot, block, replicas }
     })
@@ -113,39 +120,35 @@ function layOutWithReplicas(
   wanted: number,
   inRow: number,
   { fontSizes, zoom }: HdfsLayout,
-): NamenodeFilesLayout | undefined {
-  const names = files.flatMap(({ blocks }) =>
-    blocks.flatMap(({ locations }) => locations.map((place) => place.datanode)),
-  )
+): NamenodeFileShape[] | undefined {
   const defaultPerRow = Math.min(wanted, 3)
   // A row with more replicas than normal uses less padding, and reserves no width for the file's caption.
   const isTight = inRow > defaultPerRow
   const padding = (isTight ? 4 : 9) * zoom
-  const chip = padding + Math.max(19 * zoom, ...names.map((name) => estimateTextWidth(name, fontSizes.small)))
+  const chip = padding + Math.max(19 * zoom, widest(datanodesOf(files), fontSizes.small))
   const chipHeight = 21 * zoom
   const perRow = Math.max(1, inRow)
   const sheet = { width: 56 * zoom, height: 28 * zoom }
   const widthOf = (blocks: readonly HdfsBlockViewModel[]) =>
-    blocks.reduce((sum, { locations }) => {
+    sum(blocks, ({ locations }) => {
       const chips = Math.min(perRow, Math.max(defaultPerRow, locations.length))
-      return sum + Math.max(sheet.width, chips * (chip + 3 * zoom) - 3 * zoom) + 14 * zoom
-    }, 0)
+      return Math.max(sheet.width, chips * (chip + 3 * zoom) - 3 * zoom) + 14 * zoom
+    })
   const title = fontSizes.text + 8 * zoom
-  const maxCount = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
-  const lineHeight = title + sheet.height + Math.ceil(maxCount / perRow) * (chipHeight + 3 * zoom) + 8 * zoom
+  const lineHeight =
+    title + sheet.height + Math.ceil(maxReplicaCount(files) / perRow) * (chipHeight + 3 * zoom) + 8 * zoom
   const shapes: NamenodeFileShape[] = []
-  let [x, y] = [area.x, area.y]
+  let { x, y } = area
   for (const file of files) {
     const caption = fileCaption(file, wanted)
     const titleWidth = estimateTextWidth(isTight ? file.name : `${file.name} ${caption}`, fontSizes.text)
-    const width = Math.max(widthOf(file.blocks), titleWidth + 26 * zoom)
-    if (x > area.x && x + width - 14 * zoom > area.x + area.width) {
+    const labelWidth = Math.max(widthOf(file.blocks), titleWidth + 26 * zoom) - 14 * zoom
+    const overflows = () => x + labelWidth > area.x + area.width
+    if (x > area.x && overflows()) {
       x = area.x
       y += lineHeight
     }
-    if (x + width - 14 * zoom > area.x + area.width || y + lineHeight - 8 * zoom > area.y + area.height)
-      return undefined
-    const labelWidth = width - 14 * zoom
+    if (overflows() || y + lineHeight - 8 * zoom > area.y + area.height) return undefined
     const name = truncateTextToWidth(file.name, labelWidth, fontSizes.text)
     const captionX = x + estimateTextWidth(name, fontSizes.text) + 8
     shapes.push({
@@ -164,7 +167,6 @@ function layOutWithReplicas(
           label: block.id,
           replicas: block.locations.map((place, k) => ({
             ...place,
-            label: place.datanode,
             x: at.x + (k % perRow) * (chip + 3 * zoom),
             y: at.y + sheet.height + 5 * zoom + Math.floor(k / perRow) * (chipHeight + 3 * zoom),
             width: chip,
@@ -173,9 +175,9 @@ function layOutWithReplicas(
         }
       }),
     })
-    x += width + 8 * zoom
+    x += labelWidth + 22 * zoom
   }
-  return { files: shapes, more: 0, moreAt: area }
+  return shapes
 }
 
 /** Bold text is wider than regular text by this factor. */
@@ -190,14 +192,11 @@ function layOutInColumns(
   files: readonly HdfsFileViewModel[],
   places: number,
   { fontSizes, zoom }: HdfsLayout,
-): NamenodeFilesLayout | undefined {
+): NamenodeFileShape[] | undefined {
   const [height, sheet, gap] = [20 * zoom, 26 * zoom, 2 * zoom]
   const lines = Math.min(Math.max(4, Math.ceil(files.length / 2)), Math.floor((area.height + gap) / (height + gap)))
   if (files.length < 3 || lines < 1 || files.some(({ blocks }) => blocks.length > 1)) return undefined
-  const widest = (names: readonly string[], size: number) =>
-    Math.max(0, ...names.map((name) => estimateTextWidth(name, size)))
-  const datanodes = files.flatMap(({ blocks }) => blocks[0]?.locations.map(({ datanode }) => datanode) ?? [])
-  const chip = widest(datanodes, fontSizes.small) + 2 * gap
+  const chip = widest(datanodesOf(files), fontSizes.small) + 2 * gap
   const shapes: NamenodeFileShape[] = []
   let x = area.x
   for (let first = 0; first < files.length; first += lines) {
@@ -215,10 +214,10 @@ function layOutInColumns(
           y,
           width: sheet,
           height,
-          label: block.id.replace(/^blk_/, ''),
+          label: shortenBlockId(block.id),
           replicas: block.locations
             .slice(0, places)
-            .map((place, k) => ({ ...place, label: place.datanode, x: placeX(k), y, width: chip, height })),
+            .map((place, k) => ({ ...place, x: placeX(k), y, width: chip, height })),
         }),
       )
       const baseline = y + height / 2 + fontSizes.text * 0.36
@@ -226,7 +225,7 @@ function layOutInColumns(
     }
     x = placeX(places) + 6 * gap
   }
-  return { files: shapes, more: 0, moreAt: area }
+  return shapes
 }
 
 /** The possible sizes of blocks that are drawn without replica locations, largest first. */
@@ -244,8 +243,8 @@ function layOutInLines(
   const textHeight = fontSizes.text + (isShort ? 5 : 8) * zoom
   const maxCount = Math.max(1, Math.floor(area.height / textHeight))
   const shown = files.length <= maxCount ? files : files.slice(0, maxCount - 1)
-  const names = shown.map(({ name }) => estimateTextWidth(name, fontSizes.text))
-  const nameWidth = Math.min(0.45 * area.width, Math.max(0, ...names) + 10 * zoom)
+  const names = shown.map(({ name }) => name)
+  const nameWidth = Math.min(0.45 * area.width, widest(names, fontSizes.text) + 10 * zoom)
   const sizes = SQUARES.map((square) => {
     const columns = Math.floor((area.width - nameWidth + square.gap * zoom) / ((square.width + square.gap) * zoom))
     const lineHeight = (square.height + square.gap) * zoom
@@ -275,7 +274,7 @@ function layOutInLines(
       ...at,
       blocks: file.blocks.map((block, k) => ({
         block,
-        label: isNamed ? block.id.replace(/^blk_/, '') : undefined,
+        label: isNamed ? shortenBlockId(block.id) : undefined,
         replicas: [],
         x: area.x + nameWidth + (k % columns) * (width + gap) * zoom,
         y: top + Math.floor(k / columns) * lineHeight + (isNamed ? 0 : 2 * zoom),

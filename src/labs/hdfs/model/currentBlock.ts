@@ -2,8 +2,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
+import { findInRecentSteps } from '../../mapreduce/recordingScans.ts'
 
 /** Returns the block that a message concerns, if any. */
 export function blockIdOfMessage(message: unknown): BlockId | undefined {
@@ -12,25 +12,14 @@ export function blockIdOfMessage(message: unknown): BlockId | undefined {
   return (message as HdfsMessage).kind === 'discard' ? blocks?.[0] : undefined
 }
 
-/** How many steps to search backward for a block. Many heartbeats can lie between two relevant steps. */
-const MAX_LOOKBACK_STEPS = 500
-
 /**
- * Returns the block of the current event. It checks the messages just sent, then the message just delivered, then
- * earlier steps.
+ * Returns the block of the current event. That is the first block found in the messages that the narration mentions, in
+ * the message just delivered, or in the messages of earlier steps.
  */
-export function findBlockOfCurrentEvent(
-  frame: Frame<MapReduceState>,
-  { lastStep }: DisplayedStepDetails,
-): BlockId | undefined {
+export function findBlockOfCurrentEvent(frame: Frame<MapReduceState>): BlockId | undefined {
   const narrated = messagesMentionedInNarration(frame).map(({ message }) => blockIdOfMessage(message))
-  const arrived = lastStep?.kind === 'message' ? blockIdOfMessage(lastStep.input) : undefined
-  const found = [...narrated, arrived].find((block) => block !== undefined)
-  if (found !== undefined) return found
-  for (let index = frame.cursor; index > 0 && index > frame.cursor - MAX_LOOKBACK_STEPS; index--) {
-    const step = frame.recording.step(index)
-    const block = step?.kind === 'message' ? blockIdOfMessage(step.input) : undefined
-    if (block !== undefined) return block
-  }
-  return undefined
+  return (
+    narrated.find((block) => block !== undefined) ??
+    findInRecentSteps(frame, ({ kind, input }) => (kind === 'message' ? blockIdOfMessage(input) : undefined))
+  )
 }

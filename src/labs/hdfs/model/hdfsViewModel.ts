@@ -5,7 +5,7 @@ import type { BlockId, NamenodeState, UnderReplicatedBlock } from '../../../prot
 import { type MapReduceCluster, mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../protocols/mapreduce/state.ts'
-import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { hasAttemptEnded } from '../../mapreduce/model/attempts.ts'
 import { findBlockOfCurrentEvent } from './currentBlock.ts'
 import { findLastHdfsRequest, type HdfsRequestSummary } from './lastRequest.ts'
@@ -28,6 +28,12 @@ export interface HdfsBlockViewModel {
   readonly locations: readonly BlockReplicaLocation[]
 }
 
+/** Returns "12" for the block ID "blk_12". */
+export const shortenBlockId = (id: BlockId): string => id.replace('blk_', '')
+
+export const countLiveReplicas = ({ locations }: HdfsBlockViewModel): number =>
+  locations.filter(({ status }) => status === 'live').length
+
 export interface HdfsFileViewModel {
   readonly name: string
   /**
@@ -35,7 +41,7 @@ export interface HdfsFileViewModel {
    * locations are read from the datanodes' disks.
    */
   readonly isOpen: boolean
-  /** The user who holds the lease on an open file. */
+  /** The node that holds the lease (the exclusive right to write) on an open file. */
   readonly leaseHolder?: Address | undefined
   readonly blocks: readonly HdfsBlockViewModel[]
 }
@@ -71,49 +77,56 @@ export interface RackViewModel {
   readonly datanodes: readonly DatanodeViewModel[]
 }
 
-type Sizes = Pick<MapReduceConfig, 'heartbeat_s' | 'block_bytes'>
-
 /** The state of HDFS at one step of the run: the namenode's metadata and the contents of the disks. */
 export interface HdfsViewModel {
   /** The replication factor, limited to the number of datanodes. */
   readonly targetReplicas: number
   readonly blockBytes: number
   readonly files: readonly HdfsFileViewModel[]
+  /** The blocks of all files. */
+  readonly blocks: readonly HdfsBlockViewModel[]
+  /** The re-replication queue. */
   readonly lacking: readonly UnderReplicatedBlock[]
   readonly racks: readonly RackViewModel[]
+  /** The datanodes of all racks, rack by rack. */
+  readonly datanodes: readonly DatanodeViewModel[]
+  /** The nodes that are running. */
+  readonly up: ReadonlySet<Address>
   /** The current or most recent file system request. */
   readonly lastRequest: HdfsRequestSummary | undefined
   /** The block that the current event concerns. */
   readonly block: BlockId | undefined
-  /** The nodes that take part in the event. */
+  /** The nodes that take part in the current event. */
   readonly active: ReadonlySet<Address>
 }
 
-export function buildHdfsViewModel(
-  frame: Frame<MapReduceState>,
-  config: Sizes,
-  focus: DisplayedStepDetails = getDisplayedStepDetails(frame),
-): HdfsViewModel {
+export function buildHdfsViewModel(frame: Frame<MapReduceState>, config: MapReduceConfig): HdfsViewModel {
   const cluster = mapReduceClusterOf(frame)
   const { namenode } = cluster
   const incoming = findIncomingReplicas(cluster)
   const datanodes = cluster.workers.map((worker) => datanodeOf(worker, namenode, incoming, config))
+  const racks = groups(datanodes, ({ rack }) => rack).map(([name, members]) => ({ name, datanodes: members }))
+  const files = filesOf(cluster, incoming)
   return {
     targetReplicas: Math.min(namenode.replication, cluster.workers.length),
     blockBytes: config.block_bytes,
-    files: filesOf(cluster, incoming),
+    files,
+    blocks: files.flatMap((file) => file.blocks),
     lacking: namenode.lacking ?? [],
-    racks: groups(datanodes, ({ rack }) => rack).map(([name, datanodes]) => ({ name, datanodes })),
+    racks,
+    datanodes: racks.flatMap((rack) => rack.datanodes),
+    up: new Set(frame.addresses.filter((address) => frame.status(address) === 'up')),
     lastRequest: findLastHdfsRequest(cluster, frame.operations),
-    block: findBlockOfCurrentEvent(frame, focus),
-    active: new Set(focus.nodes),
+    block: findBlockOfCurrentEvent(frame),
+    active: new Set(getDisplayedStepDetails(frame).nodes),
   }
 }
 
 type IncomingReplicas = ReadonlyMap<BlockId, readonly string[]>
 
 /**
- * Returns the datanodes that each block is being transferred to, by order of the namenode or in a writer's pipeline.
+ * Returns the datanodes that each block is being transferred to, for re-replication, for rebalancing or in a write
+ * pipeline.
  */
 function findIncomingReplicas({ namenode, client, workers }: MapReduceCluster): IncomingReplicas {
   const incoming = new Map<BlockId, readonly string[]>()
@@ -128,7 +141,11 @@ function findIncomingReplicas({ namenode, client, workers }: MapReduceCluster): 
 }
 
 function filesOf({ namenode, workers }: MapReduceCluster, incoming: IncomingReplicas): HdfsFileViewModel[] {
-  const statusOf = (datanode: string) => (namenode.datanodes[datanode]?.alive ? 'live' : 'dead')
+  const storedOn = (datanode: string): BlockReplicaLocation => ({
+    datanode,
+    status: namenode.datanodes[datanode]?.alive ? 'live' : 'dead',
+  })
+  const comingTo = (datanode: string): BlockReplicaLocation => ({ datanode, status: 'coming' })
   const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
   const files = Object.entries(namenode.files).map(
     ([name, blocks]): HdfsFileViewModel => ({
@@ -141,10 +158,8 @@ function filesOf({ namenode, workers }: MapReduceCluster, incoming: IncomingRepl
         // An append makes a block longer without notifying the namenode, so check the disks too.
         bytes: Math.max(bytes, ...replicas.map((name) => disks.get(name)?.[id]?.data.length ?? 0)),
         locations: [
-          ...replicas.map((datanode): BlockReplicaLocation => ({ datanode, status: statusOf(datanode) })),
-          ...(incoming.get(id) ?? []).flatMap((datanode): BlockReplicaLocation[] =>
-            replicas.includes(datanode) ? [] : [{ datanode, status: 'coming' }],
-          ),
+          ...replicas.map(storedOn),
+          ...(incoming.get(id) ?? []).filter((datanode) => !replicas.includes(datanode)).map(comingTo),
         ],
       })),
     }),
@@ -159,9 +174,9 @@ function filesOf({ namenode, workers }: MapReduceCluster, incoming: IncomingRepl
         file,
         index,
         bytes: undefined,
-        locations: workers.flatMap(({ name, state }): BlockReplicaLocation[] => {
-          if (state.blocks[id] !== undefined) return [{ datanode: name, status: statusOf(name) }]
-          return incoming.get(id)?.includes(name) ? [{ datanode: name, status: 'coming' }] : []
+        locations: workers.flatMap(({ name, state }) => {
+          if (state.blocks[id] !== undefined) return storedOn(name)
+          return incoming.get(id)?.includes(name) ? comingTo(name) : []
         }),
       })),
     }),
@@ -177,16 +192,16 @@ function datanodeOf(
   { name, isUp, state }: MapReduceCluster['workers'][number],
   namenode: NamenodeState,
   incoming: IncomingReplicas,
-  { heartbeat_s, block_bytes }: Sizes,
+  { heartbeat_s, block_bytes }: MapReduceConfig,
 ): DatanodeViewModel {
   const tracked = namenode.datanodes[name]
-  const open = new Set(Object.values(namenode.open).flatMap(({ blocks }) => blocks))
-  const counted = new Set(
-    Object.values(namenode.files).flatMap((blocks) =>
-      blocks.flatMap(({ id, replicas }) => (replicas.includes(name) ? [id] : [])),
-    ),
-  )
-  const isCounted = (id: BlockId) => counted.has(id) || open.has(id) || incoming.get(id)?.includes(name)
+  const counted = new Set([
+    ...Object.values(namenode.open).flatMap(({ blocks }) => blocks),
+    ...Object.values(namenode.files)
+      .flat()
+      .flatMap(({ id, replicas }) => (replicas.includes(name) ? id : [])),
+  ])
+  const isCounted = (id: BlockId) => counted.has(id) || incoming.get(id)?.includes(name)
   const stored = Object.keys(state.blocks).map(
     (id): DiskBlockViewModel => ({ id, status: !isUp ? 'lost' : isCounted(id) ? 'stored' : 'garbage' }),
   )

@@ -1,6 +1,8 @@
+import { greatest } from 'd3-array'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
+import type { HdfsFailure } from '../../../protocols/hdfs/failures.ts'
 import { formatHdfsFailure } from '../../../protocols/hdfs/failures.ts'
 import {
   contentsOfFileData,
@@ -13,10 +15,10 @@ import type { MapReduceCluster } from '../../../protocols/mapreduce/cluster.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { CLIENT_PHASE_LABELS } from '../../mapreduce/text/statusText.ts'
 
-/** A record starts with its name, such as "rec 2". */
+/** An appended record starts with its name, such as "rec 2". This many characters are enough to show the name. */
 const RECORD_NAME_LENGTH = 7
 
-/** A user's current or most recent operation on a file. */
+/** The current or most recent file operation of an HDFS user, which is the client or a worker. */
 export interface HdfsRequestSummary {
   readonly user: Address
   /** A summary such as "reads log.txt" or "has written log.txt". */
@@ -37,11 +39,9 @@ export function findLastHdfsRequest(
   { client, workers, namenode }: MapReduceCluster,
   operations: readonly UserOperation[],
 ): HdfsRequestSummary | undefined {
-  const users: [Address, HdfsClientState][] = [
-    [MAPREDUCE_CLIENT, client],
-    ...workers.map(({ name, state }): [Address, HdfsClientState] => [name, state]),
-  ]
-  const requests = users.flatMap(([user, userState]) => requestsOf(user, userState, namenode))
+  const requests = [{ name: MAPREDUCE_CLIENT, state: client }, ...workers].flatMap(({ name, state }) =>
+    requestsOf(name, state, namenode),
+  )
   const deletions = operations.flatMap(finishedDeletion)
   if (requests.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing') {
     const words = CLIENT_PHASE_LABELS[client.phase]
@@ -50,8 +50,8 @@ export function findLastHdfsRequest(
   // The client writes a job's input without starting a user operation, so the code below would not find this request.
   if (requests.length === 0 && client.write)
     return requestsOf(MAPREDUCE_CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
-  const isRelevant = ({ use }: (typeof requests)[number]) => !use.isOver || Object.hasOwn(namenode.files, use.file)
-  return [...requests.filter(isRelevant), ...deletions].sort((a, b) => b.number - a.number)[0]?.use
+  const relevant = requests.filter(({ use }) => !use.isOver || Object.hasOwn(namenode.files, use.file))
+  return greatest([...relevant, ...deletions], ({ number }) => number)?.use
 }
 
 /**
@@ -71,57 +71,54 @@ function requestsOf(
   { reads = {}, writes = {}, deletes = {}, appends = {} }: HdfsClientState,
   { revokedLeases, files }: NamenodeState,
 ) {
-  const numbered = (operation: string, use: Omit<HdfsRequestSummary, 'user' | 'text'> & { text?: string }) => ({
+  const summarize = (
+    operation: string,
+    { file, phase, why }: { file: string; phase?: string; why?: HdfsFailure | null },
+    [doing, done, failed]: readonly string[],
+    detail: string,
+    text?: string,
+  ) => ({
     number: Number(operation.split(' ')[1]),
-    use: { user, text: undefined, ...use },
+    use: {
+      user,
+      file,
+      text,
+      isOver: phase === 'done',
+      words: `${phase === 'done' ? done : phase === 'failed' ? failed : doing} ${file}`,
+      detail: why ? formatHdfsFailure(why) : detail,
+    },
   })
   return [
     ...Object.values(reads)
       .filter(({ reader }) => reader.startsWith('read '))
-      .map(({ reader, file, from, to, phase, why, data }) =>
-        numbered(reader, {
-          file,
-          isOver: phase === 'done',
-          words: `${verbForPhase(phase, 'reads', 'has read', 'cannot read')} ${file}`,
-          detail: why
-            ? formatHdfsFailure(why)
-            : `${formatFileSize(phase === 'done' ? data.length : to - from)} at offset ${from}`,
-          text: decodeUtf8(contentsOfFileData(data)),
-        }),
-      ),
-    // Omit a write that was refused because another writer held the lease, once that file is complete. The error
-    // message would no longer be true.
+      .map((read) => {
+        const { reader, from, to, phase, data } = read
+        const detail = `${formatFileSize(phase === 'done' ? data.length : to - from)} at offset ${from}`
+        return summarize(
+          reader,
+          read,
+          ['reads', 'has read', 'cannot read'],
+          detail,
+          decodeUtf8(contentsOfFileData(data)),
+        )
+      }),
+    // A write may have been refused because another writer held the lease. Once that file is complete, the error
+    // message is no longer true, so the write is omitted.
     ...Object.values(writes)
       .filter(({ file, why }) => why?.kind !== 'fileLeased' || !Object.hasOwn(files, file))
-      .map(({ writer, file, phase, why, data }) => {
+      .map((write) => {
+        const { writer, file, phase, data } = write
         const revoked = phase === 'done' ? undefined : revokedLeases?.[writer]
-        if (revoked?.cause === 'expired') {
-          const detail = `closed after ${hasFileContents(data) ? revoked.bytes : formatFileSize(revoked.bytes)} of ${formatDataSize(data)}`
-          return numbered(writer, { file, isOver: true, words: `lost its lease on ${file}`, detail })
-        }
-        return numbered(writer, {
-          file,
-          isOver: phase === 'done',
-          words: `${verbForPhase(phase, 'writes', 'has written', 'cannot write')} ${file}`,
-          detail: why ? formatHdfsFailure(why) : formatDataSize(data),
-        })
+        if (revoked?.cause !== 'expired')
+          return summarize(writer, write, ['writes', 'has written', 'cannot write'], formatDataSize(data))
+        const detail = `closed after ${hasFileContents(data) ? revoked.bytes : formatFileSize(revoked.bytes)} of ${formatDataSize(data)}`
+        return summarize(writer, { file, phase: 'done' }, ['writes', 'lost its lease on'], detail)
       }),
-    ...Object.values(appends).map(({ writer, file, phase, why, data, offset }) =>
-      numbered(writer, {
-        file,
-        isOver: phase === 'done',
-        words: `${verbForPhase(phase, 'appends to', 'has appended to', 'cannot append to')} ${file}`,
-        detail: why
-          ? formatHdfsFailure(why)
-          : `“${data.slice(0, RECORD_NAME_LENGTH).trim()}”, ${data.length} bytes${offset === null ? '' : ` at offset ${offset}`}`,
-      }),
-    ),
-    ...Object.entries(deletes).map(([operation, { file }]) =>
-      numbered(operation, { file, isOver: false, words: `deletes ${file}`, detail: '' }),
-    ),
+    ...Object.values(appends).map((append) => {
+      const { writer, data, offset } = append
+      const detail = `“${data.slice(0, RECORD_NAME_LENGTH).trim()}”, ${data.length} bytes${offset === null ? '' : ` at offset ${offset}`}`
+      return summarize(writer, append, ['appends to', 'has appended to', 'cannot append to'], detail)
+    }),
+    ...Object.entries(deletes).map(([operation, { file }]) => summarize(operation, { file }, ['deletes'], '')),
   ]
-}
-
-function verbForPhase(phase: string, doing: string, done: string, failed: string): string {
-  return phase === 'done' ? done : phase === 'failed' ? failed : doing
 }

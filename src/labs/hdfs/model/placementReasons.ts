@@ -93,7 +93,7 @@ export function explainPlacementRule(reason: PlacementReason): string {
 export function explainReplicaLocations(
   { recording, cursor }: Frame<MapReduceState>,
   block: BlockId,
-  { block_bytes }: Pick<MapReduceConfig, 'block_bytes'>,
+  { block_bytes }: MapReduceConfig,
 ): ReadonlyMap<string, string> {
   const found = new Map<string, string>()
   for (const { message, sentStep } of recording.messages) {

@@ -1,5 +1,6 @@
 import { groups } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
+import { integersBetween } from '../../../engine/text/collections.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -25,8 +26,8 @@ export interface FixedBlockPositions {
 }
 
 /**
- * Slots are reserved only if the number of steps to scan times the number of nodes is at most this. A longer scan would
- * freeze the page.
+ * The limit on the size of a run's scan, measured in steps times nodes. A larger scan would freeze the page, so a
+ * larger run gets no fixed positions.
  */
 const MAX_NODE_STATES = 5000
 
@@ -36,9 +37,7 @@ export function assignFixedBlockPositions(
   config: MapReduceConfig,
 ): FixedBlockPositions | undefined {
   const { length } = recording
-  const stops = Array.from({ length: Math.ceil(recording.timelinePositionOf(length)) + 1 }, (_, i) =>
-    recording.stopAt(i),
-  )
+  const stops = integersBetween(0, Math.ceil(recording.timelinePositionOf(length))).map((i) => recording.stopAt(i))
   if (stops.length * recording.addressesAt(length).length > MAX_NODE_STATES) return undefined
   const viewModels = stops.map((stop) => buildHdfsViewModel(recording.frame(stop), config))
   const files = groups(
@@ -46,7 +45,7 @@ export function assignFixedBlockPositions(
     ({ name }) => name,
   )
   const datanodes = groups(
-    viewModels.flatMap(({ racks }) => racks.flatMap((rack) => rack.datanodes)),
+    viewModels.flatMap((viewModel) => viewModel.datanodes),
     ({ name }) => name,
   )
   return {

@@ -8,10 +8,16 @@ import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { useMapReduceRun } from '../../mapreduce/typedRun.ts'
 import { hdfsMenuItems } from '../controls/menuItems.ts'
 import { describeHdfsNode } from '../describeHdfsNode.ts'
-import { buildHdfsViewModel, type HdfsBlockViewModel, type HdfsViewModel } from '../model/hdfsViewModel.ts'
+import {
+  buildHdfsViewModel,
+  countLiveReplicas,
+  type HdfsBlockViewModel,
+  type HdfsViewModel,
+} from '../model/hdfsViewModel.ts'
 import { explainReplicaLocations } from '../model/placementReasons.ts'
 import styles from './HdfsBlockPane.module.css'
 import { PlacementExplanation } from './PlacementExplanation.tsx'
@@ -27,11 +33,9 @@ export function HdfsBlockPane() {
   const world = opened.frame
   const { config } = opened.scenario
   const viewModel = buildHdfsViewModel(world, config)
-  const blocks = viewModel.files.flatMap((file) => file.blocks)
+  const { blocks, datanodes } = viewModel
   const datanodesStoring = (id: unknown) =>
-    viewModel.racks.flatMap(({ datanodes }) =>
-      datanodes.filter((datanode) => datanode.blocks.some((block) => block.id === id)).map(({ name }) => name),
-    )
+    datanodes.filter((datanode) => datanode.blocks.some((block) => block.id === id)).map(({ name }) => name)
   const id = [chosen, viewModel.block, viewModel.lacking[0]?.block].find(
     (item) => blocks.some((block) => block.id === item) || datanodesStoring(item).length > 0,
   )
@@ -54,12 +58,7 @@ export function HdfsBlockPane() {
             : `${id} belongs to no file. It stays on ${datanodesStoring(id).join(', ')} until garbage collection deletes it.`}
         </p>
       ) : (
-        <BlockDetails
-          block={block}
-          reasons={explainReplicaLocations(world, block.id, config)}
-          model={viewModel}
-          namenode={world.state(NAMENODE) as NamenodeState}
-        />
+        <BlockDetails block={block} opened={opened} model={viewModel} />
       )}
     </section>
   )
@@ -67,18 +66,19 @@ export function HdfsBlockPane() {
 
 const TONES = { live: 'plain', dead: 'down', coming: 'joining' } as const
 
-interface BlockDetailsProps {
+function BlockDetails({
+  block,
+  opened,
+  model,
+}: {
   block: HdfsBlockViewModel
-  /** The reason why each datanode was chosen for a replica, by datanode name. */
-  reasons: ReadonlyMap<string, string>
+  opened: MapReduceRun
   model: HdfsViewModel
-  namenode: NamenodeState
-}
-
-function BlockDetails({ block, reasons, model, namenode }: BlockDetailsProps) {
+}) {
   const { id, file, bytes, locations } = block
-  const live = locations.filter(({ status }) => status === 'live').length
-  const isOnNone = locations.length === 0
+  const namenode = opened.frame.state(NAMENODE) as NamenodeState
+  const reasons = explainReplicaLocations(opened.frame, id, opened.scenario.config)
+  const live = countLiveReplicas(block)
   const primary = blockLeaseHolder(namenode, id)
   const isComing = locations.some(({ status }) => status === 'coming') && bytes !== undefined
   return (
@@ -109,7 +109,7 @@ function BlockDetails({ block, reasons, model, namenode }: BlockDetailsProps) {
               {status !== 'dead' && reasons.get(datanode)}
             </span>
           ))}
-          {isOnNone && <span className={styles.wanted}>none yet</span>}
+          {locations.length === 0 && <span className={styles.wanted}>none yet</span>}
         </InspectorField>
         {primary !== undefined && (
           <InspectorField
@@ -121,7 +121,7 @@ function BlockDetails({ block, reasons, model, namenode }: BlockDetailsProps) {
           </InspectorField>
         )}
       </dl>
-      <PlacementExplanation block={id} model={model} namenode={namenode} />
+      <PlacementExplanation block={id} namenode={namenode} />
     </>
   )
 }

@@ -1,7 +1,7 @@
+import { groups } from 'd3-array'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
 import { formatBlockMoveReason } from '../../../protocols/hdfs/text/reasonTexts.ts'
 import { NodeChip, type NodeChipStyle } from '../../../ui/narration/NodeChip.tsx'
-import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import {
   evaluatePlacementCandidates,
   explainPlacementRule,
@@ -14,17 +14,11 @@ import styles from './HdfsBlockPane.module.css'
 /** With more datanodes than this, the list groups them by status. */
 const MAX_UNGROUPED_DATANODES = 12
 
-interface PlacementExplanationProps {
-  block: string
-  model: HdfsViewModel
-  namenode: NamenodeState
-}
-
 /** Explains why a datanode was chosen for the next replica of a block, or why no datanode can be chosen yet. */
-export function PlacementExplanation({ block, model, namenode }: PlacementExplanationProps) {
+export function PlacementExplanation({ block, namenode }: { block: string; namenode: NamenodeState }) {
   const move = namenode.balancing?.moves.find((move) => move.block === block && move.phase === 'copying')
   if (move !== undefined) return <TargetReason to={move.to}>{formatBlockMoveReason(move)}.</TargetReason>
-  const lack = model.lacking.find((item) => item.block === block)
+  const lack = namenode.lacking?.find((item) => item.block === block)
   if (lack === undefined) return null
   if (lack.copy === null) {
     return (
@@ -73,18 +67,13 @@ function CandidateList({ reasons }: { reasons: readonly PlacementCandidate[] }) 
 const groupOf = ({ status, rack }: PlacementCandidate) => (status === 'wrongRack' ? `${status} ${rack}` : status)
 
 function GroupedCandidates({ reasons }: { reasons: readonly PlacementCandidate[] }) {
-  const groups = new Map(reasons.filter(({ status }) => status !== 'chosen').map((reason) => [groupOf(reason), reason]))
+  const rejected = reasons.filter(({ status }) => status !== 'chosen')
   return (
     <dl className={styles.groups}>
-      {[...groups].map(([group, member]) => (
+      {groups(rejected, groupOf).map(([group, members]) => (
         <div key={group}>
-          <dt>{formatPlacementCandidateStatus(member)}</dt>
-          <dd>
-            {reasons
-              .filter((reason) => groupOf(reason) === group)
-              .map(({ datanode }) => datanode)
-              .join(', ')}
-          </dd>
+          <dt>{formatPlacementCandidateStatus(members[0] as PlacementCandidate)}</dt>
+          <dd>{members.map(({ datanode }) => datanode).join(', ')}</dd>
         </div>
       ))}
     </dl>

@@ -5,7 +5,7 @@ import styles from './ChainPositionRow.module.css'
 import ink from './textStyles.module.css'
 
 /** A progress bar with one segment per job of the chain, and the title of the job that the figure shows. */
-export function ChainPositionRow({ layout, viewModel }: Pick<JobFigureAtStep, 'layout' | 'viewModel'>) {
+export function ChainPositionRow({ layout, viewModel }: JobFigureAtStep) {
   const { chain, job } = viewModel
   const { chainRow, margin, right, zoom } = layout
   if (chainRow === undefined) return null

@@ -1,11 +1,12 @@
+import type { MouseEvent } from 'react'
 import { memo, type ReactNode, useMemo } from 'react'
 import { sentenceToText } from '../../../engine/kernel/role.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
+import pathStyles from '../follow-word/ClickableWords.module.css'
 import { ClickableWords, FollowedWordContext, KeyInHeadlineContext } from '../follow-word/ClickableWords.tsx'
-import { FollowedWordPathLines } from '../follow-word/FollowedWordPathLines.tsx'
 import { useFollowedWordEvents, useFollowedWordNarration } from '../follow-word/useFollowedWordEvents.ts'
 import type { FollowedWordEvent } from '../follow-word/wordEvents.ts'
 import { layOutFollowedWordPath } from '../follow-word/wordPath.ts'
@@ -35,34 +36,36 @@ import ink from './textStyles.module.css'
  * separately.
  */
 export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFigureAtStep }) {
-  const { layout, chips, titles } = drawing
+  const { layout } = drawing
+  const { margin, right, bottom, headings } = layout
   return (
     <>
       <rect
         data-key-object
         fill="none"
-        x={layout.margin}
-        y={layout.headings.y}
-        width={layout.right - layout.margin}
-        height={Math.max(0, layout.bottom - layout.headings.y)}
+        x={margin}
+        y={headings.y}
+        width={right - margin}
+        height={Math.max(0, bottom - headings.y)}
       />
-      <ChainPositionRow layout={layout} viewModel={drawing.viewModel} />
-      <MapReduceNodeRow chips={chips} layout={layout} />
-      <JobPhaseHeadings layout={layout} titles={titles} />
+      <ChainPositionRow {...drawing} />
+      <MapReduceNodeRow {...drawing} />
+      <JobPhaseHeadings {...drawing} />
       {layout.usesTextRows ? (
-        <TaskTextRows drawing={drawing} />
+        <TaskTextRows {...drawing} />
       ) : layout.scale === 'tiles' ? (
-        <TaskTiles drawing={drawing} />
+        <TaskTiles {...drawing} />
       ) : (
-        <JobColumns drawing={drawing} />
+        <JobColumns {...drawing} />
       )}
     </>
   )
 })
 
-function JobColumns({ drawing }: { drawing: JobFigureAtStep }) {
-  const { layout, viewModel, active, shuffle, replicas } = drawing
-  const reducers = viewModel.reduces.length
+const findClickedWord = ({ target }: MouseEvent) => (target as Element).closest<SVGElement>('[data-key]')?.dataset.key
+
+function JobColumns(drawing: JobFigureAtStep) {
+  const { layout, viewModel, active, shuffle } = drawing
   const writing = new Set(viewModel.pipelines.map(({ split }) => split))
   const followed = useView((view) => view.followedWord)
   const follow = useView((view) => view.followWord)
@@ -93,14 +96,14 @@ function JobColumns({ drawing }: { drawing: JobFigureAtStep }) {
       )
     )
   }
-  // A custom map function receives the file name, and may treat each file differently.
+  // A custom map function may treat each input file differently, so the splits name their files if there are several.
   const showsFiles =
     viewModel.shape.own !== undefined && viewModel.splits.some(({ file }) => file !== viewModel.splits[0]?.file)
   const drawOutputFile = (index: number) => {
     const file = viewModel.outputs[index]
     return file && drawCell('output', index, (cell) => <OutputFileBox {...cell} output={file} />)
   }
-  const maps = viewModel.maps.filter(({ index }) => index < layout.rows.length && !writing.has(index))
+  const maps = viewModel.maps.filter(({ index }) => !writing.has(index))
   return (
     <FollowedWordContext value={followed}>
       <KeyInHeadlineContext value={followed === undefined ? featured : undefined}>
@@ -108,7 +111,7 @@ function JobColumns({ drawing }: { drawing: JobFigureAtStep }) {
         <g
           className={wordPath && styles.following}
           onClick={(event) => {
-            const word = (event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key
+            const word = findClickedWord(event)
             if (word === undefined) return
             event.stopPropagation()
             follow(word === followed ? undefined : word)
@@ -132,24 +135,28 @@ function JobColumns({ drawing }: { drawing: JobFigureAtStep }) {
               ))}
               {layout.isMapOnly
                 ? drawOutputFile(map.index)
-                : drawCell('partition', map.index, (cell) => (
-                    <MapOutputBox {...cell} map={map} active={active} reducers={reducers} />
-                  ))}
+                : drawCell('partition', map.index, (cell) => <MapOutputBox {...cell} map={map} active={active} />)}
             </g>
           ))}
-          <InputBlockReplicas marks={replicas} layout={layout} look={(split) => look(`split ${split}`)} />
-          {viewModel.reduces.slice(0, layout.reduceRows.length).map((reduce) => {
-            return (
-              <g key={reduce.index}>
-                {drawCell('reduce', reduce.index, (cell) => (
-                  <ReduceTaskBox {...cell} reduce={reduce} />
-                ))}
-                {drawOutputFile(reduce.index)}
-              </g>
-            )
-          })}
-          <BackupReduceAttempts drawing={drawing} />
-          {wordPath && <FollowedWordPathLines path={wordPath} />}
+          <InputBlockReplicas {...drawing} look={look} />
+          {viewModel.reduces.map((reduce) => (
+            <g key={reduce.index}>
+              {drawCell('reduce', reduce.index, (cell) => (
+                <ReduceTaskBox {...cell} reduce={reduce} />
+              ))}
+              {drawOutputFile(reduce.index)}
+            </g>
+          ))}
+          <BackupReduceAttempts {...drawing} />
+          {wordPath?.segments.map(({ name, line, width, isTraveled }) => (
+            <path
+              key={name}
+              className={isTraveled ? pathStyles.thread : pathStyles.threadToCome}
+              data-thread={name}
+              d={line}
+              strokeWidth={isTraveled ? width : Math.min(width, 2)}
+            />
+          ))}
         </g>
       </KeyInHeadlineContext>
     </FollowedWordContext>
@@ -166,14 +173,14 @@ function boxKeyOfEvent({ kind, map, reducer }: FollowedWordEvent): string {
 }
 
 /** Draws a small job on a phone, with one row of text for each task in the visible section. */
-function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobFigureAtStep }) {
+function TaskTextRows({ tiles, layout, viewModel }: JobFigureAtStep) {
   const follow = useView((view) => view.followWord)
   const { part, fontSizes } = layout
   const [grid, tasks, letter] =
     part === 'map' ? [tiles?.maps, viewModel.maps, 'm'] : [tiles?.reduces, viewModel.reduces, 'r']
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users choose a word with the sidebar's buttons or search field
-    <g onClick={(event) => follow((event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key)}>
+    <g onClick={(event) => follow(findClickedWord(event))}>
       {tasks.map(({ index, status }) => {
         const box = grid?.boxOf(index)
         if (box === undefined) return null

@@ -1,10 +1,9 @@
-import { memo } from 'react'
 import { columnHeadingFontSize } from '../layout/columnHeadings.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import styles from './JobPhaseHeadings.module.css'
 
 /** The phases as column headings. The current phase is highlighted. */
-export const JobPhaseHeadings = memo(function Headings({ layout, titles }: Pick<JobFigureAtStep, 'layout' | 'titles'>) {
+export function JobPhaseHeadings({ layout, titles }: JobFigureAtStep) {
   const { y, height } = layout.headings
   const tip = height / 4
   return (
@@ -22,7 +21,7 @@ export const JobPhaseHeadings = memo(function Headings({ layout, titles }: Pick<
             </text>
           </g>
         )
-      })}
+      })}{' '}
     </g>
   )
-})
+}

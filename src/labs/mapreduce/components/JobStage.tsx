@@ -1,45 +1,28 @@
 import { useMemo, useState } from 'react'
-import type { World } from '../../../engine/kernel/world.ts'
+import { typedKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { jobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import {
-  MAPREDUCE_CLIENT,
-  MAPREDUCE_MASTER,
-  type MapReduceState,
-  NAMENODE,
-} from '../../../protocols/mapreduce/state.ts'
-import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { mapReduceNodeActions } from '../controls/nodeActions.ts'
 import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
-import { JobDiagram } from '../diagrams/JobDiagram.tsx'
+import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
+import { ShuffleDiagram } from '../diagrams/ShuffleDiagram.tsx'
 import { useFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import type { JobContentKind } from '../layout/columnWidths.ts'
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
-import { JOB_STAGE_NARROW_BREAKPOINT_PX, type JobColumnGroup, layOutJob } from '../layout/jobLayout.ts'
+import { JOB_COLUMN_GROUP_TITLES, type JobColumnGroup, layOutJob } from '../layout/jobLayout.ts'
 import { findColumnGroupOfCurrentEvent } from '../layout/visibleSection.ts'
-import {
-  findJobOnMaster,
-  lastStepOfDisplayedJob,
-  positionOfDisplayedJob,
-  shapeOfDisplayedJob,
-} from '../model/displayedJob.ts'
-import { buildJobViewModel, countJobTasks, listWorkerNames } from '../model/jobViewModel.ts'
+import { findJobOnMaster, lastStepOfDisplayedJob, positionOfDisplayedJob } from '../model/displayedJob.ts'
+import { buildJobViewModel, countJobTasks, listCoordinatingNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
 import { JobFigure } from './JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
-
-const SECTION_BUTTONS = [
-  { part: 'map', label: 'Map' },
-  { part: 'shuffle', label: 'Shuffle' },
-  { part: 'output', label: 'Output' },
-] as const
 
 function contentKindOf({ job, input }: MapReduceConfig): JobContentKind {
   if (job !== 'wordcount') return 'custom'
@@ -56,17 +39,16 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   // A narrow stage shows only one group of columns. The user's choice of group lasts until the step changes.
   const [chosen, setChosen] = useState<{ cursor: number; part: JobColumnGroup }>()
 
-  const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const followed = useMemo(() => findColumnGroupOfCurrentEvent(frame), [frame])
   const { maps, reducers } = useMemo(() => countJobTasks(frame, config), [frame, config])
   const part = reducers === 0 ? 'map' : chosen?.cursor === frame.cursor ? chosen.part : followed
   const jobs = useMemo(() => jobsOf(config), [config])
   const isChain = jobs.length > 1
   const lastStep = lastStepOfDisplayedJob(recording, length, frame.cursor)
-  // The number of keys that each reducer has at the end of the job. With it, each reducer's box gets its final height
-  // from the start, so that nothing moves.
+  // Each reducer's box is sized for the number of keys that it will have at the end of the job, so the boxes do not
+  // move between steps.
   const keys = useMemo(() => {
-    const job = findJobOnMaster(recording.frame(lastStep) as World<MapReduceState>)
+    const job = findJobOnMaster(recording.frame(lastStep))
     return job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)
   }, [recording, lastStep])
   const content = contentKindOf(config)
@@ -78,27 +60,23 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
     [size, zoom, maps, reducers, keys, content, hasBackups, isChain, part, presenting, hasNodes],
   )
   const viewModel = useMemo(
-    () => layout && buildJobViewModel(frame, focus, config, layout.scale !== 'tiles' || layout.usesTextRows),
-    [frame, focus, config, layout],
+    () => layout && buildJobViewModel(frame, config, layout.scale !== 'tiles' || layout.usesTextRows),
+    [frame, config, layout],
   )
   const word = useFollowedWord()
-  const { combiner } = useMemo(() => shapeOfDisplayedJob(frame, config), [frame, config])
   const frameLayout = useMemo(
-    () => viewModel && layout && layOutJobFigureAtStep(frame, focus, viewModel, layout, selectedByUser, combiner, word),
-    [frame, focus, combiner, viewModel, layout, selectedByUser, word],
-  )
-  const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...listWorkerNames(frame)].filter(
-    (id) => frame.status(id) !== undefined,
+    () => viewModel && layout && layOutJobFigureAtStep(frame, viewModel, layout, selectedByUser, word),
+    [frame, viewModel, layout, selectedByUser, word],
   )
   const area = findDiagramArea(size, presenting)
-  const kind = (['shuffle', 'overview'] as const).find((name) => toggles[name])
-  const diagram = area && kind && <JobDiagram kind={kind} opened={opened} area={area} />
+  const Diagram = toggles.shuffle ? ShuffleDiagram : toggles.overview ? ExecutionOverviewDiagram : undefined
+  const diagram = area && Diagram && <Diagram opened={opened} area={area} />
   return (
     <StageFigure
       stage={stage}
       figureClass={styles.figure}
       label={`${isChain ? `${formatChainedJobTitle(jobs, positionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
-      ids={ids}
+      ids={[...listCoordinatingNodes(frame), ...listWorkerNames(frame)]}
       menuTitle={String}
       menuOf={(id) => mapReduceNodeActions(String(id), frame)}
       staticShapes={diagram ?? (frameLayout && <JobFigure drawing={frameLayout} />)}
@@ -106,24 +84,20 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       tableView={viewModel && <JobTable model={viewModel} />}
       actions={<JobActionBar world={frame} selected={selected} />}
     >
-      {size !== undefined &&
-        size.width < JOB_STAGE_NARROW_BREAKPOINT_PX &&
-        reducers > 0 &&
-        !toggles.table &&
-        !diagram && (
-          <div className={styles.parts} role="group" aria-label="Phase to show">
-            {SECTION_BUTTONS.map(({ part: name, label }) => (
-              <button
-                key={name}
-                type="button"
-                aria-pressed={part === name}
-                onClick={() => setChosen({ cursor: frame.cursor, part: name })}
-              >
-                {label}
-              </button>
-            ))}
-          </div>
-        )}
+      {layout?.part && reducers > 0 && !toggles.table && !diagram && (
+        <div className={styles.parts} role="group" aria-label="Phase to show">
+          {typedKeys(JOB_COLUMN_GROUP_TITLES).map((name) => (
+            <button
+              key={name}
+              type="button"
+              aria-pressed={part === name}
+              onClick={() => setChosen({ cursor: frame.cursor, part: name })}
+            >
+              {JOB_COLUMN_GROUP_TITLES[name]}
+            </button>
+          ))}
+        </div>
+      )}
     </StageFigure>
   )
 }

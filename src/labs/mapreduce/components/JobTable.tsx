@@ -7,7 +7,7 @@ import styles from '../follow-word/FollowWordButton.module.css'
 import { formatSplitHosts, type InputSplitViewModel } from '../model/inputSplits.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../model/mapTasks.ts'
-import { type ReduceTaskViewModel, valuesInReduceOrder } from '../model/reduceTasks.ts'
+import { listArrivedKeys, type ReduceTaskViewModel } from '../model/reduceTasks.ts'
 
 /** The maximum number of rows in a table. If there are more, the caption gives the total. */
 const MAX_ROWS = 200
@@ -24,7 +24,7 @@ export function JobTable({ model }: { model: JobViewModel }) {
           'data-row': `m${map.index}`,
           cells: [
             map.index,
-            splits[map.index] && formatSplitHosts(splits[map.index] as InputSplitViewModel),
+            formatSplitHosts(splits[map.index] as InputSplitViewModel),
             map.activity ?? map.status,
             formatWorkers(map),
             map.lineOf === undefined ? map.pairs : `0 (map task ${map.lineOf} reads this split’s text)`,
@@ -85,16 +85,12 @@ function renderPairs(pairs: readonly KeyValuePair[]): ReactNode {
 }
 
 function renderReducerInput({ rows }: ReduceTaskViewModel): ReactNode {
-  return rows
-    .filter(({ values, fresh }) => values.length + fresh.length > 0)
-    .map((row, i) => (
-      <Fragment key={i}>
-        {i > 0 && '; '}
-        <FollowWordButton
-          word={row.word}
-        >{`${formatQuotedKey(row.word)} → [${valuesInReduceOrder(row).join(', ')}]`}</FollowWordButton>
-      </Fragment>
-    ))
+  return listArrivedKeys(rows).map(([word, values], i) => (
+    <Fragment key={i}>
+      {i > 0 && '; '}
+      <FollowWordButton word={word}>{`${formatQuotedKey(word)} → [${values.join(', ')}]`}</FollowWordButton>
+    </Fragment>
+  ))
 }
 
 /** An inline button that starts or stops following a word. */

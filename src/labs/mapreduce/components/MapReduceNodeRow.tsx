@@ -1,10 +1,12 @@
-import { memo } from 'react'
-import type { JobFigureAtStep, MapReduceNodeChip } from '../layout/jobFrameLayout.ts'
+import { padRect } from '../../../scene/graphics/geometry.ts'
+import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
+import type { MapReduceNodeChip } from '../layout/nodeChips.ts'
 import { nodeChipFontSize } from '../layout/nodeChips.ts'
 import styles from './MapReduceNodeRow.module.css'
+import { CenteredText } from './shapes.tsx'
 
 /** Draws the client, the namenode, the master and the workers. Each worker is both a tasktracker and a datanode. */
-export const MapReduceNodeRow = memo(function NodeRow({ chips, layout }: Pick<JobFigureAtStep, 'chips' | 'layout'>) {
+export function MapReduceNodeRow({ chips, layout }: JobFigureAtStep) {
   return (
     <g>
       {chips.map((chip) => (
@@ -12,35 +14,26 @@ export const MapReduceNodeRow = memo(function NodeRow({ chips, layout }: Pick<Jo
       ))}
     </g>
   )
-})
+}
 
 function Chip({ chip, zoom }: { chip: MapReduceNodeChip; zoom: number }) {
   const { address, label, x, y, width, height, status, slow, active, selected } = chip
-  const look = [styles.chip, styles[status], active && styles.active, selected && styles.selected]
+  const box = { x: 0, y: 0, width, height }
   const round = Math.min(8 * zoom, height / 3)
   return (
     <g
-      className={look.filter(Boolean).join(' ')}
+      className={`${styles.chip} ${styles[status] ?? ''} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
       data-node={address}
       data-standing={status}
       transform={`translate(${x} ${y})`}
     >
       <title>{slow === 1 ? address : `${address}, ${slow} times slower`}</title>
       <rect className={styles.frame} width={width} height={height} rx={round} />
-      {selected && (
-        <rect
-          className={styles.halo}
-          x={-3.5 * zoom}
-          y={-3.5 * zoom}
-          width={width + 7 * zoom}
-          height={height + 7 * zoom}
-          rx={round + 3 * zoom}
-        />
-      )}
+      {selected && <rect className={styles.halo} {...padRect(box, 3.5 * zoom)} rx={round + 3 * zoom} />}
       {label !== undefined && (
-        <text className={styles.chipLabel} x={width / 2} y={height / 2} dy="0.35em" fontSize={nodeChipFontSize(zoom)}>
+        <CenteredText box={box} className={styles.chipLabel} fontSize={nodeChipFontSize(zoom)}>
           {label}
-        </text>
+        </CenteredText>
       )}
       {slow !== 1 && label !== undefined && (
         <text className={styles.slow} x={width / 2} y={height + 12 * zoom} fontSize={13 * Math.max(1, zoom)}>

@@ -1,13 +1,12 @@
 import type { ReactNode } from 'react'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import { formatPairValue, quotationMarkForKey } from '../../../protocols/mapreduce/text/phrases.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
 import { offsetsToNarrowPunctuation } from '../layout/text/flowTokens.ts'
 import ink from './textStyles.module.css'
 
-interface MonospaceTextProps {
+interface MonospaceTextProps extends Point {
   text: string
-  x: number
-  y: number
   size: number
   className: string | undefined
   children?: ReactNode
@@ -17,9 +16,9 @@ interface MonospaceTextProps {
  * Monospaced text with narrow punctuation. `text` determines the spacing. To color parts of the text, pass the same
  * characters as `children`, wrapped in `tspan` elements.
  */
-export function MonospaceText({ text, x, y, size, className, children = text }: MonospaceTextProps) {
+export function MonospaceText({ text, size, children = text, ...attributes }: MonospaceTextProps) {
   return (
-    <text className={className} x={x} y={y} dx={offsetsToNarrowPunctuation(text, size)} fontSize={size}>
+    <text {...attributes} dx={offsetsToNarrowPunctuation(text, size)} fontSize={size}>
       {children}
     </text>
   )

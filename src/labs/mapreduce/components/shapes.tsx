@@ -1,5 +1,6 @@
 import type { ComponentProps } from 'react'
 import { categoryFill, categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './boxes/boxes.module.css'
 
@@ -20,10 +21,8 @@ export function reducerFillStyle(reducer: number): string {
   return categoryFill(categoryStyleOf(reducer))
 }
 
-interface ReducerColorSquareProps {
+interface ReducerColorSquareProps extends Point {
   reducer: number
-  x: number
-  y: number
   side: number
   empty?: boolean
 }
@@ -31,12 +30,11 @@ interface ReducerColorSquareProps {
 /**
  * A square in a reducer's pattern: solid, striped or dotted. It is only an outline if there is no data for the reducer.
  */
-export function ReducerColorSquare({ reducer, x, y, side, empty = false }: ReducerColorSquareProps) {
+export function ReducerColorSquare({ reducer, side, empty, ...position }: ReducerColorSquareProps) {
   return (
     <rect
       className={empty ? styles.emptySwatch : styles.swatch}
-      x={x}
-      y={y}
+      {...position}
       width={side}
       height={side}
       rx={side / 5}
@@ -46,7 +44,7 @@ export function ReducerColorSquare({ reducer, x, y, side, empty = false }: Reduc
 }
 
 /** The arrow from one column to the next. */
-export function ColumnArrow({ from, to, y, pale = false }: { from: number; to: number; y: number; pale?: boolean }) {
+export function ColumnArrow({ from, to, y, pale }: { from: number; to: number; y: number; pale: boolean }) {
   if (to - from < 7) return null
   return (
     <path
@@ -58,6 +56,6 @@ export function ColumnArrow({ from, to, y, pale = false }: { from: number; to: n
 }
 
 /** A text in the middle of a box. Set the horizontal alignment with `textAnchor` or a CSS class. */
-export function CenteredText({ box, className, ...props }: { box: PixelRect } & ComponentProps<'text'>) {
-  return <text className={className} {...rectCenter(box)} dy="0.35em" {...props} />
+export function CenteredText({ box, ...props }: { box: PixelRect } & ComponentProps<'text'>) {
+  return <text {...rectCenter(box)} dy="0.35em" {...props} />
 }

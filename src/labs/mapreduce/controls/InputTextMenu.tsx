@@ -1,30 +1,31 @@
 import { type ChangeEvent, type FormEvent, useState } from 'react'
 import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
-import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { fetchTextFile } from '../../../store/loading/scenarioFiles.ts'
-import { useNotices } from '../../../store/notices.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../store/notices.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
+import { inputContentsOf, totalLengthOf } from '../jobSizes.ts'
 import { isWordCountJob, urlSegmentForFile } from '../pages/word-counts/inputUrl.ts'
-import { BUILT_IN_TEXTS, type BuiltInText, createScenarioFromText } from '../textScenario.ts'
+import { createScenarioFromText } from '../textScenario.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { editMapReduceConfig, editMapReduceScenario, useMapReduceScenario } from '../typedRun.ts'
 import styles from './Menus.module.css'
+import { BuiltInTextButtons, SelectWithHint } from './menuFields.tsx'
 
 const WORD_MODES = {
-  asTheyStand: { title: 'Keep', hint: '“It”, “it” and “it,” count as three different words.' },
-  plain: { title: 'Ignore', hint: '“It”, “it” and “it,” count as the same word. “e-mail” counts as two words.' },
-} as const satisfies Record<NonNullable<MapReduceConfig['words']>, unknown>
+  asTheyStand: { label: 'Keep', hint: '“It”, “it” and “it,” count as three different words.' },
+  plain: { label: 'Ignore', hint: '“It”, “it” and “it,” count as the same word. “e-mail” counts as two words.' },
+}
 
 /** A popup that runs the job on another text. The user can type it, open a file, or pick a built-in text. */
 export function InputTextMenu() {
   const [open, setOpen] = useState(false)
   const scenario = useMapReduceScenario()
   const config = scenario?.config
-  const words = config?.words ?? 'asTheyStand'
   const hasOwnFunctions = config !== undefined && config.job !== 'wordcount'
   // The text that the user has typed. It is stored here, outside the popup, so that closing the popup does not discard
   // it.
@@ -37,6 +38,12 @@ export function InputTextMenu() {
     // Restart at step 0, because the steps for the new text are unrelated to the steps of the previous run.
     editMapReduceScenario('text', (old) => createScenarioFromText(title, text, old), 0)
   }
+  const runWhenLoaded = (title: string, loading: Promise<string>) =>
+    void loading.then(
+      (text) => run(title, text),
+      (error: unknown) =>
+        showErrorNotice(`Cannot count the words in ${title}`, [thrownErrorMessage(error)], SHOW_UNTIL_NAVIGATION),
+    )
   const paste = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     run('Your text', typed)
@@ -49,16 +56,7 @@ export function InputTextMenu() {
       setOpen(false)
       return openLargeFile(file)
     }
-    readTextFile(file, MAPREDUCE_LIMITS.bytes).then(
-      (text) => run(file.name, text),
-      (error: unknown) => showReadError(file.name, error),
-    )
-  }
-  const openBuiltIn = (chosen: BuiltInText) => {
-    fetchTextFile(chosen.path).then(
-      (text) => run(chosen.title, text),
-      (error: unknown) => showReadError(chosen.title, error),
-    )
+    runWhenLoaded(file.name, readTextFile(file, MAPREDUCE_LIMITS.bytes))
   }
   return (
     <Popup trigger={<Button>Edit the text</Button>} open={open} onOpenChange={setOpen} aria-label="Input text">
@@ -80,25 +78,12 @@ export function InputTextMenu() {
           </p>
         )}
         {config && isWordCountJob(config) && (
-          <>
-            <label>
-              <span>Case and punctuation</span>
-              <select
-                value={words}
-                onChange={(event) => {
-                  const chosen = event.target.value as keyof typeof WORD_MODES
-                  editMapReduceConfig('words', { words: chosen })
-                }}
-              >
-                {Object.entries(WORD_MODES).map(([value, { title }]) => (
-                  <option key={value} value={value}>
-                    {title}
-                  </option>
-                ))}
-              </select>
-            </label>
-            <p className={styles.hint}>{WORD_MODES[words].hint}</p>
-          </>
+          <SelectWithHint
+            label="Case and punctuation"
+            options={WORD_MODES}
+            value={config.words ?? 'asTheyStand'}
+            onChange={(words) => editMapReduceConfig('words', { words })}
+          />
         )}
         <Button type="submit" weight="solid">
           Run on this text
@@ -107,13 +92,7 @@ export function InputTextMenu() {
           <span>Or open a text file</span>
           <input type="file" accept=".txt,text/plain" onChange={openFile} />
         </label>
-        <div className={styles.choices} role="group" aria-label="Built-in texts">
-          {BUILT_IN_TEXTS.map((text) => (
-            <Button key={text.path} onClick={() => openBuiltIn(text)}>
-              {text.title}
-            </Button>
-          ))}
-        </div>
+        <BuiltInTextButtons onChoose={({ title, path }) => runWhenLoaded(title, fetchTextFile(path))} />
       </form>
     </Popup>
   )
@@ -124,10 +103,8 @@ const MAX_EDITABLE_BYTES = 20_000
 
 /** Returns the job's input as one text, or an empty string if the input is large or a list of pairs. */
 function editableText(scenario: MapReduceScenario): string {
-  const { config } = scenario
-  const files =
-    inputModeOfMapFunction(config) === 'pairs' ? [] : jobInputFiles(config, scenario.files).map(({ data }) => data)
-  if (files.reduce((sum, { length }) => sum + length, 0) > MAX_EDITABLE_BYTES) return ''
+  const files = inputModeOfMapFunction(scenario.config) === 'pairs' ? [] : inputContentsOf(scenario)
+  if (totalLengthOf(files) > MAX_EDITABLE_BYTES) return ''
   return files.map((data) => decodeUtf8(data).trimEnd()).join('\n')
 }
 
@@ -140,25 +117,10 @@ function openWordCountPage(file: File): void {
 }
 
 /**
- * Shows an error for a file that is too large to simulate. The page for large files is no alternative here, because it
- * can only count words and would ignore the user's functions.
+ * Shows an error for a file that is too large to simulate. The file cannot go to the word counts page instead, because
+ * that page would ignore the user's map and reduce functions.
  */
 function refuseLargeFile({ name }: File): void {
-  useNotices.getState().show({
-    kind: 'error',
-    clearsOnNavigation: true,
-    title: `${name} is too large for your functions`,
-    lines: [
-      `In the browser, your functions can process up to ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the job”, then “Download for Hadoop”.`,
-    ],
-  })
-}
-
-function showReadError(name: string, error: unknown): void {
-  useNotices.getState().show({
-    kind: 'error',
-    clearsOnNavigation: true,
-    title: `Cannot count the words in ${name}`,
-    lines: [error instanceof Error ? error.message : String(error)],
-  })
+  const advice = `In the browser, your functions can process up to ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the job”, then “Download for Hadoop”.`
+  showErrorNotice(`${name} is too large for your functions`, [advice], SHOW_UNTIL_NAVIGATION)
 }

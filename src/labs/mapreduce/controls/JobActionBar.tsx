@@ -6,7 +6,7 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
-import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useView } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
@@ -21,6 +21,7 @@ import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
 import { useKeyNoun } from '../follow-word/useKeyNoun.ts'
 import { JobEditorButton } from '../functions/JobEditorButton.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
+import { findClientState, hdfsBlocksByFile } from '../model/nodeStates.ts'
 import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
 import { RecordedCommandsMenu } from '../recorded/RecordedCommandsMenu.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
@@ -30,16 +31,19 @@ import styles from './JobActionBar.module.css'
 import { DEFAULT_SLOWDOWN_FACTOR } from './nodeActions.ts'
 import { useMapReduceToggles } from './useMapReduceToggles.ts'
 
+export interface HadoopActionBarProps {
+  world: World<MapReduceState>
+  selected: Address | undefined
+}
+
 /** The buttons under the job figure. They inject faults at the current step, run the job, or edit the scenario. */
-export function JobActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
+export function JobActionBar({ world, selected }: HadoopActionBarProps) {
   const live = listWorkerNames(world).filter((name) => world.status(name) === 'up')
-  const namenode = world.state(NAMENODE)
-  const files = namenode?.role === 'namenode' ? Object.keys(namenode.files) : []
-  const client = world.state(MAPREDUCE_CLIENT)
-  const hasJob = client?.role === 'client' && client.input.length > 0
+  const files = Object.keys(hdfsBlocksByFile(world))
+  const client = findClientState(world)
+  const hasJob = client !== undefined && client.input.length > 0
   const scenario = useMapReduceScenario()
   const recorded = scenario && recordedJobOf(scenario.config)
-  const hasResult = hasJob && client.phase === 'done'
   const { toggles } = useMapReduceToggles()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
   if (use(WholeStackLayerContext))
@@ -49,19 +53,13 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
         <PhoneViewMenu toggles={toggles} />
       </div>
     )
+  const workerField = choiceField('node', 'Worker', live, selected)
   const faultControls = live.length > 0 && (
     <>
-      <ActionForm
-        label="Crash a worker"
-        fields={[choiceField('node', 'Worker', live, selected)]}
-        onSubmit={{ do: 'crash' }}
-      />
+      <ActionForm label="Crash a worker" fields={[workerField]} onSubmit={{ do: 'crash' }} />
       <ActionForm
         label="Slow down a worker"
-        fields={[
-          choiceField('node', 'Worker', live, selected),
-          integerField('factor', 'Slowdown factor', [1, 100], DEFAULT_SLOWDOWN_FACTOR),
-        ]}
+        fields={[workerField, integerField('factor', 'Slowdown factor', [1, 100], DEFAULT_SLOWDOWN_FACTOR)]}
         onSubmit={{ do: 'slow' }}
       />
     </>
@@ -86,7 +84,7 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
           Run the job
         </Button>
       )}
-      {hasResult && scenario && (
+      {hasJob && client.phase === 'done' && scenario && (
         <Button
           onClick={() => {
             location.hash = `/mapreduce/result/${resultPathOf(scenario, world)}`
@@ -115,7 +113,10 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   )
 }
 
-/** "Edit the text" joins all files into one, which would break functions that depend on the file name. */
+/**
+ * Whether the job's functions may depend on file names. Such a job is not offered "Edit the text", which joins all
+ * files into one.
+ */
 function needsNamedFiles(config: MapReduceConfig): boolean {
   return config.job !== 'wordcount' && config.input !== undefined && 'files' in config.input
 }

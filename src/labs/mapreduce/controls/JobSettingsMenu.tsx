@@ -1,5 +1,5 @@
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
-import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -8,24 +8,22 @@ import { Popup } from '../../../ui/menus/Popup.tsx'
 import { RECORDED_SETTING_REASON } from '../recorded/RecordedCommandsMenu.tsx'
 import { editMapReduceConfig } from '../typedRun.ts'
 import styles from './Menus.module.css'
+import { SelectWithHint } from './menuFields.tsx'
 
-const PARTITIONERS: readonly { value: Partitioner; label: string; hint: string }[] = [
-  {
-    value: 'hash',
+const PARTITIONERS = {
+  hash: {
     label: 'String hash',
     hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Java’s String.hashCode.',
   },
-  {
-    value: 'text',
+  text: {
     label: 'Hadoop Text hash',
     hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Hadoop’s Text.hashCode.',
   },
-  {
-    value: 'firstLetter',
+  firstLetter: {
     label: 'First letter',
     hint: 'Each reducer gets one part of the alphabet. Keys that do not start with a to z go to reducer 0.',
   },
-]
+}
 
 /** A popup with the job's settings. Every change reruns the job immediately. */
 export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
@@ -38,26 +36,15 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
         {isRecorded ? (
           <p className={styles.hint}>{RECORDED_SETTING_REASON}</p>
         ) : (
-          <>
-            <label>
-              <span>Partition by</span>
-              <select
-                value={config.partitioner}
-                onChange={(event) => edit('partitioner', { partitioner: event.target.value as Partitioner })}
-              >
-                {PARTITIONERS.map(({ value, label }) => (
-                  <option key={value} value={value}>
-                    {label}
-                  </option>
-                ))}
-              </select>
-            </label>
-            <p className={styles.hint}>
-              {PARTITIONERS.find(({ value }) => value === config.partitioner)?.hint}
-              {userJobsOf(config).some(({ partition }) => partition !== undefined) &&
-                ' A job with its own partition function ignores this setting.'}
-            </p>
-          </>
+          <SelectWithHint
+            label="Partition by"
+            options={PARTITIONERS}
+            value={config.partitioner}
+            onChange={(partitioner) => edit('partitioner', { partitioner })}
+          >
+            {userJobsOf(config).some(({ partition }) => partition !== undefined) &&
+              ' A job with its own partition function ignores this setting.'}
+          </SelectWithHint>
         )}
         <label className={styles.check}>
           <input

@@ -1,7 +1,6 @@
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
-import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
@@ -11,6 +10,7 @@ import {
   configuredSplitBytes,
   countSplitsOfFiles,
   findSplitSizeForMapCount,
+  inputContentsOf,
   minWorkerCount,
   withWorkerCount,
 } from '../jobSizes.ts'
@@ -26,9 +26,9 @@ export function MapReduceParameters() {
   const { config } = scenario
   if (config.input === undefined) return <HdfsParameters scenario={scenario} />
   const recorded = recordedJobOf(config)
-  const bind = createConfigFieldBinder(config)
   const jobs = userJobsOf(config)
-  // The control would have no effect. These numbers are set in the job editor.
+  // If every job sets its own number of reducers in the job editor, the Reducers control would have no effect and is
+  // hidden.
   const hasReducersPerJob = jobs.length > 0 && jobs.every(({ reducers }) => reducers !== undefined)
   return (
     <>
@@ -44,7 +44,7 @@ export function MapReduceParameters() {
             <NumberStepper
               label="Reducers"
               title="The number of reducers. Each writes one output file."
-              {...bind('reducers', 'reducers')}
+              {...createConfigFieldBinder(config)('reducers', 'reducers')}
               min={1}
               max={MAPREDUCE_LIMITS.reducers}
             />
@@ -80,7 +80,7 @@ function FixedCount({ label, value }: { label: string; value: number }) {
 /** Sets the number of mappers. There is one mapper per split, so this control changes the split size. */
 function MappersStepper({ scenario }: { scenario: MapReduceScenario }) {
   const { config } = scenario
-  const files = jobInputFiles(config, scenario.files).map(({ data }) => data)
+  const files = inputContentsOf(scenario)
   const bytes = configuredSplitBytes(config)
   const mappers = countSplitsOfFiles(files, bytes)
   // If the input is given as lists of pairs, each list has its own mapper, so the number of mappers cannot be changed.

@@ -29,13 +29,16 @@ export function useMapReduceToggles(): ShownToggles {
   )
 }
 
-/** Lists the layers of both figures, because a key step can switch from one figure to the other. */
+/**
+ * Lists the toggles of both the job figure and the machines figure, because a key step can switch from one figure to
+ * the other.
+ */
 export function listMapReduceToggles(scenario: MapReduceScenario): readonly StageToggle[] {
   const all = [false, true].flatMap((machines) => selectToggles(scenario, undefined, true, machines).toggles)
   return [...new Map(all.map((toggle) => [toggle.name, toggle])).values()]
 }
 
-/** @param chosen whether the user has switched the machines view on or off. */
+/** @param chosen the state of the "Machines and racks" toggle, or undefined if the user has not changed it. */
 function selectToggles(
   scenario: MapReduceScenario | undefined,
   builtIn: string | undefined,

@@ -1,7 +1,12 @@
+import { useMemo } from 'react'
+import { typedKeys } from '../../../engine/text/collections.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { type PixelRect, type Point, padRect } from '../../../scene/graphics/geometry.ts'
-import type { JobViewModel } from '../model/jobViewModel.ts'
-import { DiagramArrow, type DiagramArrowTone, DiagramBox, DiagramText, divideEvenly } from './diagramParts.tsx'
+import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { divideEvenly } from '../layout/evenDivision.ts'
+import type { TaskWorkerStatus } from '../model/attempts.ts'
+import { buildJobViewModel } from '../model/jobViewModel.ts'
+import type { DiagramPoint, JobDiagramProps } from './diagramParts.tsx'
+import { DiagramArrow, type DiagramArrowTone, DiagramBox, DiagramText, spreadAround } from './diagramParts.tsx'
 import { EXECUTION_STEPS, type ExecutionStep, findLatestExecutionStep, hasReadInputSplit } from './executionSteps.ts'
 import { DiagramReducerSquare } from './pairText.tsx'
 import { ScaledDiagram } from './ScaledDiagram.tsx'
@@ -20,12 +25,13 @@ const MASTER = { x: 815, y: 8, width: 220, height: 68 }
 const SCHEDULE_Y = 122
 const TOP = 180
 
-const leftOf = ({ x, y, height }: PixelRect): Point => ({ x, y: y + height / 2 })
-const rightOf = ({ x, y, width, height }: PixelRect): Point => ({ x: x + width, y: y + height / 2 })
+const leftOf = ({ x, y, height }: PixelRect): DiagramPoint => [x, y + height / 2]
+const rightOf = ({ x, y, width, height }: PixelRect): DiagramPoint => [x + width, y + height / 2]
 const centerOf = (column: Column) => COLUMNS[column].x + COLUMNS[column].width / 2
 
 /** Draws the six numbered steps of a job. A step gets its label when the run reaches it. */
-export function ExecutionOverviewDiagram({ job, area }: { job: JobViewModel; area: PixelRect }) {
+export function ExecutionOverviewDiagram({ opened: { frame, scenario }, area }: JobDiagramProps) {
+  const job = useMemo(() => buildJobViewModel(frame, scenario.config), [frame, scenario])
   const { maps, reduces, outputs } = job
   const latest = findLatestExecutionStep(job)
   const numberOf = (step: ExecutionStep | undefined) => (step ? EXECUTION_STEPS.indexOf(step) + 1 : 0)
@@ -51,7 +57,7 @@ export function ExecutionOverviewDiagram({ job, area }: { job: JobViewModel; are
         const arrow = (from: Column, to: Column, row: number, tone: DiagramArrowTone) => (
           <DiagramArrow points={[rightOf(boxAt(from, row)), leftOf(boxAt(to, row))]} tone={tone} />
         )
-        const labelY = (column: Column) => leftOf(boxAt(column, 0)).y - 32
+        const labelY = (column: Column) => rectCenter(boxAt(column, 0)).y - 32
         return (
           <>
             <DiagramBox box={USER_PROGRAM} radius={34} label="User program" />
@@ -72,14 +78,13 @@ export function ExecutionOverviewDiagram({ job, area }: { job: JobViewModel; are
                 {map.partitions?.map(({ records }, reducer) => {
                   const disk = boxAt('disk', map.index)
                   const x = divideEvenly(disk.x + 12, disk.x + disk.width - 12, reduces.length, 0, reducer).center
-                  const worker = leftOf(boxAt('reduce', reducer))
-                  const tip = { x: worker.x, y: worker.y + 13 * (map.index - (maps.length - 1) / 2) }
+                  const tipY = spreadAround(rectCenter(boxAt('reduce', reducer)).y, map.index, maps.length, 13)
                   const tone = toneOf('remote read', reduces[reducer]?.pieces[map.index] === 'here')
                   return (
                     records > 0 && (
                       <g key={reducer}>
-                        <DiagramReducerSquare reducer={reducer} x={x} y={leftOf(disk).y} />
-                        <DiagramArrow points={[rightOf(disk), tip]} tone={tone} width={3} />
+                        <DiagramReducerSquare reducer={reducer} x={x} y={rectCenter(disk).y} />
+                        <DiagramArrow points={[rightOf(disk), [COLUMNS.reduce.x, tipY]]} tone={tone} width={3} />
                       </g>
                     )
                   )
@@ -111,7 +116,7 @@ export function ExecutionOverviewDiagram({ job, area }: { job: JobViewModel; are
             {label('local write', 726, labelY('map'))}
             {label('remote read', 1106, TOP - 24)}
             {label('write', 1538, labelY('reduce'))}
-            {(Object.keys(COLUMNS) as Column[]).map((column) => (
+            {typedKeys(COLUMNS).map((column) => (
               <DiagramText key={column} x={centerOf(column)} y={height - 16} anchor="middle" size={28}>
                 {COLUMNS[column].title}
               </DiagramText>
@@ -124,15 +129,7 @@ export function ExecutionOverviewDiagram({ job, area }: { job: JobViewModel; are
 }
 
 /** The arrow from the master to the workers of one phase, with an outline around these workers. */
-function SchedulingArrow({
-  column,
-  bottom,
-  tone,
-}: {
-  column: 'map' | 'reduce'
-  bottom: number
-  tone: DiagramArrowTone
-}) {
+function SchedulingArrow({ column, bottom, tone }: { column: Column; bottom: number; tone: DiagramArrowTone }) {
   const { x, width } = COLUMNS[column]
   const outline = padRect({ x, y: TOP, width, height: bottom - TOP }, 10)
   const startX = MASTER.x + MASTER.width * (column === 'map' ? 0.35 : 0.65)
@@ -142,23 +139,17 @@ function SchedulingArrow({
       <DiagramArrow
         tone={tone}
         points={[
-          { x: startX, y: MASTER.y + MASTER.height },
-          { x: startX, y: SCHEDULE_Y },
-          { x: centerOf(column), y: SCHEDULE_Y },
-          { x: centerOf(column), y: outline.y },
+          [startX, MASTER.y + MASTER.height],
+          [startX, SCHEDULE_Y],
+          [centerOf(column), SCHEDULE_Y],
+          [centerOf(column), outline.y],
         ]}
       />
     </>
   )
 }
 
-function WorkerBox({
-  box,
-  task: { worker, down },
-}: {
-  box: PixelRect
-  task: { worker: string | undefined; down: boolean }
-}) {
+function WorkerBox({ box, task: { worker, down } }: { box: PixelRect; task: TaskWorkerStatus }) {
   const look = worker === undefined ? 'planned' : down ? 'failed' : 'plain'
   return <DiagramBox box={box} look={look} label={`Worker ${truncateLabel(worker ?? '', 5)}`} />
 }

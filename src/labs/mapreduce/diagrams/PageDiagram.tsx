@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
+import { ORIGIN_POINT, padRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import { DIAGRAM_WIDTH, ScaledDiagram } from './ScaledDiagram.tsx'
 
-const PHONE_WIDTH_PX = 560
 /** On a phone, a diagram is laid out narrower, so that its text stays readable. */
 const NARROW_DIAGRAM_WIDTH = 760
 const MARGIN_PX = 4
@@ -17,8 +18,8 @@ interface PageDiagramProps {
 
 /** A diagram that fills the figure area of a page. */
 export function HadoopPageDiagram({ size, name, label, children }: PageDiagramProps) {
-  const width = size.width < PHONE_WIDTH_PX ? NARROW_DIAGRAM_WIDTH : DIAGRAM_WIDTH
-  const area = { x: MARGIN_PX, y: MARGIN_PX, width: size.width - 2 * MARGIN_PX, height: size.height - 2 * MARGIN_PX }
+  const width = size.width < STAGE_PHONE_BREAKPOINT_px ? NARROW_DIAGRAM_WIDTH : DIAGRAM_WIDTH
+  const area = padRect({ ...ORIGIN_POINT, ...size }, -MARGIN_PX)
   return (
     <svg width={size.width} height={size.height} role="img" aria-label={label}>
       <ScaledDiagram area={area} name={name} width={width}>

@@ -1,22 +1,25 @@
 import type { ReactNode } from 'react'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import { GAP_BEFORE_CODE_PANE_PX } from '../layout/jobLayout.ts'
 import styles from './diagram.module.css'
 
-/** Diagrams are laid out in the pixels of a 1920x1080 projector, and then scaled as a whole. */
+/**
+ * The width at which a diagram is laid out, chosen for a 1920x1080 projector. The finished diagram is then scaled to
+ * fit the stage.
+ */
 export const DIAGRAM_WIDTH = 1776
 const MIN_HEIGHT = 640
 const MAX_HEIGHT = 900
 
-const MIN_STAGE_WIDTH_PX = 560
 const ACTION_BAR_HEIGHT_PX = 68
 const SIDE_MARGIN_PX = 32
 const VERTICAL_MARGIN_FRACTION = 0.012
 
 /** Returns the part of a stage that a diagram fills, or undefined if its text would be too small to read. */
 export function findDiagramArea(size: ElementSize | undefined, isPresenting: boolean): PixelRect | undefined {
-  if (size === undefined || size.width < MIN_STAGE_WIDTH_PX) return undefined
+  if (size === undefined || size.width < STAGE_PHONE_BREAKPOINT_px) return undefined
   const [x, y] = [SIDE_MARGIN_PX, size.width * VERTICAL_MARGIN_FRACTION]
   const height = size.height - 2 * y - (isPresenting ? 0 : ACTION_BAR_HEIGHT_PX)
   const width = size.width - 2 * x - (isPresenting ? GAP_BEFORE_CODE_PANE_PX : 0)
@@ -28,7 +31,7 @@ interface ScaledDiagramProps {
   /** The name of the diagram, for tests. */
   readonly name: string
   readonly width?: number
-  /** Draws the diagram. The height follows the shape of the area. */
+  /** Draws the diagram. It receives the height that gives the diagram about the same aspect ratio as `area`. */
   readonly children: (height: number) => ReactNode
 }
 

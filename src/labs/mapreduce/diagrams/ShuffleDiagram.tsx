@@ -1,11 +1,15 @@
+import { useMemo } from 'react'
 import { categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { divideEvenly } from '../layout/evenDivision.ts'
+import { buildJobViewModel } from '../model/jobViewModel.ts'
 import styles from './diagram.module.css'
-import { DiagramArrow, DiagramBox, DiagramText, divideEvenly } from './diagramParts.tsx'
+import type { JobDiagramProps } from './diagramParts.tsx'
+import { DiagramArrow, DiagramBox, DiagramText, spreadAround } from './diagramParts.tsx'
 import { DiagramKeyGroup, DiagramPair, DiagramReducerSquare } from './pairText.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from './ScaledDiagram.tsx'
 import type { ShuffleDiagramModel, ShuffleMapper, ShuffleReducer } from './shuffleModel.ts'
+import { buildShuffleDiagramModel } from './shuffleModel.ts'
 
 const HEADING_Y = 18
 const TOP = 54
@@ -17,10 +21,16 @@ const BARRIER_X = 1550
 const PAIR_SPACING = 58
 const ARROW_SPACING = 38
 
+const shuffleStartX = ({ hasCombiner }: ShuffleDiagramModel) =>
+  hasCombiner ? COMBINER.x + COMBINER.width : MAPPER_WIDTH
+
 /** Draws every pair of a small job on its path from a mapper, through the shuffle, to a reducer and its output. */
-export function ShuffleDiagram({ model, area }: { model: ShuffleDiagramModel; area: PixelRect }) {
+export function ShuffleDiagram({ opened: { frame, scenario, recording, length }, area }: JobDiagramProps) {
+  const { config } = scenario
+  const final = useMemo(() => buildJobViewModel(recording.frame(length), config), [recording, length, config])
+  const model = buildShuffleDiagramModel(buildJobViewModel(frame, config), final, config)
   const { mappers, reducers, barrier } = model
-  const shuffleX = model.hasCombiner ? COMBINER.x + COMBINER.width : MAPPER_WIDTH
+  const shuffleX = shuffleStartX(model)
   return (
     <ScaledDiagram area={area} name="shuffle">
       {(height) => {
@@ -28,19 +38,30 @@ export function ShuffleDiagram({ model, area }: { model: ShuffleDiagramModel; ar
         const mapperRow = (i: number) => divideEvenly(TOP, bottom, mappers.length, 24, i)
         const reducerRow = (i: number) => divideEvenly(TOP, bottom, reducers.length, 31, i)
         const pairs = mappers.flatMap(({ stored }, m) =>
-          stored.map((pair, i) => ({ ...pair, y: spread(mapperRow(m).center, i, stored.length, PAIR_SPACING) })),
+          stored.map((pair, i) => ({ ...pair, y: spreadAround(mapperRow(m).center, i, stored.length, PAIR_SPACING) })),
         )
         return (
           <>
-            <ShuffleHeadings model={model} shuffleX={shuffleX} />
+            <ShuffleHeadings {...model} />
             {reducers.map(({ index }, row) => {
               const incoming = pairs.filter(({ reducer }) => reducer === index)
               const { center, size } = reducerRow(row)
               const spacing = Math.min(ARROW_SPACING, (size - 30) / incoming.length)
               return incoming.map(({ y, isFetched }, i) => {
-                const tip = { x: REDUCER.x, y: spread(center, i, incoming.length, spacing) }
-                const tone = categoryStyleOf(index)
-                return isFetched && <DiagramArrow key={y} points={[{ x: shuffleX, y }, tip]} tone={tone} isCurved />
+                const tipY = spreadAround(center, i, incoming.length, spacing)
+                return (
+                  isFetched && (
+                    <DiagramArrow
+                      key={y}
+                      points={[
+                        [shuffleX, y],
+                        [REDUCER.x, tipY],
+                      ]}
+                      tone={categoryStyleOf(index)}
+                      isCurved
+                    />
+                  )
+                )
               })
             })}
             {mappers.map((mapper, i) => (
@@ -69,17 +90,8 @@ export function ShuffleDiagram({ model, area }: { model: ShuffleDiagramModel; ar
   )
 }
 
-/** Returns the position of item `index` of `count` items that are centered on `center`. */
-const spread = (center: number, index: number, count: number, spacing: number) =>
-  center + (index - (count - 1) / 2) * spacing
-
-function ShuffleHeadings({
-  model: { phase, hasCombiner },
-  shuffleX,
-}: {
-  model: ShuffleDiagramModel
-  shuffleX: number
-}) {
+function ShuffleHeadings(model: ShuffleDiagramModel) {
+  const { phase, hasCombiner } = model
   const toneOf = (column: typeof phase) => (column === phase ? 'strong' : 'label')
   return (
     <>
@@ -91,7 +103,7 @@ function ShuffleHeadings({
           Combined
         </DiagramText>
       )}
-      <DiagramText x={(shuffleX + REDUCER.x) / 2} y={HEADING_Y} anchor="middle" tone={toneOf('shuffle')}>
+      <DiagramText x={(shuffleStartX(model) + REDUCER.x) / 2} y={HEADING_Y} anchor="middle" tone={toneOf('shuffle')}>
         {hasCombiner ? 'Shuffle' : 'Shuffle and sort'}
       </DiagramText>
       <DiagramText x={REDUCER.x} y={HEADING_Y}>
@@ -112,9 +124,9 @@ interface RowProps {
 function MapperBoxes({ mapper, model, row: { from, size, center } }: RowProps & { mapper: ShuffleMapper }) {
   const { emitted, stored, worker, down, lost, status } = mapper
   const { hasCombiner, showsWorkers } = model
-  const right = hasCombiner ? COMBINER.x + COMBINER.width : MAPPER_WIDTH
+  const right = shuffleStartX(model)
   const box = { x: 0, y: from, width: MAPPER_WIDTH, height: size }
-  const yOf = (i: number, count: number) => spread(center, i, count, PAIR_SPACING)
+  const yOf = (i: number, count: number) => spreadAround(center, i, count, PAIR_SPACING)
   const namesWorker = showsWorkers && worker !== undefined
   return (
     <g>
@@ -152,8 +164,8 @@ function MapperBoxes({ mapper, model, row: { from, size, center } }: RowProps & 
         <>
           <DiagramArrow
             points={[
-              { x: MAPPER_WIDTH, y: center },
-              { x: COMBINER.x, y: center },
+              [MAPPER_WIDTH, center],
+              [COMBINER.x, center],
             ]}
             tone="done"
             width={3}
@@ -196,7 +208,7 @@ function ReducerBoxes({ reducer, model, row: { from, size, center } }: RowProps 
           key={group[0]}
           group={group}
           x={REDUCER.x + 32}
-          y={spread(center + 28, i, groups.length, lineHeight)}
+          y={spreadAround(center + 28, i, groups.length, lineHeight)}
           maxSize={lineHeight / 1.42}
           maxWidth={REDUCER.width - 64}
           isHighlighted={model.phase === 'shuffle' && model.barrier === undefined}
@@ -204,8 +216,8 @@ function ReducerBoxes({ reducer, model, row: { from, size, center } }: RowProps 
       ))}
       <DiagramArrow
         points={[
-          { x: REDUCER.x + REDUCER.width + 10, y: center },
-          { x: OUTPUT_X - 10, y: center },
+          [REDUCER.x + REDUCER.width + 10, center],
+          [OUTPUT_X - 10, center],
         ]}
         tone={output ? 'done' : 'planned'}
       />
@@ -221,7 +233,7 @@ function ReducerBoxes({ reducer, model, row: { from, size, center } }: RowProps 
           key={pair[0]}
           pair={pair}
           x={file.x + file.width / 2}
-          y={spread(center, i, output.length, Math.min(PAIR_SPACING, fileHeight / output.length))}
+          y={spreadAround(center, i, output.length, Math.min(PAIR_SPACING, fileHeight / output.length))}
           anchor="middle"
           maxWidth={Math.min(file.width - 16, (3.4 * fileHeight) / output.length)}
         />

@@ -1,8 +1,20 @@
 import type { ReactNode } from 'react'
-import { formatSvgPoint, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
+import { CenteredText } from '../components/shapes.tsx'
+import type { MapReduceRun } from '../typedRun.ts'
 import styles from './diagram.module.css'
 
 type DiagramBoxStyle = 'plain' | 'strong' | 'group' | 'planned' | 'failed' | 'current' | 'data' | 'changed'
+
+/** The props of the simple diagrams that can replace the columns of a small job. */
+export interface JobDiagramProps {
+  readonly opened: MapReduceRun
+  readonly area: PixelRect
+}
+
+/** Returns the position of item `index` of `count` evenly spaced items that are centered on `center`. */
+export const spreadAround = (center: number, index: number, count: number, spacing: number): number =>
+  center + (index - (count - 1) / 2) * spacing
 
 interface DiagramBoxProps {
   readonly box: PixelRect
@@ -18,9 +30,9 @@ export function DiagramBox({ box, look = 'plain', radius = 16, label, fontSize =
     <g className={styles.box} data-look={look}>
       <rect {...box} rx={radius} />
       {label !== undefined && (
-        <text {...rectCenter(box)} dy="0.35em" textAnchor="middle" fontSize={fontSize}>
+        <CenteredText box={box} textAnchor="middle" fontSize={fontSize}>
           {label}
-        </text>
+        </CenteredText>
       )}
     </g>
   )
@@ -34,20 +46,21 @@ interface DiagramTextProps extends Point {
 }
 
 /** A line of text that is vertically centered on `y`. */
-export function DiagramText({ x, y, anchor = 'start', size = 30, tone = 'label', children }: DiagramTextProps) {
-  return (
-    <text className={styles.text} data-tone={tone} x={x} y={y} dy="0.35em" textAnchor={anchor} fontSize={size}>
-      {children}
-    </text>
-  )
+export function DiagramText({ anchor = 'start', size = 30, tone = 'label', ...rest }: DiagramTextProps) {
+  return <text className={styles.text} data-tone={tone} dy="0.35em" textAnchor={anchor} fontSize={size} {...rest} />
 }
 
-/** `planned`: has not happened yet. `current`: the latest event. A number is the color of a category, from 1 to 5. */
+/**
+ * The color of an arrow: `planned` for a future event, `done` for a past event, and `current` for the latest event. A
+ * number from 1 to 5 selects a category color.
+ */
 export type DiagramArrowTone = 'planned' | 'done' | 'current' | number
+
+export type DiagramPoint = readonly [x: number, y: number]
 
 interface DiagramArrowProps {
   /** The corners of the arrow, from its tail to its tip. */
-  readonly points: readonly [Point, ...Point[], Point]
+  readonly points: readonly DiagramPoint[]
   readonly tone: DiagramArrowTone
   readonly width?: number
   /** Draws an S-shaped curve from the first point to the last, which starts and ends horizontally. */
@@ -55,16 +68,16 @@ interface DiagramArrowProps {
 }
 
 export function DiagramArrow({ points, tone, width = tone === 'planned' ? 2.5 : 5, isCurved }: DiagramArrowProps) {
-  const [tail] = points
-  const tip = points.at(-1) as Point
-  const previous = isCurved ? { x: tail.x, y: tip.y } : (points.at(-2) as Point)
+  const corners = points.map(([x, y]) => ({ x, y }))
+  const [tail, tip] = [corners[0], corners.at(-1)] as [Point, Point]
+  const previous = isCurved ? { x: tail.x, y: tip.y } : (corners.at(-2) as Point)
   const angle = Math.atan2(tip.y - previous.y, tip.x - previous.x)
   const head = 10 + 2 * width
   const neck = { x: tip.x - head * Math.cos(angle), y: tip.y - head * Math.sin(angle) }
   const middle = (tail.x + neck.x) / 2
   const path = isCurved
     ? `M${formatSvgPoint(tail)}C${middle} ${tail.y} ${middle} ${tip.y} ${formatSvgPoint(neck)}`
-    : `M${[...points.slice(0, -1), neck].map(formatSvgPoint).join('L')}`
+    : `M${[...corners.slice(0, -1), neck].map(formatSvgPoint).join('L')}`
   return (
     <g className={styles.arrow} data-tone={tone}>
       {/* A gap around the line shows which of two crossing arrows is on top. */}
@@ -76,11 +89,4 @@ export function DiagramArrow({ points, tone, width = tone === 'planned' ? 2.5 : 
       />
     </g>
   )
-}
-
-/** Divides a length into `count` equal parts with gaps between them, and returns the part at `index`. */
-export function divideEvenly(start: number, end: number, count: number, gap: number, index: number) {
-  const size = (end - start - (count - 1) * gap) / count
-  const from = start + index * (size + gap)
-  return { from, size, center: from + size / 2 }
 }

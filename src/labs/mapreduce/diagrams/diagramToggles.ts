@@ -1,10 +1,11 @@
+import { typedKeys } from '../../../engine/text/collections.ts'
 import { workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import type { FigureToggle } from '../../../ui/stage/ViewMenu.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { fitsExecutionOverview } from './executionSteps.ts'
 import { fitsShuffleDiagram } from './shuffleModel.ts'
 
-/** The diagrams that can replace the figure. A key step switches one on with `show`. */
+/** The diagrams that can replace the figure. A key step selects a diagram by naming it in its `show` field. */
 const DIAGRAM_LABELS = {
   shuffle: 'Shuffle diagram',
   overview: 'Execution overview diagram',
@@ -16,7 +17,9 @@ export type DiagramToggleName = keyof typeof DIAGRAM_LABELS
 
 const MAX_MACHINES = 6
 
-/** Returns the View menu's entries for the diagrams that suit a scenario and have enough space for it. */
+/**
+ * Returns the View menu's entries for the diagrams that apply to the scenario and can fit all its tasks or machines.
+ */
 export function listDiagramToggles(
   scenario: MapReduceScenario,
   showsMachines: boolean,
@@ -32,7 +35,7 @@ export function listDiagramToggles(
     readPath: !hasJob && scenario.actions.some((action) => action.do === 'read'),
     disks: !hasJob && hasFewMachines && workers.every(({ disk_mb }) => disk_mb !== undefined),
   }
-  return (Object.keys(DIAGRAM_LABELS) as DiagramToggleName[])
+  return typedKeys(DIAGRAM_LABELS)
     .filter((name) => isOffered[name])
     .map((name) => ({ name, label: DIAGRAM_LABELS[name], on: false }))
 }

@@ -12,7 +12,10 @@ export type ExecutionStep = (typeof EXECUTION_STEPS)[number]
 const MAX_MAP_TASKS = 6
 const MAX_REDUCERS = 3
 
-/** Whether a job has few enough tasks for the diagram. A single text is not measured, because it may be large. */
+/**
+ * Whether a job has few enough tasks for the diagram. Returns false if the input is a single text, which may be too
+ * large to split quickly.
+ */
 export function fitsExecutionOverview(config: MapReduceConfig): boolean {
   const { input } = config
   const [{ reducers }, ...laterJobs] = jobsOf(config)

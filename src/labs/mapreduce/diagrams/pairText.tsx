@@ -68,7 +68,10 @@ export function DiagramKeyGroup({ group: [fullKey, values], x, y, maxSize, maxWi
   )
 }
 
-/** The square in a reducer's color and pattern, centered on a point. The scale enlarges the pattern too. */
+/**
+ * Draws a square in a reducer's color and pattern, centered on a point. It is enlarged with a transform, so that the
+ * fill pattern grows too.
+ */
 export function DiagramReducerSquare({ reducer, x, y }: Point & { readonly reducer: number }) {
   return (
     <rect

@@ -1,9 +1,10 @@
+import { sort } from 'd3-array'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { comparePairKeys } from '../../../protocols/mapreduce/data/pairs.ts'
-import type { KeyValuePair, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
+import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../model/mapTasks.ts'
-import { valuesInReduceOrder } from '../model/reduceTasks.ts'
+import { listArrivedKeys } from '../model/reduceTasks.ts'
 
 const MAX_MAPPERS = 4
 const MAX_PAIRS_PER_MAPPER = 2
@@ -27,7 +28,7 @@ interface ShuffledPair {
   readonly isFetched: boolean
 }
 
-export interface ShuffleMapper extends Pick<MapTaskViewModel, 'worker' | 'down' | 'lost' | 'status'> {
+export interface ShuffleMapper extends MapTaskViewModel {
   /** The live workers that store the mapper's input. */
   readonly inputHosts: readonly string[]
   readonly emitted: readonly KeyValuePair[]
@@ -38,7 +39,7 @@ export interface ShuffleMapper extends Pick<MapTaskViewModel, 'worker' | 'down' 
 export interface ShuffleReducer {
   readonly index: number
   /** The values that have arrived, grouped by key. The keys are sorted. */
-  readonly groups: readonly (readonly [key: string, values: readonly ValueOfPair[]])[]
+  readonly groups: ReturnType<typeof listArrivedKeys>
   /** The pairs in the reducer's output file. Undefined until the file is stored. */
   readonly output: readonly KeyValuePair[] | undefined
 }
@@ -51,15 +52,21 @@ export interface ShuffleDiagramModel {
   readonly hasCombiner: boolean
   /** The workers are named only if a task has to move to another worker during the run. */
   readonly showsWorkers: boolean
-  /** The barrier is drawn only if reducers start early. Otherwise no reducer ever waits at it. */
+  /**
+   * Whether reduce must still wait for map tasks. Undefined if the reducers start only after all map tasks are done,
+   * because the barrier is then not drawn.
+   */
   readonly barrier: 'closed' | 'open' | undefined
 }
 
-/** @param final the job at the end of the run. It fixes the order of the reducers, so that nothing moves. */
+/**
+ * @param final the job at the end of the run. The reducers are ordered by their final keys, so their order is the same
+ *   at every step.
+ */
 export function buildShuffleDiagramModel(
   job: JobViewModel,
   final: JobViewModel,
-  { combiner, slowstart }: Pick<MapReduceConfig, 'combiner' | 'slowstart'>,
+  { combiner, slowstart }: MapReduceConfig,
 ): ShuffleDiagramModel {
   const mappers = job.maps.map((map) => buildMapper(map, job))
   const firstKeyOf = ({ index }: ShuffleReducer): KeyValuePair => [final.reduces[index]?.rows[0]?.word ?? '', 0]
@@ -68,7 +75,7 @@ export function buildShuffleDiagramModel(
       const file = job.outputs[index]
       return {
         index,
-        groups: rows.map((row) => [row.word, valuesInReduceOrder(row)] as const).filter(([, { length }]) => length > 0),
+        groups: listArrivedKeys(rows),
         output: file?.status === 'stored' ? file.pairs : undefined,
       }
     })
@@ -86,13 +93,11 @@ export function buildShuffleDiagramModel(
 }
 
 function buildMapper(map: MapTaskViewModel, { reduces, splits }: JobViewModel): ShuffleMapper {
-  const { worker, down, lost, status, emission, partitions = [] } = map
+  const { emission, partitions = [] } = map
   const emitted = emission?.lines.flat() ?? []
-  const positionOf = ({ pair }: ShuffledPair) => emitted.findIndex(([key]) => key === pair[0])
-  const stored = partitions
-    .flatMap(({ pairs }, reducer) =>
-      pairs.map((pair) => ({ pair, reducer, isFetched: reduces[reducer]?.pieces[map.index] === 'here' })),
-    )
-    .sort((a, b) => positionOf(a) - positionOf(b))
-  return { worker, down, lost, status, inputHosts: splits[map.index]?.hosts ?? [], emitted, stored }
+  const pairs = partitions.flatMap((partition, reducer) =>
+    partition.pairs.map((pair) => ({ pair, reducer, isFetched: reduces[reducer]?.pieces[map.index] === 'here' })),
+  )
+  const stored = sort(pairs, ({ pair }) => emitted.findIndex(([key]) => key === pair[0]))
+  return { ...map, inputHosts: splits[map.index]?.hosts ?? [], emitted, stored }
 }

@@ -1,4 +1,5 @@
 import { createContext, useContext } from 'react'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { KeyValuePairSpans, MonospaceText } from '../components/MonospaceText.tsx'
 import ink from '../components/textStyles.module.css'
 import type { TextTokenAtPixel } from '../layout/text/boxText.ts'
@@ -36,7 +37,7 @@ export function ClickableWords({ words, tone = ink.data, size }: FollowableWords
 interface FollowableWordClickAreaProps {
   keys: FigureTextToken['keys']
   /** The rectangle of the highlight behind the content. */
-  highlightBox: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
+  highlightBox: PixelRect
   children: React.ReactNode
 }
 
@@ -67,6 +68,6 @@ export function WordClickTarget({ keys, highlightBox, children }: FollowableWord
 }
 
 /** Returns the highlight rectangle for a whole row of a box. */
-export function rowHighlightBox({ x, y, width }: { x: number; y: number; width: number }, size: number) {
+export function rowHighlightBox({ x, y, width }: Omit<PixelRect, 'height'>, size: number): PixelRect {
   return { x: x - 3, y: y - size * 0.92, width: width + 6, height: size * 1.2 }
 }

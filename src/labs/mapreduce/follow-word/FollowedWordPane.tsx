@@ -1,8 +1,7 @@
+import type { LucideIcon } from 'lucide-react'
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import { type FormEvent, useMemo, useState } from 'react'
-import type { World } from '../../../engine/kernel/world.ts'
 import { openQuestionInWhyPanel } from '../../../features/why/whyStore.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -14,6 +13,7 @@ import styles from './FollowedWordPane.module.css'
 import { summarizeWordByPhase } from './phaseSummaries.ts'
 import { useFollowedWordEvents } from './useFollowedWordEvents.ts'
 import { useKeyNoun } from './useKeyNoun.ts'
+import type { FollowedWordEvent } from './wordEvents.ts'
 import { wordEventsOfJob } from './wordEvents.ts'
 
 /** The number of words shown before the user asks for more. */
@@ -23,10 +23,8 @@ const MAX_SUGGESTIONS = 60
 /** Shows what happened to the followed word in each phase, with buttons that jump to the steps that affect it. */
 export function FollowedWordPane() {
   const opened = useMapReduceRun()
-  const word = useView((view) => view.followedWord)
+  const { word, words, noun } = useWordChoice()
   const events = useFollowedWordEvents()
-  const words = useOutputWords()
-  const noun = useKeyNoun()
   if (opened === undefined) return null
   const world = opened.frame
   const shape = shapeOfDisplayedJob(world, opened.scenario.config)
@@ -34,10 +32,16 @@ export function FollowedWordPane() {
   const eventsOfJob = wordEventsOfJob(events, positionOfDisplayedJob(world))
   const { cursor } = opened
   const isMissing = eventsOfJob.length === 0 && words.length > 0 && !words.some(([key]) => key === word)
-  const now = events.filter(({ step }) => step === cursor).map(({ kind }) => kind)
-  const before = events.findLast(({ step }) => step < cursor)?.step
-  const next = events.find(({ step }) => step > cursor)?.step
-  const goTo = (step: number | undefined) => step !== undefined && usePlayer.getState().seek(step)
+  const now = events.filter(({ step }) => step === cursor)
+  const renderJumpButton = (direction: string, Icon: LucideIcon, event: FollowedWordEvent | undefined) => (
+    <Button
+      aria-label={`${direction} step with “${word}”`}
+      disabled={!event}
+      onClick={() => event && usePlayer.getState().seek(event.step)}
+    >
+      <Icon size={18} aria-hidden="true" />
+    </Button>
+  )
   return (
     <section
       className={`${shared.pane} ${styles.pane}`}
@@ -54,16 +58,16 @@ export function FollowedWordPane() {
             >
               Why?
             </Button>
-            <Button
-              aria-label={`Previous step with “${word}”`}
-              disabled={before === undefined}
-              onClick={() => goTo(before)}
-            >
-              <ChevronLeft size={18} aria-hidden="true" />
-            </Button>
-            <Button aria-label={`Next step with “${word}”`} disabled={next === undefined} onClick={() => goTo(next)}>
-              <ChevronRight size={18} aria-hidden="true" />
-            </Button>
+            {renderJumpButton(
+              'Previous',
+              ChevronLeft,
+              events.findLast(({ step }) => step < cursor),
+            )}
+            {renderJumpButton(
+              'Next',
+              ChevronRight,
+              events.find(({ step }) => step > cursor),
+            )}
           </div>
         )}
       </header>
@@ -77,7 +81,7 @@ export function FollowedWordPane() {
       {word !== undefined && !isMissing && (
         <ul className={styles.path}>
           {summarizeWordByPhase(word, eventsOfJob, shape).map(({ kind, count, label, detail }) => (
-            <li key={kind} data-stage={kind} data-now={now.some((item) => item === kind) || undefined}>
+            <li key={kind} data-stage={kind} data-now={now.some((item) => item.kind === kind) || undefined}>
               <b>{count?.toLocaleString('en') ?? '–'}</b>
               <span>{label}</span>
               <em>{detail}</em>
@@ -102,10 +106,7 @@ export function WordToFollowPicker() {
 
 /** A field that shows the followed word and searches for another word. */
 function WordSearchField() {
-  const word = useView((view) => view.followedWord)
-  const follow = useView((view) => view.followWord)
-  const words = useOutputWords()
-  const noun = useKeyNoun()
+  const { word, follow, words, noun } = useWordChoice()
   const [text, setText] = useState(word ?? '')
   const find = (event: FormEvent) => {
     event.preventDefault()
@@ -145,11 +146,8 @@ const startsWith = (key: string, text: string) => key.toLowerCase().startsWith(t
 
 /** Lists words to follow, most frequent first. */
 function SuggestedWords() {
-  const word = useView((view) => view.followedWord)
-  const follow = useView((view) => view.followWord)
+  const { word, follow, words, noun } = useWordChoice()
   const revealsFuture = useView((view) => view.revealsFuture)
-  const words = useOutputWords()
-  const noun = useKeyNoun()
   const [all, setAll] = useState(false)
   if (words.length === 0) return null
   const shown = words.slice(0, all ? MAX_SUGGESTIONS : INITIAL_SUGGESTIONS)
@@ -179,13 +177,18 @@ function SuggestedWords() {
   )
 }
 
-/** Returns the words in the displayed job's output at that job's last recorded step. */
-function useOutputWords() {
-  const opened = useMapReduceRun()
-  const { recording, length = 0, cursor = 0, scenario } = opened ?? {}
+/** Returns the followed word, and the words that the user can follow: those in the displayed job's final output. */
+function useWordChoice() {
+  const { recording, length = 0, cursor = 0, scenario } = useMapReduceRun() ?? {}
   const lastStep = recording === undefined ? 0 : lastStepOfDisplayedJob(recording, length, cursor)
-  return useMemo(() => {
-    if (recording === undefined || scenario === undefined) return []
-    return outputPairsSortedByCount(recording.frame(lastStep) as World<MapReduceState>, scenario.config)
-  }, [recording, lastStep, scenario])
+  const words = useMemo(
+    () => (recording && scenario ? outputPairsSortedByCount(recording.frame(lastStep), scenario.config) : []),
+    [recording, lastStep, scenario],
+  )
+  return {
+    word: useView((view) => view.followedWord),
+    follow: useView((view) => view.followWord),
+    words,
+    noun: useKeyNoun(),
+  }
 }

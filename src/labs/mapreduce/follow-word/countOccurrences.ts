@@ -1,7 +1,8 @@
+import { sum } from 'd3-array'
 import type { ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 
 /** Returns how often a word occurs: the sum of its values if they are counts, and otherwise the number of values. */
 export function countOccurrences(values: readonly ValueOfPair[]): number {
   const areCounts = values.every((value) => typeof value === 'number' && value > 0)
-  return areCounts ? values.reduce<number>((sum, value) => sum + Number(value), 0) : values.length
+  return areCounts ? sum(values, Number) : values.length
 }

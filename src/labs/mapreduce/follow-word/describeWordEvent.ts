@@ -1,3 +1,4 @@
+import { groups } from 'd3-array'
 import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair, formatQuotedKey, formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
@@ -16,12 +17,13 @@ export function describeFollowedWordEvent(
 ): Sentence {
   const { address, kind, map, reducer, values } = event
   if (event.reduced !== undefined) return describeReducedWord(event, event.reduced)
-  const own = formatPairCounts(word, values)
+  const pairs = changedValueInSentence(formatPairCounts(word, values))
+  const mapper = say`Map task ${map ?? ''} on worker ${nodeInSentence(address)}`
+  const subject = say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)}`
   if (event.isRecorded) {
-    const subject = say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)}`
-    if (kind === 'output') return say`${subject} writes ${changedValueInSentence(own)} to its output file.`
+    if (kind === 'output') return say`${subject} writes ${pairs} to its output file.`
     return values.length > 0
-      ? say`${subject} reads its sorted pairs. Its output includes ${changedValueInSentence(own)}.`
+      ? say`${subject} reads its sorted pairs. Its output includes ${pairs}.`
       : say`${subject} reads the pairs of this key, and ${changedValueInSentence('outputs no line with the same key')}.`
   }
   const before = events.filter(({ step }) => step <= event.step)
@@ -30,24 +32,24 @@ export function describeFollowedWordEvent(
       item.kind === 'shuffle' ? [[item.map, `${formatFirstValues(item.values)} from map task ${item.map}`]] : [],
     ),
   )
-  const sum = formatTruncatedList([...parts.values()], 4)
+  const input = formatTruncatedList([...parts.values()], 4)
   switch (kind) {
     case 'map':
-      return say`Map task ${map ?? ''} on worker ${nodeInSentence(address)} emits ${changedValueInSentence(own)}.`
+      return say`${mapper} emits ${pairs}.`
     case 'combine':
       return combiner
-        ? say`Map task ${map ?? ''} on worker ${nodeInSentence(address)} combines its pairs for this key into ${changedValueInSentence(own)}, for reducer ${reducer ?? ''}.`
-        : say`Map task ${map ?? ''} on worker ${nodeInSentence(address)} writes ${changedValueInSentence(own)} to its local disk, for reducer ${reducer ?? ''}.`
+        ? say`${mapper} combines its pairs for this key into ${pairs}, for reducer ${reducer ?? ''}.`
+        : say`${mapper} writes ${pairs} to its local disk, for reducer ${reducer ?? ''}.`
     case 'shuffle': {
       const source = before.findLast((item) => item.kind === 'combine' && item.map === map)?.address
       const from =
         source === undefined || source === address ? say`the same worker` : say`worker ${nodeInSentence(source)}`
-      return say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)} fetches ${changedValueInSentence(own)} from map task ${map ?? ''} on ${from}.`
+      return say`${subject} fetches ${pairs} from map task ${map ?? ''} on ${from}.`
     }
     case 'reduce':
-      return say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)} computes ${changedValueInSentence(own)} from its input: ${sum}.`
+      return say`${subject} computes ${pairs} from its input: ${input}.`
     case 'output':
-      return say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)} writes ${changedValueInSentence(own)} to its output file. The input was ${sum}.`
+      return say`${subject} writes ${pairs} to its output file. The input was ${input}.`
   }
 }
 
@@ -71,9 +73,9 @@ const formatFirstValues = (values: readonly ValueOfPair[]) =>
 
 /** Returns a text such as `("rose", 1) three times` or `("c", 3) and ("c", 6)`. */
 function formatPairCounts(word: string, values: readonly ValueOfPair[]): string {
-  const counts = new Map<ValueOfPair, number>()
-  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1)
-  const pairs = [...counts].map(([value, count]) => `${formatKeyValuePair(word, value)}${formatTimes(count)}`)
+  const pairs = groups(values, (value) => value).map(
+    ([value, { length }]) => `${formatKeyValuePair(word, value)}${formatTimes(length)}`,
+  )
   return formatTruncatedList(pairs, 4)
 }
 

@@ -1,9 +1,10 @@
+import { sort, sum } from 'd3-array'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { FollowedWordEvent, FollowedWordEventKind } from './wordEvents.ts'
 
 /** A summary of the followed word in one phase of the job. */
-export interface WordSummaryForPhase {
+interface WordSummaryForPhase {
   readonly kind: FollowedWordEventKind | 'text'
   /** The number of occurrences, pairs or lines. Undefined while there are none. */
   readonly count: number | undefined
@@ -19,17 +20,15 @@ export function summarizeWordByPhase(
   events: readonly FollowedWordEvent[],
   { own, recorded, map, combiner }: JobProcessingOptions,
 ): readonly WordSummaryForPhase[] {
-  const emitted = latestPerMapTask(events, 'map')
-  const left = latestPerMapTask(events, 'combine')
-  const shuffled = latestPerMapTask(events, 'shuffle')
-  const files = [
-    ...new Map(events.filter(({ kind }) => kind === 'output').map((event) => [event.reducer, event])).values(),
-  ]
+  const perMapTask = (kind: FollowedWordEventKind) =>
+    sort(latestEventsOfKind(events, kind, 'map'), (event) => event.map)
+  const [emitted, left, shuffled] = [perMapTask('map'), perMapTask('combine'), perMapTask('shuffle')]
+  const files = latestEventsOfKind(events, 'output', 'reducer')
   const lines = files.flatMap(({ reduced, values }) => reduced?.output ?? values.map((value) => [word, value] as const))
   const fileNames = `file${files.length === 1 ? '' : 's'} ${formatShortList(files.map(({ reducer }) => String(reducer)))}`
   const onlyLine = lines.length === 1 ? lines[0] : undefined
   const lastReduce = events.findLast(({ kind }) => kind === 'reduce')
-  // Once reduce has run, an empty phase stays empty, unless the output has not been written yet.
+  // Whether a count of zero can no longer change, so that the summary says "none" instead of "not yet".
   const isFinal = (kind: WordSummaryForPhase['kind']) =>
     kind === 'output' ? lastReduce?.values.length === 0 : lastReduce !== undefined
   const stage = (
@@ -37,64 +36,63 @@ export function summarizeWordByPhase(
     count: number,
     one: string,
     detail: string,
-    many = `${one}s`,
+    many = one.replace(' ', 's '),
   ): WordSummaryForPhase => ({
     kind,
     count: count === 0 ? undefined : count,
     label: count === 1 ? one : many,
     detail: count > 0 ? detail : isFinal(kind) ? 'none' : 'not yet',
   })
-  const pairs = (found: readonly FollowedWordEvent[]) => found.reduce((sum, { values }) => sum + values.length, 0)
+  const pairs = (found: readonly FollowedWordEvent[]) => sum(found, ({ values }) => values.length)
   const times = pairs(emitted)
-  const bytes = shuffled.reduce((sum, event) => sum + event.bytes, 0)
+  const bytes = sum(shuffled, (event) => event.bytes)
   const perMap = formatShortList(
     emitted.map((event) => `${spellOutCount(event.values.length)} in task ${event.map}`),
     ', ',
   )
-  const inSplits = emitted.map((event) => String(event.map))
+  const splits = `split${emitted.length === 1 ? '' : 's'} ${formatShortList(emitted.map((event) => String(event.map)))}`
   const text =
     map === 'pairs'
-      ? stage('text', times, 'pair in the input', splits(inSplits), 'pairs in the input')
-      : stage('text', times, 'time in the text', splits(inSplits), 'times in the text')
+      ? stage('text', times, 'pair in the input', splits)
+      : stage('text', times, 'time in the text', splits)
   // A custom map function can emit keys that do not occur in the text, so the text phase is left out.
   const isBuiltIn = own === undefined && recorded === undefined
-  const first = isBuiltIn ? [text] : []
-  const uncombined = shuffled.length > 0 && shuffled.length === left.length ? uncombinedBytes(shuffled, times) : bytes
+  // Estimate the bytes that the shuffle would send for this word without a combiner.
+  const [fetch] = shuffled
+  const uncombined = fetch && shuffled.length === left.length ? (fetch.bytes / fetch.values.length) * times : bytes
   const saving = uncombined > bytes && isBuiltIn && map !== 'pairs' ? `, down from ${uncombined} B` : ''
-  const mapped = stage('map', times, 'pair emitted', perMap, 'pairs emitted')
+  const mapped = stage('map', times, 'pair emitted', perMap)
   if (recorded?.reduces.length === 0) return [mapped]
   return [
-    ...first,
+    ...(isBuiltIn ? [text] : []),
     mapped,
     combiner
-      ? stage('combine', pairs(left), 'combined pair', formatShortList(left.map(valuesText)), 'combined pairs')
+      ? stage(
+          'combine',
+          pairs(left),
+          'combined pair',
+          formatShortList(left.map(({ values }) => values.join(' and '))),
+          'combined pairs',
+        )
       : stage('combine', pairs(left), 'pair on local disk', perMap, 'pairs on local disks'),
-    stage('shuffle', pairs(shuffled), 'pair shuffled', `${bytes} B${saving}`, 'pairs shuffled'),
+    stage('shuffle', pairs(shuffled), 'pair shuffled', `${bytes} B${saving}`),
     stage(
       'output',
       lines.length,
       'line in the output',
       onlyLine === undefined ? fileNames : `${fileNames}: ${formatKeyValuePair(onlyLine[0], onlyLine[1])}`,
-      'lines in the output',
     ),
   ]
 }
 
-/** Estimates the bytes that the shuffle would send for this word without a combiner. */
-function uncombinedBytes(shuffled: readonly FollowedWordEvent[], times: number): number {
-  const [first] = shuffled
-  return first === undefined ? 0 : (first.bytes / first.values.length) * times
+/** Returns the last event of a kind for each map task or reducer, so that a re-executed task counts only once. */
+function latestEventsOfKind(
+  events: readonly FollowedWordEvent[],
+  kind: FollowedWordEventKind,
+  task: 'map' | 'reducer',
+) {
+  return [...new Map(events.filter((event) => event.kind === kind).map((event) => [event[task], event])).values()]
 }
-
-/** Returns the last event of a kind for each map task, so that a re-executed task counts only once. */
-function latestPerMapTask(events: readonly FollowedWordEvent[], kind: FollowedWordEventKind) {
-  const found = new Map(events.filter((event) => event.kind === kind).map((event) => [event.map, event]))
-  return [...found.values()].sort((a, b) => (a.map ?? 0) - (b.map ?? 0))
-}
-
-const valuesText = ({ values }: FollowedWordEvent) => values.join(' and ')
-
-const splits = (indexes: readonly string[]) => `split${indexes.length === 1 ? '' : 's'} ${formatShortList(indexes)}`
 
 /** Formats a list such as "3 and 1" or "1, 2 and 4 more". */
 function formatShortList(names: readonly string[], and = ' and '): string {

@@ -46,6 +46,6 @@ export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
 export function useFollowedWord(): FollowedWord | undefined {
   const word = useView((view) => view.followedWord)
   const cursor = useSession((session) => session.opened?.cursor)
-  const isTold = useFollowedWordEvents().some(({ step }) => step === cursor)
-  return useMemo(() => (word === undefined ? undefined : { word, isNarrated: isTold }), [word, isTold])
+  const isNarrated = useFollowedWordEvents().some(({ step }) => step === cursor)
+  return useMemo(() => (word === undefined ? undefined : { word, isNarrated }), [word, isNarrated])
 }

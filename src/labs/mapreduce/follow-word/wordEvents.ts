@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { type ByteString, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
@@ -6,6 +7,7 @@ import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrin
 import { keyAsText, keysShownAs, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePair, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import { cacheByIdentity } from '../../../protocols/mapreduce/reduction/cacheByIdentity.ts'
 import {
   type KeyValuePair,
   type MapAttempt,
@@ -21,7 +23,7 @@ import { findReducedGroups, type ReducedGroup } from '../model/reducerGroups.ts'
 /** The phase in which a step processes a word. */
 export type FollowedWordEventKind = 'map' | 'combine' | 'shuffle' | 'reduce' | 'output'
 
-/** The calls of reduce that received a word or emitted it. */
+/** The input keys and the output of the reduce calls that received or emitted the followed word. */
 export interface ReducedWord {
   /** The keys of the groups that these calls received. */
   readonly inputKeys: readonly string[]
@@ -45,22 +47,20 @@ export interface FollowedWordEvent {
   /** The values of the pairs. */
   readonly values: readonly ValueOfPair[]
   /**
-   * The output of reduce, with the keys as text. Set only if it is not one pair that reduce computed from the word's own
-   * values alone.
+   * The details of the reduce calls. Present only in the unusual cases: reduce emitted no pair, several pairs or
+   * another key, or the word was grouped with other keys.
    */
   readonly reduced?: ReducedWord
-  /** Set for a recorded reducer. `values` are then from the output lines with this key, whatever input gave them. */
+  /**
+   * True for a reducer of a recorded Hadoop Streaming job. `values` then come from all output lines that have the word
+   * as their key.
+   */
   readonly isRecorded?: true
   /** The size of the pairs in bytes. */
   readonly bytes: number
 }
 
-interface ScanProgress {
-  read: number
-  readonly touches: FollowedWordEvent[]
-}
-
-const scanCache = new WeakMap<Recording<MapReduceState>, Map<string, ScanProgress>>()
+const scansOf = cacheByIdentity(() => new Map<string, { read: number; readonly touches: FollowedWordEvent[] }>())
 
 /**
  * Returns the steps that affect a word, in order, among the first `length` steps of a run. The run can still grow, so
@@ -74,8 +74,7 @@ export function findEventsOfWord(
   word: string,
   ...shapes: readonly JobProcessingOptions[]
 ): readonly FollowedWordEvent[] {
-  const scansByWord = getOrCreate(scanCache, recording, () => new Map())
-  const scan = getOrCreate(scansByWord, word, () => ({ read: 0, touches: [] }))
+  const scan = getOrCreate(scansOf(recording), word, () => ({ read: 0, touches: [] }))
   const key = encodeUtf8(word)
   for (; scan.read < length; scan.read++) {
     const step = recording.steps[scan.read] as Step<MapReduceState>
@@ -106,14 +105,12 @@ function eventsInStep(
   // Each job of a chain uses the same attempt ids, so an attempt must not be compared with one of the previous job.
   const old: typeof before = before.chain?.run === chain?.run ? before : { ...before, maps: {}, reduces: {} }
   const at = { step, address: node, ...(chain && { job: chain.job }) }
-  const found: FollowedWordEvent[] = []
-  for (const [id, map] of changed(old.maps, after.maps)) {
-    found.push(...eventsOfMap(old.maps[id], map, key, shape).map((event) => ({ ...at, ...event })))
-  }
-  for (const [id, reduce] of changed(old.reduces, after.reduces)) {
-    found.push(...eventsOfReduce(old.reduces[id], reduce, key, shape).map((event) => ({ ...at, ...event })))
-  }
-  return found
+  return [
+    ...changed(old.maps, after.maps).flatMap(([id, map]) => eventsOfMap(old.maps[id], map, key, shape)),
+    ...changed(old.reduces, after.reduces).flatMap(([id, reduce]) =>
+      eventsOfReduce(old.reduces[id], reduce, key, shape),
+    ),
+  ].map((event) => ({ ...at, ...event }))
 }
 
 /** Returns the events that belong to the job at this position in the chain. */
@@ -139,10 +136,9 @@ function eventsOfMap(
     return values.length === 0 ? [] : [{ kind: 'map', map, values, bytes: 0 }]
   }
   if (after.phase !== 'done') return []
-  return after.output.flatMap(({ data }, reducer): PartialWordEvent[] => {
-    const values = findValuesForKey(data, key)
-    return values.length === 0 ? [] : [{ kind: 'combine', map, reducer, ...withByteSize(key, values) }]
-  })
+  return after.output.flatMap(({ data }, reducer) =>
+    eventIfKeyOccurs(findValuesForKey(data, key), key, { kind: 'combine', map, reducer }),
+  )
 }
 
 function eventsOfReduce(
@@ -153,10 +149,9 @@ function eventsOfReduce(
 ): PartialWordEvent[] {
   const reducer = after.task
   if (before?.pieces !== after.pieces) {
-    return after.pieces.slice(before?.pieces.length ?? 0).flatMap(({ data, map }): PartialWordEvent[] => {
-      const values = findValuesForKey(data, key)
-      return values.length === 0 ? [] : [{ kind: 'shuffle', map, reducer, ...withByteSize(key, values) }]
-    })
+    return after.pieces
+      .slice(before?.pieces.length ?? 0)
+      .flatMap(({ data, map }) => eventIfKeyOccurs(findValuesForKey(data, key), key, { kind: 'shuffle', map, reducer }))
   }
   if (after.output === null || before?.output === after.output) return []
   if (recorded !== undefined) {
@@ -172,8 +167,7 @@ function eventsOfReduce(
     const isPlain = values.length === 1 && [...reduced.inputKeys, reduced.output[0]?.[0]].every((item) => item === word)
     return [{ kind: 'reduce', reducer, values, bytes: 0, ...(!isPlain && { reduced }) }]
   }
-  const [sum] = findValuesForKey(after.output, key)
-  return sum === undefined ? [] : [{ kind: 'reduce', reducer, ...withByteSize(key, [sum]) }]
+  return eventIfKeyOccurs(findValuesForKey(after.output, key).slice(0, 1), key, { kind: 'reduce', reducer })
 }
 
 /** Returns all output of the word's own group, and the pairs that other groups emitted under the word. */
@@ -191,14 +185,19 @@ function findReducedWord(groups: readonly ReducedGroup[], key: ByteString): Redu
   }
 }
 
-function withByteSize(key: ByteString, values: readonly ValueOfPair[]): Pick<FollowedWordEvent, 'values' | 'bytes'> {
-  const bytes = values.reduce<number>((sum, value) => sum + payloadSizeOfPair([key, value]), 0)
-  return { values: values.map(pairValueForDisplay), bytes }
+/** Returns an event with the key's values and their size in bytes, or no event if there are no values. */
+function eventIfKeyOccurs(
+  values: readonly ValueOfPair[],
+  key: ByteString,
+  event: Pick<FollowedWordEvent, 'kind' | 'map' | 'reducer'>,
+): PartialWordEvent[] {
+  const bytes = sum(values, (value) => payloadSizeOfPair([key, value]))
+  return values.length === 0 ? [] : [{ ...event, values: values.map(pairValueForDisplay), bytes }]
 }
 
 /**
- * Returns all values of one key. `data` holds pairs, each serialized as `key\tvalue\n`. A tuple can be given as its JSON
- * text. The lines of a key need not be adjacent, because combine and reduce may emit any keys.
+ * Returns all values of one key. `data` holds pairs, each serialized as `key\tvalue\n`. A key that is a tuple may be
+ * passed as JSON text. The lines of a key need not be adjacent, because combine and reduce may emit any keys.
  */
 export function findValuesForKey(data: ByteString, key: ByteString): ValueOfPair[] {
   return keysShownAs(key).flatMap((stored) => {

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { reducerForKey } from '../../../protocols/mapreduce/data/partitioners.ts'
 import { curveToSvgPath, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
@@ -23,18 +24,18 @@ interface WordPathSegment {
 }
 
 /** The path of the followed word through the whole job. */
-export interface FollowedWordPath {
+interface FollowedWordPath {
   readonly segments: readonly WordPathSegment[]
-  /** The boxes that contain the word now or later, keyed by `jobEndpointKey`. All other boxes are dimmed. */
+  /** The boxes that contain the word now or later, with names such as `map 0`. All other boxes are dimmed. */
   readonly boxKeys: ReadonlySet<string>
   readonly reducer: number
 }
 
 /**
- * Line widths in pixels. A line is `each` wide per occurrence of the word, and at least `least`. For a frequent word,
- * the widths are scaled down so that they add up to `all`.
+ * Line widths in pixels. A line gets `perOccurrence` for each occurrence of the word, but at least `min`. For a
+ * frequent word, the widths are scaled down so that they add up to `maxTotal`.
  */
-const THICKNESS = { each: 2.4, all: 16, least: 1.75 } as const
+const THICKNESS = { perOccurrence: 2.4, maxTotal: 16, min: 1.75 } as const
 
 /** Computes the path of a word through the boxes of the figure. */
 export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayout, word: string): FollowedWordPath {
@@ -42,21 +43,22 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
   const key = encodeUtf8(word)
   const reducer = findReducerOfWord(viewModel, word)
   const hasWord = ({ keys }: TextTokenAtPixel) => keys.includes(word)
-  const combined = maps.map(({ partitions }) => findValuesForKey(partitions?.[reducer]?.data ?? '', key))
-  const counts = combined.map(countOccurrences)
-  const total = counts.reduce((sum, count) => sum + count, 0)
-  const each = Math.min(THICKNESS.each, THICKNESS.all / Math.max(1, total))
-  const thickness = (count: number) => Math.max(THICKNESS.least, count * each) * layout.zoom
+  const counts = maps.map(({ partitions }) =>
+    countOccurrences(findValuesForKey(partitions?.[reducer]?.data ?? '', key)),
+  )
+  const total = sum(counts)
+  const each = Math.min(THICKNESS.perOccurrence, THICKNESS.maxTotal / Math.max(1, total))
+  const thickness = (count: number) => Math.max(THICKNESS.min, count * each) * layout.zoom
   const boxKeys = new Set([`reduce ${reducer}`, `output ${reducer}`])
   const segments: WordPathSegment[] = []
   maps.forEach((map, i) => {
     const split = splits[i]
-    // A recording does not say which input line gave a pair.
+    // A recorded Hadoop Streaming job does not say which input line produced a pair, so its path skips the input text.
     const inText =
       split === undefined || shape.recorded ? [] : layOutInputSplitText(split, shape.map, layout).filter(hasWord)
     const emitted = layOutEmittedPairs(map, layout).filter(hasWord)
     const row = findPartitionRowBox(map, reducer, layout)
-    const isThere = (combined[i] ?? []).length > 0
+    const isThere = counts[i] !== 0
     if (inText.length > 0 || isThere || emitted.length > 0) boxKeys.add(`split ${i}`).add(`map ${i}`)
     if (reduces.length === 0 && emitted.length > 0) boxKeys.add(`output ${i}`)
     if (isThere) boxKeys.add(`partition ${i}`)
@@ -74,19 +76,21 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
   if (box === undefined || own === undefined) return { segments, boxKeys, reducer }
   const reducerRows = layOutReducerRows(own, layout, word)?.rows ?? []
   const rowOf = reducerRows.find(({ row }) => isRowOfWord(row, word))
-  const mono = layout.fontSizes.mono
+  const {
+    zoom,
+    fontSizes: { mono },
+  } = layout
   // The lines from the map tasks end one below the other. Together they are centered on the word's row in the reducer.
-  let y = rowOf && rowOf.y - mono * 0.33 - thickness(total) / 2
+  let offset = -mono * 0.33 - thickness(total) / 2
   counts.forEach((count, i) => {
     const row = findPartitionRowBox(maps[i], reducer, layout)
     if (count === 0 || row === undefined) return
     const width = thickness(count)
-    const end =
-      rowOf === undefined || y === undefined
-        ? shuffleLineEndAtReducer(box, i, maps.length, layout.zoom)
-        : { x: rowOf.x - mono * 0.5 + 5 * layout.zoom, y: y + width / 2 }
-    if (y !== undefined) y += width
-    const line = curveToSvgPath(shuffleCurve(row, end, layout.zoom))
+    const end = rowOf
+      ? { x: rowOf.x - mono * 0.5 + 5 * zoom, y: rowOf.y + offset + width / 2 }
+      : shuffleLineEndAtReducer(box, i, maps.length, zoom)
+    offset += width
+    const line = curveToSvgPath(shuffleCurve(row, end, zoom))
     segments.push({ name: `shuffle ${i}`, line, width, isTraveled: own.pieces[i] === 'here' })
   })
   const file = outputs[reducer]
@@ -111,8 +115,9 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
 }
 
 /**
- * Returns the reducer that receives or emits a word, or -1 if that is not known yet. The tasks' data comes first,
- * because a job can have its own partition function, and its reduce function can emit new keys.
+ * Returns the reducer that receives or emits a word, or -1 if that is not known yet. It searches the tasks' data before
+ * it asks the partitioner, because a job can have its own partition function, and its reduce function can emit new
+ * keys.
  */
 function findReducerOfWord({ maps, reduces, outputs, shape }: JobViewModel, word: string): number {
   const key = encodeUtf8(word)

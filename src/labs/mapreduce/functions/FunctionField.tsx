@@ -13,7 +13,7 @@ interface FunctionFieldProps {
   readonly code: string
   readonly error: DraftFunctionError | undefined
   onChange(code: string): void
-  /** Given only for an optional function. */
+  /** Removes the function from the job. Undefined for map and reduce, which every job needs. */
   readonly onRemove?: (() => void) | undefined
 }
 
@@ -50,7 +50,7 @@ export function FunctionField({ name, explanation, code, error, onChange, onRemo
         )}
         {error !== undefined && (
           <div className={styles.error} role="alert">
-            {/* The syntax error of a program in another language would only confuse. */}
+            {/* For code in another language, a detailed JavaScript syntax error would only confuse the user. */}
             <p>
               {language !== undefined && error.record === undefined
                 ? `The ${name} function is not valid JavaScript.`

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { ArrowRight, Plus } from 'lucide-react'
 import { Fragment, useId, useRef } from 'react'
 import { JOB_LIMITS, type UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
@@ -45,13 +46,13 @@ export function JobChainEditor({
   const job = jobs[selected] as UserJob
   const input = selected === 0 ? firstInput : 'previousJob'
   const repeat = job.repeat ?? 1
-  const roundsLeft = JOB_LIMITS.chainedJobs - jobs.reduce((sum, { repeat = 1 }) => sum + repeat, 0)
+  const roundsLeft = JOB_LIMITS.chainedJobs - sum(jobs, ({ repeat = 1 }) => repeat)
   const isChain = jobs.length > 1
 
   const editJob = (change: (old: UserJob) => UserJob, removed?: string) =>
     edit((old) => ({ ...old, jobs: old.jobs.map((job, i) => (i === selected ? change(job) : job)) }), removed)
   const setFields = (fields: Partial<UserJob>) => editJob((old) => ({ ...old, ...fields }))
-  // The clicked button disappears, so keep the keyboard focus in this part of the dialog.
+  // Adding or removing something unmounts the clicked button, so move the keyboard focus to this section.
   const keepFocus = () => section.current?.focus({ preventScroll: true })
   const addFunction = (name: OptionalFunctionName) => {
     setFields({ [name]: STARTING_CODE[name] })
@@ -61,6 +62,7 @@ export function JobChainEditor({
     editJob(({ [name]: _removed, ...rest }) => rest as UserJob, `Removed the ${name} function.`)
     keepFocus()
   }
+
   const addJob = () => {
     edit((old) => ({ ...old, jobs: [...old.jobs, NEXT_JOB_TEMPLATE] }))
     onSelect(jobs.length)

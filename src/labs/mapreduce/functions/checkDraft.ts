@@ -37,8 +37,8 @@ const MAX_RECORD_LENGTH = 300
 const generalError = (...messages: string[]): DraftError => ({ kind: 'general', messages })
 
 /**
- * Runs the draft's jobs on their input, and returns the first error. Slow functions run in a worker. The result means
- * nothing if `controller` was aborted.
+ * Runs the draft's jobs on their input, and returns the first error. Slow functions run in a worker. Ignore the result
+ * if `controller` was aborted.
  *
  * @param createScenario returns the scenario that runs the draft. It may throw an error with a message for the user.
  */
@@ -92,7 +92,10 @@ function formatValidationError(error: ValidationError): string {
   return file === undefined ? sentence : `File ${Number(file) + 1}: ${sentence}`
 }
 
-/** A function that fails without an input has failed to load. The job's failure has no name of the error. */
+/**
+ * If a function failed before it received any input, it could not be loaded. The failure is then treated as a syntax
+ * error and gets a more helpful message, if one is known.
+ */
 function explainLoadFailure(failure: JobTrialFailure, { jobs }: JobEditorDraft): JobTrialFailure {
   if (failure.record !== undefined) return failure
   const error = new UserCodeError(`SyntaxError: ${failure.message}.`, { line: failure.line })
@@ -126,7 +129,7 @@ function describeRecord(record: FailedRecord): DraftFunctionError['record'] {
       record.keys.length === 1 ? 'The function was called with the key' : 'The function was called with the keys'
     return { label, text: record.keys.map(shorten).join(' and ') }
   }
-  // Quotes and escapes make an empty line and a tab visible.
+  // The line is shown as JSON, so that an empty line or a tab is visible.
   return {
     label: `The input was line ${record.lineNumber} of the file “${record.file}”:`,
     text: shorten(JSON.stringify(record.text)),

@@ -6,10 +6,9 @@ import type { MapReduceScenario } from '../typedRun.ts'
 /** Downloads a scenario's job and its input as one ZIP file. */
 export function downloadHadoopBundle(scenario: MapReduceScenario): void {
   const { texts, input } = createHadoopStreamingFiles(scenario)
-  const files = {
-    ...Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, strToU8(text)])),
-    // The input data is already a byte string, so it must not be encoded again.
-    ...Object.fromEntries(Object.entries(input).map(([name, data]) => [name, strToU8(data, true)])),
-  }
+  const files: Record<string, Uint8Array> = {}
+  for (const [name, text] of Object.entries(texts)) files[name] = strToU8(text)
+  // The input data is already a byte string, so it must not be encoded again.
+  for (const [name, data] of Object.entries(input)) files[name] = strToU8(data, true)
   downloadFile('hadoop-job.zip', 'application/zip', zipSync(files))
 }

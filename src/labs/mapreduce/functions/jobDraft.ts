@@ -30,7 +30,8 @@ export const isSameDraft = (a: JobEditorDraft, b: JobEditorDraft): boolean => se
 export function draftOfConfig(config: Pick<MapReduceConfig, 'input' | 'job' | 'combiner'>): JobEditorDraft {
   const { combiner } = config
   const userJobs = userJobsOf(config)
-  // The built-in job starts without its combiner, which would silently add up the values of the user's new functions.
+  // The draft of the built-in job has no combine function. Otherwise that function would keep adding up values after
+  // the user has rewritten map and reduce.
   if (userJobs.length === 0) return { jobs: [wordCountFunctions(inputModeOfMapFunction(config))] }
   const jobs = userJobs.map(({ combine, skipCombiner, ...rest }): UserJob => {
     if (skipCombiner) return rest

@@ -44,5 +44,5 @@ export function openJobDrafts(): CodeDraftStore<JobEditorDraft> {
   return jobDrafts
 }
 
-export const jobDraftIdOf = ({ job, input }: Pick<MapReduceConfig, 'job' | 'input'>): string =>
+export const jobDraftIdOf = ({ job, input }: MapReduceConfig): string =>
   JSON.stringify([job, input !== undefined && 'pairs' in input])

@@ -5,7 +5,10 @@ import { showInfoNotice, useNotices } from '../../../store/notices.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
 
-/** Warns while the open job's output depends on whether text values are converted, and offers the conversion. */
+/**
+ * Shows a notice if converting text values, such as "3" to the number 3, would change the open job's output. The notice
+ * has a button that turns on the conversion.
+ */
 export function useTextValueWarning(): void {
   const scenario = useMapReduceScenario()
   useEffect(() => {

@@ -1,11 +1,10 @@
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
-import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import type { KeyValuePair, MapOutputPartition, MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
@@ -17,13 +16,17 @@ import {
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
+import { decodePairForDisplay } from '../model/emittedPairs.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
+import type { JobColumn } from './columnWidths.ts'
 import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
-import { type JobMessageEndpointPositions, jobMessageCurve } from './messageCurves.ts'
+import type { JobFigureShapes } from './messageCurves.ts'
+import { jobMessageCurve } from './messageCurves.ts'
 import { findJobMessagePath, shortJobMessageLabel } from './messageEndpoints.ts'
 import { layOutPartitionPairs, layOutPartitionRows } from './partitionRows.ts'
 
-/** A longer label does not fit between the columns. */
+const MAX_LISTED_PAIRS = 3
+/** The maximum number of characters in a message's label. A longer label does not fit between the columns. */
 const MAX_LABEL_LENGTH = 16
 /** If more messages than this are in flight, only the current message and the next message keep their labels. */
 const MAX_LABELED_MESSAGES = 10
@@ -34,11 +37,10 @@ const MAX_LABELED_MESSAGES = 10
  */
 export function layOutJobMessages(
   frame: Frame<MapReduceState>,
-  viewModel: JobViewModel,
-  anchors: JobMessageEndpointPositions,
+  shapes: JobFigureShapes,
   followed?: FollowedWord,
 ): DrawnMessage[] {
-  const { layout, chips, titles } = anchors
+  const { viewModel, layout, chips, titles } = shapes
   const shown = messagesByImportance(frame).filter(
     ({ record }) => layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece',
   )
@@ -46,15 +48,18 @@ export function layOutJobMessages(
     shown.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
   const routes = shown.map(({ record, look: defaultLook }, i): MessageToPlace => {
     const message = record.message as MapReduceMessage
-    const own = followed && labelForFollowedWord(message, followed.word)
+    const partition = message.kind === 'piece' ? message.piece : null
+    const own = followed && partition ? labelForFollowedWord(partition, followed.word) : undefined
     const look = followed?.isNarrated && own === undefined ? { ...defaultLook, tone: 'waiting' as const } : defaultLook
     const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
-    const curve = jobMessageCurve(findJobMessagePath({ from: record.from, to: record.to, message }, viewModel), anchors)
+    const curve = jobMessageCurve(findJobMessagePath({ ...record, message }, viewModel), shapes)
     return {
       record,
       look,
-      label: own ?? capsuleLabel(message),
-      words: own === undefined ? keysIn(message) : [...new Set([followed?.word ?? '', ...keysIn(message)])],
+      label: own ?? (partition ? formatPartitionLabel(partition) : shortJobMessageLabel(message)),
+      words: [
+        ...new Set([...(followed && own ? [followed.word] : []), ...listedPairsOf(partition).map(([key]) => key)]),
+      ],
       small: !keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message)),
       mayOverlap: true,
       candidates: () => candidatePositionsAlongPaths([curve], CANDIDATE_POSITIONS),
@@ -64,7 +69,7 @@ export function layOutJobMessages(
   return placeMessages(routes, {
     zoom: layout.zoom,
     obstacles: [
-      ...chips.values(),
+      ...chips,
       ...weighted(5, titles),
       ...weighted(4, textBesideShuffle(viewModel, layout)),
       ...weighted(0.3, boxesWithText(viewModel, layout)),
@@ -78,43 +83,34 @@ function isHeartbeat({ kind }: MapReduceMessage): boolean {
   return kind === 'ping' || kind === 'pong' || kind === 'heartbeat'
 }
 
-/** Returns the keys in a shuffle message that has at most three pairs, and no keys for any other message. */
-function keysIn(message: MapReduceMessage): readonly string[] {
-  if (message.kind !== 'piece' || message.piece === null || message.piece.records > 3) return []
-  return [...new Set(parsePairs(message.piece.data).map(([word]) => keyAsText(word)))]
+/** Returns the pairs of a shuffled partition, or no pairs if it has too many to list in a label. */
+function listedPairsOf(partition: MapOutputPartition | null): KeyValuePair[] {
+  return partition === null || partition.records > MAX_LISTED_PAIRS
+    ? []
+    : parsePairs(partition.data).map(decodePairForDisplay)
 }
 
-/**
- * Returns the followed word with its values in a shuffle message, or undefined if the message does not contain the
- * word.
- */
-function labelForFollowedWord(message: MapReduceMessage, word: string): string | undefined {
-  if (message.kind !== 'piece' || message.piece === null) return undefined
-  const values = findValuesForKey(message.piece.data, encodeUtf8(word))
+/** Returns the followed word with its values in a shuffled partition, or undefined if the partition lacks the word. */
+function labelForFollowedWord({ data }: MapOutputPartition, word: string): string | undefined {
+  const values = findValuesForKey(data, encodeUtf8(word))
   return values.length === 0 ? undefined : `${word} ${values.map(pairValueForDisplay).join(', ')}`
 }
 
-/** Returns the label of a message. A shuffle message lists its pairs if they fit, and otherwise gives their number. */
-function capsuleLabel(message: MapReduceMessage): string {
-  if (message.kind !== 'piece' || message.piece === null)
-    return shortJobMessageLabel(message, mapReduceMessageLabel(message))
-  if (message.piece.records > 3) return `${message.piece.records.toLocaleString('en')} pairs`
-  const words = parsePairs(message.piece.data).map(([word, value]) =>
-    formatKeyValuePair(keyAsText(word), pairValueForDisplay(value)),
-  )
-  const all = words.join(', ')
-  return all.length <= MAX_LABEL_LENGTH ? all : formatCount(message.piece.records, 'pair')
+/** Lists the pairs of a shuffled partition if they fit into a label, and otherwise gives their number. */
+function formatPartitionLabel(partition: MapOutputPartition): string {
+  const list = listedPairsOf(partition)
+    .map((pair) => formatKeyValuePair(...pair))
+    .join(', ')
+  const fits = partition.records <= MAX_LISTED_PAIRS && list.length <= MAX_LABEL_LENGTH
+  return fits ? list : formatCountWithSeparators(partition.records, 'pair')
 }
 
 /** Returns the boxes that contain text. Message labels should avoid covering them. */
 function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
-  const boxes = [
-    ...splits.map(({ index }) => boxAtJobColumnAndRow(layout, 'split', index)),
-    ...maps.map(({ index }) => boxAtJobColumnAndRow(layout, 'map', index)),
-    ...maps.map(({ index, partitions }) => partitions && boxAtJobColumnAndRow(layout, 'partition', index)),
-    ...reduces.map(({ index }) => boxAtJobColumnAndRow(layout, 'reduce', index)),
-  ]
-  return boxes.filter((box) => box !== undefined)
+  const finished = maps.filter(({ partitions }) => partitions !== undefined)
+  return Object.entries({ split: splits, map: maps, partition: finished, reduce: reduces }).flatMap(([column, items]) =>
+    items.flatMap(({ index }) => boxAtJobColumnAndRow(layout, column as JobColumn, index) ?? []),
+  )
 }
 
 /**
@@ -124,10 +120,7 @@ function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayou
 function textBesideShuffle({ maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
   const height = layout.fontSizes.mono
   const pairs = maps.flatMap((map) =>
-    layOutPartitionRows(map, layout).flatMap((row) => {
-      const partition = map.partitions?.[row.reducer]
-      return partition === undefined ? [] : layOutPartitionPairs(partition, row, layout)
-    }),
+    layOutPartitionRows(map, layout).flatMap((row) => layOutPartitionPairs(row, layout)),
   )
   return [
     ...pairs.map(({ x, y, width }) => ({ x, y: y - height, width, height })),

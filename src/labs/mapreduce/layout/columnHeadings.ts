@@ -3,6 +3,7 @@ import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { TimeRelativeToCursor } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { JOB_DISPLAY_PHASES, type JobDisplayPhase } from '../model/jobPhase.ts'
 import type { HorizontalExtent, JobLayout } from './jobLayout.ts'
+import { JOB_COLUMN_GROUP_TITLES } from './jobLayout.ts'
 
 /** The heading of a column. The box encloses its text. */
 export interface JobColumnHeading extends PixelRect {
@@ -12,34 +13,30 @@ export interface JobColumnHeading extends PixelRect {
   readonly tense: TimeRelativeToCursor
 }
 
-/** Returns the font size in pixels. */
-export function columnHeadingFontSize({ zoom, fontSizes }: Pick<JobLayout, 'zoom' | 'fontSizes'>): number {
+export function columnHeadingFontSize({ zoom, fontSizes }: JobLayout): number {
   return clamp(fontSizes.text * 1.05, 13, 15 * zoom)
 }
 
-/** A name, the first phase that it covers, and its left edge. */
+/** A column heading: its text, the first job phase during which it is highlighted, and its left edge. */
 type Heading = readonly [name: string, phase: JobDisplayPhase, x: number]
 
 function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): readonly Heading[] {
   const { columns, margin, scale, part, usesTextRows, zoom } = layout
-  if (usesTextRows) return [[{ map: 'Map', shuffle: 'Shuffle', output: 'Output' }[part ?? 'map'], 'input', margin]]
+  if (usesTextRows) return [[JOB_COLUMN_GROUP_TITLES[part ?? 'map'], 'input', margin]]
   const reduce = columns.reduce.x
-  if (scale === 'tiles' && layout.isMapOnly) return [['Map', 'input', columns.split.x]]
-  if (scale === 'tiles')
-    return [
-      ['Map', 'input', columns.split.x],
-      ['Reduce', 'shuffle', reduce],
-    ]
+  const allMaps: Heading = ['Map', 'input', columns.split.x]
+  if (scale === 'tiles') return layout.isMapOnly ? [allMaps] : [allMaps, ['Reduce', 'shuffle', reduce]]
   const input: Heading = ['Input', 'input', columns.split.x]
   const output: Heading = ['Output', 'output', columns.output.x]
-  if (layout.isMapOnly) return [input, [isWriting ? 'Replicas' : 'Map', 'map', columns.map.x], output]
-  if (isWriting) return [input, ['Replicas', 'map', columns.map.x], ['Reduce', 'reduce', reduce], output]
+  const map: Heading = [isWriting ? 'Replicas' : 'Map', 'map', columns.map.x]
+  if (layout.isMapOnly) return [input, map, output]
+  if (isWriting) return [input, map, ['Reduce', 'reduce', reduce], output]
   // The shuffle has only a narrow gap between two columns. To fit the word "Shuffle", its heading extends this far into
   // both columns.
   const overlap = 10 * zoom
   return [
     input,
-    ['Map', 'map', columns.map.x],
+    map,
     [combiner ? 'Combine' : 'Partition', 'combine', columns.partition.x],
     ['Shuffle', 'shuffle', columns.partition.x + columns.partition.width - overlap],
     ['Reduce', 'reduce', reduce + overlap],

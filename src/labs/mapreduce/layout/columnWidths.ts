@@ -1,7 +1,7 @@
 /** The columns that hold boxes. The shuffle lies between the partitions and the reducers. */
-export type JobColumn = 'split' | 'map' | 'partition' | 'reduce' | 'output'
+export const JOB_COLUMNS = ['split', 'map', 'partition', 'reduce', 'output'] as const
 
-export const JOB_COLUMNS: readonly JobColumn[] = ['split', 'map', 'partition', 'reduce', 'output']
+export type JobColumn = (typeof JOB_COLUMNS)[number]
 
 /** The relative width of each column, and of the gap after it. */
 export type JobColumnWidths = Readonly<Record<JobColumn, { readonly width: number; readonly gap: number }>>

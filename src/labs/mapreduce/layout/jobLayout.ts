@@ -1,6 +1,7 @@
-import { sum } from 'd3-array'
+import { range, sum } from 'd3-array'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import {
   COMPACT_COLUMN_WIDTHS,
   columnWidthsFor,
@@ -18,18 +19,23 @@ export interface HorizontalExtent {
   readonly width: number
 }
 
-/** The group of columns that a narrow stage shows at one time. */
-export type JobColumnGroup = 'map' | 'shuffle' | 'output'
+interface VerticalExtent {
+  readonly y: number
+  readonly height: number
+}
 
-/** Whether each task is drawn as a box, or as a small tile because boxes do not fit. */
-type TaskDisplayMode = 'boxes' | 'tiles'
+export const JOB_COLUMN_GROUP_TITLES = { map: 'Map', shuffle: 'Shuffle', output: 'Output' } as const
+
+/** The group of columns that a narrow stage shows at one time. */
+export type JobColumnGroup = keyof typeof JOB_COLUMN_GROUP_TITLES
 
 /** The positions of the nodes, headings, columns and rows on the job stage. */
 export interface JobLayout {
   readonly size: ElementSize
   /** The scale factor for everything except the column widths. */
   readonly zoom: number
-  readonly scale: TaskDisplayMode
+  /** Whether each task is drawn as a box, or as a small tile because boxes do not fit. */
+  readonly scale: 'boxes' | 'tiles'
   /**
    * Whether a map task's box is tall enough for one line per reducer, and whether a reducer's box is tall enough to
    * list its keys.
@@ -47,23 +53,24 @@ export interface JobLayout {
   /** Whether the row of nodes is drawn, with the messages that start or end there. */
   readonly hasNodes: boolean
   /** The row above the nodes that shows the job's position in a chain. Undefined for a single job. */
-  readonly chainRow: { readonly y: number; readonly height: number } | undefined
+  readonly chainRow: VerticalExtent | undefined
   /** The row of nodes at the top. It wraps to two lines on a narrow stage. */
-  readonly nodeRow: { readonly y: number; readonly height: number; readonly lines: 1 | 2 }
+  readonly nodeRow: VerticalExtent & { readonly lines: 1 | 2 }
   /**
    * The y coordinate at which messages travel between nodes, in the gap between the row of nodes and the column
    * headings.
    */
   readonly corridorY: number
-  readonly headings: { readonly y: number; readonly height: number }
+  readonly headings: VerticalExtent
   /** The baseline of the column headings. */
   readonly titleY: number
   readonly columns: Readonly<Record<JobColumn, HorizontalExtent>>
-  /** The position and height of each map row and each reducer row. Empty if tasks are drawn as tiles. */
-  readonly rows: readonly { readonly y: number; readonly height: number }[]
-  /** Whether the job has no reducers. `reduceRows` then holds the output file of each map task. */
+  /** The row of each map task. Empty if tasks are drawn as tiles. */
+  readonly rows: readonly VerticalExtent[]
+  /** The row of each reducer. If the job has no reducers, the row of each map task's output file. */
+  readonly reduceRows: readonly VerticalExtent[]
+  /** Whether the job has no reducers. */
   readonly isMapOnly: boolean
-  readonly reduceRows: readonly { readonly y: number; readonly height: number }[]
   /** The top and bottom edges of the columns. */
   readonly top: number
   readonly bottom: number
@@ -74,7 +81,7 @@ export interface JobLayout {
 }
 
 /** The properties of a job that determine its layout. */
-export interface JobLayoutInputs {
+interface JobLayoutInputs {
   readonly maps: number
   readonly reducers: number
   /** The number of keys that each reducer has at the end of the run, if known. */
@@ -91,9 +98,12 @@ export interface JobLayoutInputs {
  */
 const MIN_SIZE_FOR_PAIRS = { width: 840, row: 50 } as const
 
-/** The line height as a multiple of the font size. */
+/** The largest and the smallest line height, as multiples of the font size. */
 export const JOB_TEXT_LINE_HEIGHT = { high: 1.35, low: 1.14 } as const
-/** The size of the data's font at the nominal width. Custom jobs get the smallest, because their pairs are longest. */
+/**
+ * The font size of keys and values in a figure of nominal width. Custom jobs get the smallest font, because their pairs
+ * are the longest.
+ */
 const BASE_MONO_FONT_SIZE: Readonly<Record<JobContentKind, number>> = { words: 12.6, pairs: 15, custom: 11.5 }
 /** The height that the title of a box and its padding take, in lines. */
 const TITLE_LINES = 1.55
@@ -117,8 +127,6 @@ const SHORT_STAGE_PX = 460
 const MIN_TWO_ROW_HEIGHT_PX = { upright: 260, wide: 320 } as const
 /** At this width and above, the node names fit on one line. */
 const ONE_NODE_ROW_WIDTH_PX = 460
-/** A stage narrower than this is laid out for a phone, with smaller margins and less space for the action buttons. */
-const PHONE_WIDTH_PX = 560
 
 /** The height of a task that is drawn as a row of text. */
 const TEXT_ROW_HEIGHT_PX = 18
@@ -141,17 +149,17 @@ export function layOutJob(
   { presenting = false, hasNodes = true } = {},
 ): JobLayout {
   const narrow = size.width < JOB_STAGE_NARROW_BREAKPOINT_PX
-  const phone = size.width < PHONE_WIDTH_PX
+  const phone = size.width < STAGE_PHONE_BREAKPOINT_px
   const isShort = size.height < SHORT_STAGE_PX * Math.max(1, zoom)
   const margin = phone ? 12 : narrow ? 20 : 32
   const chip = (isShort ? 24 : 26) * zoom
   const lines = narrow && size.height >= minTwoRowHeight(size) ? 2 : 1
   const chainRow = shape.isChain ? { y: 2, height: (isShort ? 20 : 26) * Math.max(1, zoom) } : undefined
-  const strip = { y: (chainRow?.height ?? 0) + (isShort ? 4 : 5), height: chip, lines } as const
-  const stripEnd = strip.y + lines * chip + (lines - 1) * 5
+  const nodeRow = { y: (chainRow?.height ?? 0) + (isShort ? 4 : 5), height: chip, lines } as const
+  const stripEnd = nodeRow.y + lines * chip + (lines - 1) * 5
   // Leave enough space between the nodes and the column headings for a message label.
   const corridorY = stripEnd + 16 * zoom
-  const headings = { y: hasNodes ? stripEnd + 31 * zoom : strip.y, height: Math.max(20, (isShort ? 24 : 28) * zoom) }
+  const headings = { y: hasNodes ? stripEnd + 31 * zoom : nodeRow.y, height: Math.max(20, (isShort ? 24 : 28) * zoom) }
   const top = headings.y + headings.height + (isShort ? 6 : 9) * zoom
   const bottom = size.height - spaceBelowColumns(size, phone, presenting, zoom, shape.hasBackups ?? true)
   const isMapOnly = shape.reducers === 0 && shape.maps > 0
@@ -193,8 +201,8 @@ export function layOutJob(
   )
   const grown = (base: number) =>
     Math.max(smallest, withPairs ? Math.min(fitting, (base * (right - margin)) / NOMINAL_JOB_FIGURE_WIDTH_PX) : 0)
-  const letters = { text: grown(12.4), mono: grown(BASE_MONO_FONT_SIZE[content]) }
-  const line = letters.mono * JOB_TEXT_LINE_HEIGHT.low
+  const fontSizes = { text: grown(12.4), mono: grown(BASE_MONO_FONT_SIZE[content]) }
+  const line = fontSizes.mono * JOB_TEXT_LINE_HEIGHT.low
   const reduceRows = isMapOnly ? rows : weightRowsByKeys(evenRows, keys, (1 + TITLE_LINES) * line)
   const lastRow = reduceRows.at(-1)
   return {
@@ -216,7 +224,7 @@ export function layOutJob(
     right,
     hasNodes,
     chainRow,
-    nodeRow: strip,
+    nodeRow,
     corridorY,
     headings,
     titleY: headings.y + headings.height / 2 + smallest * 0.38,
@@ -231,7 +239,7 @@ export function layOutJob(
       width: columns.reduce.width + 36 * zoom,
       height: 30 * zoom,
     },
-    fontSizes: letters,
+    fontSizes,
   }
 }
 
@@ -284,17 +292,13 @@ function layOutColumns(
 ): Record<JobColumn, HorizontalExtent> {
   const from = JOB_COLUMNS.indexOf(first)
   const to = JOB_COLUMNS.indexOf(last)
-  const units = JOB_COLUMNS.slice(from, to + 1).reduce(
-    (sum, column, i) => sum + widths[column].width + (from + i < to ? widths[column].gap : 0),
-    0,
-  )
-  const unit = Math.max(0.2, (end - start) / units)
-  const before = sum(JOB_COLUMNS.slice(0, from), (column) => widths[column].width + widths[column].gap)
-  let x = start - before * unit
+  const widthOf = (columns: readonly JobColumn[]) => sum(columns, (column) => widths[column].width + widths[column].gap)
+  const unit = Math.max(0.2, (end - start) / (widthOf(JOB_COLUMNS.slice(from, to + 1)) - widths[last].gap))
+  let x = start - widthOf(JOB_COLUMNS.slice(0, from)) * unit
   const found = {} as Record<JobColumn, HorizontalExtent>
   for (const column of JOB_COLUMNS) {
     found[column] = { x, width: widths[column].width * unit }
-    x += (widths[column].width + widths[column].gap) * unit
+    x += widthOf([column]) * unit
   }
   return found
 }
@@ -305,7 +309,7 @@ function layOutRows(count: number, top: number, bottom: number, maxHeight: numbe
   const gap = Math.min(widestGap, availableHeight / Math.max(1, count) / 5)
   const height = Math.min(maxHeight, (availableHeight - gap * (count - 1)) / Math.max(1, count))
   if (count > MAX_MAP_BOXES) return []
-  return Array.from({ length: count }, (_, i) => ({ y: top + i * (height + gap), height }))
+  return range(count).map((i) => ({ y: top + i * (height + gap), height }))
 }
 
 /** Returns the box at the given column and row. */

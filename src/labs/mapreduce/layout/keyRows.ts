@@ -1,16 +1,15 @@
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import type { OutputFileViewModel } from '../model/outputFiles.ts'
 import { isRowOfWord, type ReducerKeyWithValues, type ReduceTaskViewModel } from '../model/reduceTasks.ts'
 import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import { boxPadding, boxTitleBaseline, measureTextLinesInBox } from './text/boxText.ts'
+import { monospaceCharWidth } from './text/flowTokens.ts'
 import { type WrappedReducerRow, wrapReducerRows } from './text/wrappedKeyGroups.ts'
 
-/** One row of a box, with its position. */
-interface PlacedKeyRow<T> {
+/** One row of a box. `y` is the baseline of its text. */
+interface PlacedKeyRow<T> extends Point {
   readonly row: T
-  readonly x: number
-  /** The text baseline. */
-  readonly y: number
   readonly width: number
   /** Set if the rows of a reducer are wrapped onto several lines. */
   readonly wrapped?: WrappedReducerRow & { readonly lineHeight: number }
@@ -58,7 +57,7 @@ function takeIncludingWanted<T>(rows: readonly T[], count: number, isWanted: (ro
  * is none, a key that has just arrived.
  */
 export function layOutReducerRows(
-  { index, rows }: Pick<ReduceTaskViewModel, 'index' | 'rows'>,
+  { index, rows }: ReduceTaskViewModel,
   layout: JobLayout,
   followed: string | undefined,
 ): KeyRowsLayout<ReducerKeyWithValues> | undefined {
@@ -77,8 +76,8 @@ function placeWrappedRows(
 ): KeyRowsLayout<ReducerKeyWithValues> | undefined {
   const pad = boxPadding(box, layout)
   const [x, width] = [box.x + pad, box.width - 2 * pad]
-  const { maxLines, lineHeight } = measureTextLinesInBox(box, layout, Number.POSITIVE_INFINITY)
-  const wrappedRows = wrapReducerRows(rows, width / estimateTextWidth('0', layout.fontSizes.mono, 'code'), maxLines)
+  const { maxLines, lineHeight } = measureTextLinesInBox(box, layout)
+  const wrappedRows = wrapReducerRows(rows, width / monospaceCharWidth(layout.fontSizes.mono), maxLines)
   if (wrappedRows === undefined) return undefined
   let nextY = boxTitleBaseline(box, layout) + lineHeight
   const placed = wrappedRows.map((wrapped, i) => {
@@ -90,11 +89,11 @@ function placeWrappedRows(
 }
 
 /** Lays out the lines of an output file. */
-export function layOutOutputRows<T extends readonly [string, unknown]>(
-  { index, pairs }: { readonly index: number; readonly pairs: readonly T[] },
+export function layOutOutputRows(
+  { index, pairs }: OutputFileViewModel,
   layout: JobLayout,
   followed: string | undefined,
-): KeyRowsLayout<T> | undefined {
+): KeyRowsLayout<KeyValuePair> | undefined {
   const box = boxAtJobColumnAndRow(layout, 'output', index)
   if (box === undefined || !layout.detailed.reduces) return undefined
   return placeRows(pairs, box, layout, ([word]) => word === followed)

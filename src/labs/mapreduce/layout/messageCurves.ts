@@ -1,21 +1,38 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { type BezierCurve, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  clamp,
+  interpolatePoints,
+  ORIGIN_POINT,
+  type PixelRect,
+  type Point,
+  rectCenter,
+} from '../../../scene/graphics/geometry.ts'
+import type { JobViewModel } from '../model/jobViewModel.ts'
+import type { JobColumnHeading } from './columnHeadings.ts'
 import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import type { JobMessageEndpoint, JobMessagePath } from './messageEndpoints.ts'
-import type { NodeChipBox } from './nodeChips.ts'
+import type { MapReduceNodeChip } from './nodeChips.ts'
+import { findPartitionRowBox } from './partitionRows.ts'
+import type { MapAndReduceTiles } from './taskTiles.ts'
 
-/** The positions of the elements that messages travel between. */
-export interface JobMessageEndpointPositions {
+/** A replica of an input block, drawn while the input is being written. */
+export interface InputReplicaShape extends PixelRect {
+  readonly split: number
+  readonly worker: string
+  readonly stored: boolean
+}
+
+/** The elements of the job figure that messages travel between or must avoid. */
+export interface JobFigureShapes {
+  readonly viewModel: JobViewModel
   readonly layout: JobLayout
-  readonly chips: ReadonlyMap<Address, NodeChipBox>
-  /** The row of a map task's output for one reducer. */
-  readonly partition: (map: number, reducer: number) => PixelRect | undefined
-  /** The boxes of the column headings. */
-  readonly titles: readonly PixelRect[]
-  /** The box of a replica, while the input is being written. */
-  readonly replica: (split: number, worker: string) => PixelRect | undefined
-  /** The box of a task's tile, if the job is drawn as tiles. */
-  readonly tile: (kind: 'map' | 'reduce', index: number) => PixelRect | undefined
+  readonly chips: readonly MapReduceNodeChip[]
+  /** The column headings. */
+  readonly titles: readonly JobColumnHeading[]
+  readonly replicas: readonly InputReplicaShape[]
+  /** Undefined if the tasks are drawn as boxes. */
+  readonly tiles: MapAndReduceTiles | undefined
 }
 
 /** The gap between the tip of an arrow and its target. */
@@ -32,7 +49,7 @@ const SIDE_OFFSET_PX = 64
 const HEADING_OFFSET_PX = 6
 
 /** Returns the curve of a message between its two endpoints. */
-export function jobMessageCurve({ from, to }: JobMessagePath, anchors: JobMessageEndpointPositions): BezierCurve {
+export function jobMessageCurve({ from, to }: JobMessagePath, anchors: JobFigureShapes): BezierCurve {
   if (from.at === 'node' && to.at === 'node') return curveBetweenNodes(from.address, to.address, anchors)
   if (from.at === 'node') return curveFromNode(from.address, to, anchors)
   if (to.at === 'node' || to.at === 'partition') return reversed(jobMessageCurve({ from: to, to: from }, anchors))
@@ -52,29 +69,32 @@ function reversed({ from, control, control2, to }: BezierCurve): BezierCurve {
     : { from: to, control: control2, control2: control, to: from }
 }
 
+const findChip = ({ chips }: JobFigureShapes, node: Address) => chips.find(({ address }) => address === node)
+
 /** Returns the box of an endpoint. Falls back to the top left corner of the columns if the endpoint is not drawn. */
-function endpointBox(endpoint: JobMessageEndpoint, anchors: JobMessageEndpointPositions): PixelRect {
-  const { layout } = anchors
-  const fallback: PixelRect = { x: layout.margin, y: layout.top, width: 0, height: 0 }
+const endpointBox = (endpoint: JobMessageEndpoint, shapes: JobFigureShapes): PixelRect =>
+  findEndpointBox(endpoint, shapes) ?? { x: shapes.layout.margin, y: shapes.layout.top, width: 0, height: 0 }
+
+function findEndpointBox(endpoint: JobMessageEndpoint, shapes: JobFigureShapes): PixelRect | undefined {
+  const { layout, viewModel, replicas, tiles } = shapes
   switch (endpoint.at) {
     case 'node':
-      return anchors.chips.get(endpoint.address) ?? fallback
-    case 'split':
-    case 'map':
-      return (
-        boxAtJobColumnAndRow(layout, endpoint.at, endpoint.index) ?? anchors.tile('map', endpoint.index) ?? fallback
-      )
+      return findChip(shapes, endpoint.address)
     case 'replica':
-      return anchors.replica(endpoint.split, endpoint.worker) ?? anchors.chips.get(endpoint.worker) ?? fallback
-    case 'partition':
-      return anchors.partition(endpoint.map, endpoint.reducer) ?? anchors.tile('map', endpoint.map) ?? fallback
-    case 'reduce':
-    case 'output':
       return (
-        boxAtJobColumnAndRow(layout, endpoint.at, endpoint.index) ?? anchors.tile('reduce', endpoint.index) ?? fallback
+        replicas.find(({ split, worker }) => split === endpoint.split && worker === endpoint.worker) ??
+        findChip(shapes, endpoint.worker)
+      )
+    case 'partition':
+      return (
+        findPartitionRowBox(viewModel.maps[endpoint.map], endpoint.reducer, layout) ?? tiles?.maps.boxOf(endpoint.map)
       )
     case 'backup':
       return layout.backup
+    default: {
+      const grid = endpoint.at === 'split' || endpoint.at === 'map' ? tiles?.maps : tiles?.reduces
+      return boxAtJobColumnAndRow(layout, endpoint.at, endpoint.index) ?? grid?.boxOf(endpoint.index)
+    }
   }
 }
 
@@ -82,18 +102,12 @@ function endpointBox(endpoint: JobMessageEndpoint, anchors: JobMessageEndpointPo
  * Returns the curve between two nodes. It is straight between neighbors, and otherwise passes under the nodes in
  * between.
  */
-function curveBetweenNodes(from: Address, to: Address, { chips, layout }: JobMessageEndpointPositions): BezierCurve {
-  const [a, b] = [chips.get(from), chips.get(to)]
-  if (a === undefined || b === undefined) return straight({ x: 0, y: 0 }, { x: 0, y: 0 })
-  const right = b.x > a.x
-  const passed = [...chips.values()].some(
-    (chip) => chip !== a && chip !== b && chip.x > Math.min(a.x, b.x) && chip.x < Math.max(a.x, b.x),
-  )
-  if (!passed && a !== b && a.y === b.y) {
-    const start = { x: right ? a.x + a.width : a.x, y: rectCenter(a).y }
-    const end = { x: right ? b.x - ARROW_GAP_PX : b.x + b.width + ARROW_GAP_PX, y: rectCenter(b).y }
-    return straight(start, end)
-  }
+function curveBetweenNodes(from: Address, to: Address, shapes: JobFigureShapes): BezierCurve {
+  const { chips, layout } = shapes
+  const [a, b] = [findChip(shapes, from), findChip(shapes, to)]
+  if (a === undefined || b === undefined) return straight(ORIGIN_POINT, ORIGIN_POINT)
+  const passesChip = chips.some(({ x }) => x > Math.min(a.x, b.x) && x < Math.max(a.x, b.x))
+  if (!passesChip && a !== b && a.y === b.y) return lineBetweenSides(a, b, (box) => rectCenter(box).y)
   const [start, end] = [rectCenter(a), rectCenter(b)]
   // A message from a node to itself leaves on one side and returns on the other.
   const aside = a === b ? a.width / 4 : 0
@@ -110,43 +124,44 @@ function curveBetweenNodes(from: Address, to: Address, { chips, layout }: JobMes
 }
 
 function straight(from: Point, to: Point): BezierCurve {
-  return { from, control: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, to }
+  return { from, control: interpolatePoints(from, to, 0.5), to }
+}
+
+/** Returns a straight line between the facing sides of two boxes. `yOf` gives the height at which it meets a box. */
+function lineBetweenSides(a: PixelRect, b: PixelRect, yOf: (box: PixelRect) => number): BezierCurve {
+  const [startX, endX] = b.x > a.x ? [a.x + a.width, b.x - ARROW_GAP_PX] : [a.x, b.x + b.width + ARROW_GAP_PX]
+  return straight({ x: startX, y: yOf(a) }, { x: endX, y: yOf(b) })
 }
 
 /**
  * Returns a curve from a node, down a gap between the columns, to the side of a box near its top. It enters a reducer
  * from the left.
  */
-function curveFromNode(
-  address: Address,
-  endpoint: JobMessageEndpoint,
-  anchors: JobMessageEndpointPositions,
-): BezierCurve {
-  const { layout, chips } = anchors
-  const chip = chips.get(address)
+function curveFromNode(address: Address, endpoint: JobMessageEndpoint, anchors: JobFigureShapes): BezierCurve {
+  const { layout } = anchors
+  const { margin, size, zoom, corridorY } = layout
+  const chip = findChip(anchors, address)
   const box = endpointBox(endpoint, anchors)
-  const start = chip === undefined ? { x: layout.margin, y: 0 } : { x: rectCenter(chip).x, y: chip.y + chip.height }
-  if (endpoint.at === 'node' || layout.scale === 'tiles') {
+  const start = chip === undefined ? { x: margin, y: 0 } : { x: rectCenter(chip).x, y: chip.y + chip.height }
+  if (layout.scale === 'tiles') {
     const end = { x: rectCenter(box).x, y: box.y - ARROW_GAP_PX }
-    return { from: start, control: { x: end.x, y: layout.corridorY }, to: end }
+    return { from: start, control: { x: end.x, y: corridorY }, to: end }
   }
   // A replica needs two adjustments. The curve ends higher, to avoid the arrow at the replica's mid-height. It also
   // passes farther to the side, because the column heading is wider than the replica.
   const isReplica = endpoint.at === 'replica'
-  const y = box.y + Math.min(box.height / (isReplica ? 4 : 2), 32 * layout.zoom)
+  const y = box.y + Math.min(box.height / (isReplica ? 4 : 2), 32 * zoom)
   const fromLeft = (endpoint.at === 'reduce' || endpoint.at === 'backup') && layout.part !== 'output'
-  // The curve comes down this far beside the box, so that the message's label does not cover the box.
-  const aside = SIDE_OFFSET_PX * layout.zoom
-  const gap = fromLeft ? box.x - aside : box.x + box.width + aside
-  const end = { x: fromLeft ? box.x - ARROW_GAP_PX : box.x + box.width + ARROW_GAP_PX, y }
-  const ys = [start.y, layout.corridorY + 4, layout.corridorY, end.y] as const
-  const edge = fromLeft ? box.x : box.x + box.width
-  const between = edge + (fromLeft ? -1 : isReplica ? 2 : 1) * HEADING_OFFSET_PX * layout.zoom
-  const x = firstControlX(between, layout.titleY - 5 * layout.zoom, [start.x, gap, end.x], ys)
-  const { margin, size } = layout
+  const beside = (distance: number) => (fromLeft ? box.x - distance : box.x + box.width + distance)
+  // The curve comes down at some distance from the box, so that the message's label does not cover the box.
+  const gap = beside(SIDE_OFFSET_PX * zoom)
+  const end = { x: beside(ARROW_GAP_PX), y }
+  const ys = [start.y, corridorY + 4, corridorY, end.y] as const
+  const between = beside((isReplica ? 2 : 1) * HEADING_OFFSET_PX * zoom)
+  const x = firstControlX(between, layout.titleY - 5 * zoom, [start.x, gap, end.x], ys)
   return {
     from: start,
-    control: { x: Math.min(size.width - margin, Math.max(margin, x)), y: ys[1] },
+    control: { x: clamp(x, margin, size.width - margin), y: ys[1] },
     control2: { x: gap, y: ys[2] },
     to: end,
   }
@@ -171,10 +186,10 @@ function firstControlX(
     if (cubic(t, ...ys) < y) low = t
     else high = t
   }
-  const s = 1 - low
-  return (x - s ** 3 * start - 3 * s * low ** 2 * control2 - low ** 3 * end) / (3 * s ** 2 * low)
+  return (x - cubic(low, start, 0, control2, end)) / cubic(low, 0, 1, 0, 0)
 }
 
+/** Returns one coordinate of a cubic Bézier curve at `t`, given that coordinate of its four points. */
 function cubic(t: number, a: number, b: number, c: number, d: number): number {
   const s = 1 - t
   return s ** 3 * a + 3 * s ** 2 * t * b + 3 * s * t ** 2 * c + t ** 3 * d
@@ -182,14 +197,9 @@ function cubic(t: number, a: number, b: number, c: number, d: number): number {
 
 /** Returns a straight line across the gap between two neighboring boxes in a row. */
 function curveAcrossGap(a: PixelRect, b: PixelRect, layout: JobLayout): BezierCurve {
-  const right = b.x > a.x
   const low = Math.min(a.y + a.height, b.y + b.height) - Math.min(20 * layout.zoom, a.height / 2)
   const sameRow = Math.abs(rectCenter(a).y - rectCenter(b).y) < 2
-  const y = (box: PixelRect) => (sameRow && a.height > 40 ? low : rectCenter(box).y)
-  return straight(
-    { x: right ? a.x + a.width : a.x, y: y(a) },
-    { x: right ? b.x - ARROW_GAP_PX : b.x + b.width + ARROW_GAP_PX, y: y(b) },
-  )
+  return lineBetweenSides(a, b, (box) => (sameRow && a.height > 40 ? low : rectCenter(box).y))
 }
 
 /** Returns the curve from a partition to its reducer. The curve is horizontal at both ends. */

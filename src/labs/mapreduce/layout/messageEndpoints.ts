@@ -2,6 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { formatDataSizeLabel, hasFileContents } from '../../../protocols/hdfs/fileData.ts'
 import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import { mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
 import { attemptIdOfHdfsUser, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { InputWritePipeline } from '../model/inputPipelines.ts'
@@ -11,20 +12,18 @@ import type { JobViewModel } from '../model/jobViewModel.ts'
 /** An element of the job figure at which a message can start or end. */
 export type JobMessageEndpoint =
   | { readonly at: 'node'; readonly address: Address }
-  | { readonly at: 'split'; readonly index: number }
+  | { readonly at: 'split' | 'map' | 'reduce' | 'backup' | 'output'; readonly index: number }
   /** A replica of a split's block, drawn while the input is being written. */
   | { readonly at: 'replica'; readonly split: number; readonly worker: string }
-  | { readonly at: 'map'; readonly index: number }
   | { readonly at: 'partition'; readonly map: number; readonly reducer: number }
-  | { readonly at: 'reduce'; readonly index: number }
-  | { readonly at: 'backup'; readonly reducer: number }
-  | { readonly at: 'output'; readonly index: number }
 
 /** The two endpoints of a message in the job figure. */
 export interface JobMessagePath {
   readonly from: JobMessageEndpoint
   readonly to: JobMessageEndpoint
 }
+
+const atNode = (address: Address): JobMessageEndpoint => ({ at: 'node', address })
 
 interface SentMessage {
   readonly from: Address
@@ -37,45 +36,52 @@ interface SentMessage {
  * columns show them. Otherwise they are the sending and receiving nodes.
  */
 export function findJobMessagePath({ from, to, message }: SentMessage, viewModel: JobViewModel): JobMessagePath {
-  const nodes: JobMessagePath = { from: { at: 'node', address: from }, to: { at: 'node', address: to } }
+  const nodes = { from: atNode(from), to: atNode(to) }
   if (belongsToEarlierJob(message, viewModel)) return nodes
-  const master: JobMessageEndpoint = { at: 'node', address: MAPREDUCE_MASTER }
-  const namenode: JobMessageEndpoint = { at: 'node', address: NAMENODE }
+  const [master, namenode] = [atNode(MAPREDUCE_MASTER), atNode(NAMENODE)]
+  const toAttempt = (sender: JobMessageEndpoint, id: string) => ({
+    from: sender,
+    to: attemptEndpoint(id, to, viewModel),
+  })
+  const fromAttempt = (id: string, receiver: JobMessageEndpoint) => ({
+    from: attemptEndpoint(id, from, viewModel),
+    to: receiver,
+  })
   switch (message.kind) {
     case 'assignMap':
-      return { from: master, to: { at: 'map', index: message.task } }
+      return toAttempt(master, `m${message.task}.${message.attempt}`)
     case 'assignReduce':
-      return { from: master, to: attemptEndpoint(`r${message.task}.${message.attempt}`, to, viewModel) }
+      return toAttempt(master, `r${message.task}.${message.attempt}`)
     case 'outputs':
     case 'kill':
-      return { from: master, to: attemptEndpoint(message.attempt, to, viewModel) }
+      return toAttempt(master, message.attempt)
     case 'mapDone':
-      return { from: { at: 'map', index: message.task }, to: master }
+      return fromAttempt(`m${message.task}.${message.attempt}`, master)
     case 'reduceDone':
-      return { from: attemptEndpoint(`r${message.task}.${message.attempt}`, from, viewModel), to: master }
+      return fromAttempt(`r${message.task}.${message.attempt}`, master)
     case 'attemptFailed':
     case 'copied':
-      return { from: attemptEndpoint(message.attempt, from, viewModel), to: master }
+      return fromAttempt(message.attempt, master)
     case 'fetchFailed':
-      return { from: attemptEndpoint(message.reducer, from, viewModel), to: master }
+      return fromAttempt(message.reducer, master)
     case 'fetch':
-      return { from: attemptEndpoint(message.reducer, from, viewModel), to: partitionEndpoint(message) }
+      return fromAttempt(message.reducer, partitionEndpoint(message))
     case 'piece':
-      return { from: partitionEndpoint(message), to: attemptEndpoint(message.reducer, to, viewModel) }
+      return toAttempt(partitionEndpoint(message), message.reducer)
     case 'allocate':
     case 'complete':
-      return { from: attemptEndpoint(message.writer, from, viewModel), to: namenode }
+      return fromAttempt(message.writer, namenode)
     case 'allocated':
     case 'completed':
-      return { from: namenode, to: attemptEndpoint(message.writer, to, viewModel) }
+      return toAttempt(namenode, message.writer)
     case 'locate':
-      return { from: attemptEndpoint(message.reader, from, viewModel), to: namenode }
+      return fromAttempt(message.reader, namenode)
     case 'located':
-      return { from: namenode, to: attemptEndpoint(message.reader, to, viewModel) }
+      return toAttempt(namenode, message.reader)
     case 'read':
-      return { from: attemptEndpoint(message.reader, from, viewModel), to: readSourceEndpoint(message.reader, to) }
+      return fromAttempt(message.reader, readSourceEndpoint(message.reader, to))
     case 'data':
-      return { from: readSourceEndpoint(message.reader, from), to: attemptEndpoint(message.reader, to, viewModel) }
+      return toAttempt(readSourceEndpoint(message.reader, from), message.reader)
     case 'write': {
       const block = fileBlockKey(message.file, message.index)
       const endpoint = pipelineEndpoints(message.writer, ({ name }) => name === block, viewModel)
@@ -97,10 +103,9 @@ export function findJobMessagePath({ from, to, message }: SentMessage, viewModel
  */
 function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): JobMessageEndpoint {
   const name = tryParseAttemptId(id)
-  if (name === undefined) return { at: 'node', address: node }
-  if (name.kind === 'map') return { at: 'map', index: name.task }
-  if (viewModel.reduces[name.task]?.backup?.id === attemptIdOfHdfsUser(id)) return { at: 'backup', reducer: name.task }
-  return { at: 'reduce', index: name.task }
+  if (name === undefined) return atNode(node)
+  const isBackup = viewModel.reduces[name.task]?.backup?.id === attemptIdOfHdfsUser(id)
+  return { at: isBackup ? 'backup' : name.kind, index: name.task }
 }
 
 /** Whether a delayed message concerns a task of an earlier job in the chain, which the columns no longer show. */
@@ -117,7 +122,7 @@ function partitionEndpoint(message: Extract<MapReduceMessage, { kind: 'fetch' | 
 
 function readSourceEndpoint(reader: string, node: Address): JobMessageEndpoint {
   const name = tryParseAttemptId(reader)
-  return name?.kind === 'map' ? { at: 'split', index: name.task } : { at: 'node', address: node }
+  return name?.kind === 'map' ? { at: 'split', index: name.task } : atNode(node)
 }
 
 /** Returns a function for the endpoint at each position of a write pipeline. Position 0 is the writer. */
@@ -127,15 +132,12 @@ function pipelineEndpoints(writer: string, isBlock: (block: InputWritePipeline) 
   return (at: number, node: Address): JobMessageEndpoint => {
     if (at === 0) return attemptEndpoint(writer, node, viewModel)
     if (input !== undefined) return { at: 'replica', split: input.split, worker: String(node) }
-    return attempt !== undefined && at === 1 ? { at: 'output', index: attempt.task } : { at: 'node', address: node }
+    return attempt !== undefined && at === 1 ? { at: 'output', index: attempt.task } : atNode(node)
   }
 }
 
-/**
- * Returns a short label for drawing a message in the job figure. `fallback` is the protocol's own label, used for
- * messages that need no shorter one.
- */
-export function shortJobMessageLabel(message: MapReduceMessage, fallback: string): string {
+/** Returns a message's label for the job figure, which has space only for short labels. */
+export function shortJobMessageLabel(message: MapReduceMessage): string {
   switch (message.kind) {
     case 'allocate':
     case 'locate':
@@ -160,6 +162,6 @@ export function shortJobMessageLabel(message: MapReduceMessage, fallback: string
     case 'attemptFailed':
       return 'failed'
     default:
-      return fallback
+      return mapReduceMessageLabel(message)
   }
 }

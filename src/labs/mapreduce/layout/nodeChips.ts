@@ -1,17 +1,27 @@
 import { sum } from 'd3-array'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { fitSquaresInArea } from './evenDivision.ts'
 import type { JobLayout } from './jobLayout.ts'
 
 /** The position of a node in the row above the columns. */
-export interface NodeChipBox extends PixelRect {
+interface NodeChipBox extends PixelRect {
   readonly address: string
   /** Undefined if the chip is too small for a name. */
   readonly label: string | undefined
 }
 
+/** A node in the row above the columns, with its status at one step. */
+export interface MapReduceNodeChip extends NodeChipBox {
+  readonly status: 'up' | 'down'
+  /** The slowdown factor. 1 means normal speed. */
+  readonly slow: number
+  readonly active: boolean
+  readonly selected: boolean
+}
+
 const CHARACTER = 8
 const PADDING = 20
-/** Names are 14 px times the zoom, and never smaller than 13 px. */
+/** Returns the font size of a node's name. The lower limit keeps the name readable at a small zoom. */
 export const nodeChipFontSize = (zoom: number) => Math.max(13, 14 * zoom)
 const widthOfName = (letters: number, zoom: number, padding = PADDING) =>
   (letters * CHARACTER * nodeChipFontSize(zoom)) / 14 + padding * zoom
@@ -33,18 +43,28 @@ export function layOutNodeChips(
   const needed = sum(services, (name) => widthOf(name) + 6 * zoom)
   // If all nodes share one line, first give the client, namenode and master 66% of the width. If the workers' names do
   // not fit in the rest, try 50% and then 40%.
-  const halves = (inTwo ? [1] : [0.66, 0.5, 0.4]).map((share) => {
+  const divisions = (inTwo ? [1] : [0.66, 0.5, 0.4]).map((share) => {
     const end = margin + Math.max((right - margin) * share, Math.min(needed, right - margin))
     const x = inTwo ? margin : end + 12 * zoom
     const y = inTwo ? nodeRow.y + nodeRow.height + 5 : nodeRow.y
     const box: PixelRect = { x, y, width: Math.max(0, right - x), height: nodeRow.height }
     return { end, box, chips: layOutNamedChips(workers, box, inTwo, zoom) }
   })
-  const found = halves.find(({ chips }) => chips !== undefined) ?? (halves.at(-1) as (typeof halves)[number])
-  const placed = spreadNames(services, margin, found.end, widthOf, inTwo ? 'edges' : 'start')
+  const found = divisions.find(({ chips }) => chips !== undefined) ?? (divisions.at(-1) as (typeof divisions)[number])
+  // On their own line, the client, namenode and master reach from edge to edge. Otherwise a gap also follows the last
+  // of them.
+  const gaps = Math.max(1, services.length - (inTwo ? 1 : 0))
+  const gap = Math.max(4, (found.end - margin - sum(services, widthOf)) / gaps)
+  let x = margin
+  const serviceChips = services.map((address) => {
+    const chip = { address, label: address, x, y: nodeRow.y, width: widthOf(address), height: nodeRow.height }
+    x += chip.width + gap
+    return chip
+  })
+  const { boxAt } = fitSquaresInArea(workers.length, found.box, 4, MAX_SQUARE_PX)
   return [
-    ...placed.map((place) => ({ ...place, y: nodeRow.y, height: nodeRow.height })),
-    ...(found.chips ?? layOutSquares(workers, found.box)),
+    ...serviceChips,
+    ...(found.chips ?? workers.map((address, i) => ({ address, label: undefined, ...boxAt(i) }))),
   ]
 }
 
@@ -64,39 +84,4 @@ function layOutNamedChips(
     return workers.map((address, i) => ({ ...box, address, label: address, x: start + i * (width + gap), width }))
   }
   return undefined
-}
-
-/** Distributes names along a line, either from its start with an equal gap after each name, or from edge to edge. */
-function spreadNames(
-  names: readonly string[],
-  from: number,
-  to: number,
-  widthOf: (name: string) => number,
-  how: 'start' | 'edges',
-) {
-  const total = sum(names, (name) => widthOf(name))
-  const gaps = how === 'edges' ? names.length - 1 : names.length
-  const gap = Math.max(4, (to - from - total) / Math.max(1, gaps))
-  let x = from
-  return names.map((name) => {
-    const place = { address: name, label: name, x, width: widthOf(name) }
-    x += place.width + gap
-    return place
-  })
-}
-
-/** Returns the largest squares that all fit into the box. */
-function layOutSquares(names: readonly string[], box: PixelRect): NodeChipBox[] {
-  let side = MAX_SQUARE_PX
-  const inRow = () => Math.max(1, Math.floor((box.width + 2) / (side + 2)))
-  while (side > 4 && Math.ceil(names.length / inRow()) * (side + 2) > box.height + 2) side--
-  const columns = inRow()
-  return names.map((address, i) => ({
-    address,
-    label: undefined,
-    x: box.x + (i % columns) * (side + 2),
-    y: box.y + Math.floor(i / columns) * (side + 2),
-    width: side,
-    height: side,
-  }))
 }

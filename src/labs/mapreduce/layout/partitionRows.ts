@@ -1,16 +1,23 @@
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { MapPartitionViewModel, MapTaskViewModel } from '../model/mapTasks.ts'
 import { boxAtJobColumnAndRow, JOB_TEXT_LINE_HEIGHT, type JobLayout } from './jobLayout.ts'
 import { layOutLinesOfTokens, type TextTokenAtPixel } from './text/boxText.ts'
-import { ELLIPSIS_TOKEN, type FigureTextToken, tokenOfPair, wrapTextTokensIntoLines } from './text/flowTokens.ts'
+import {
+  ELLIPSIS_TOKEN,
+  type FigureTextToken,
+  monospaceCharWidth,
+  tokenOfPair,
+  wrapTextTokensIntoLines,
+} from './text/flowTokens.ts'
 
-/** The lines of a map task's output that go to one reducer. */
-export interface PartitionRow extends PixelRect {
+/** The area of a map task's output box that shows the pairs for one reducer. */
+interface PartitionRow extends PixelRect {
   readonly reducer: number
+  readonly partition: MapPartitionViewModel
+  /** The number of lines of text in the row. */
   readonly lines: number
 }
 
@@ -24,7 +31,7 @@ export const partitionRowIndent = ({ fontSizes }: JobLayout) => fontSizes.mono *
 
 const columnsIn = (layout: JobLayout) =>
   (layout.columns.partition.width - partitionRowIndent(layout) - 4 * layout.zoom) /
-  estimateTextWidth('0', layout.fontSizes.mono, 'code')
+  monospaceCharWidth(layout.fontSizes.mono)
 
 function tokensOf({ pairs, records }: MapPartitionViewModel): FigureTextToken[] {
   return [...pairs.map(tokenOfPair), ...(records > pairs.length ? [ELLIPSIS_TOKEN] : [])]
@@ -32,7 +39,7 @@ function tokensOf({ pairs, records }: MapPartitionViewModel): FigureTextToken[] 
 
 /**
  * Returns one row for each partition that has pairs. Every row gets one line of text. If the box has space for more
- * lines, they go to the rows whose pairs do not fit on one.
+ * lines, the rows whose pairs need several lines get them.
  */
 export function layOutPartitionRows({ index, partitions = [] }: MapTaskViewModel, layout: JobLayout): PartitionRow[] {
   const box = boxAtJobColumnAndRow(layout, 'partition', index)
@@ -45,6 +52,7 @@ export function layOutPartitionRows({ index, partitions = [] }: MapTaskViewModel
       ? []
       : {
           reducer,
+          partition,
           lines: 1,
           wanted: wrapTextTokensIntoLines([tokensOf(partition)], columnsIn(layout), capacity).length,
         },
@@ -58,9 +66,9 @@ export function layOutPartitionRows({ index, partitions = [] }: MapTaskViewModel
   }
   const lineHeight = Math.min(mono * MAX_LINE_HEIGHT, space / used)
   let end = box.y + (box.height - used * lineHeight) / 2
-  return rows.map(({ reducer, lines }) => {
+  return rows.map(({ reducer, partition, lines }) => {
     end += lines * lineHeight
-    return { ...box, y: end - lines * lineHeight, height: lines * lineHeight, reducer, lines }
+    return { ...box, y: end - lines * lineHeight, height: lines * lineHeight, reducer, partition, lines }
   })
 }
 
@@ -78,19 +86,15 @@ export function findPartitionRowBox(
 }
 
 /** Positions the pairs in a row. The followed word comes first if it would otherwise be cut off. */
-export function layOutPartitionPairs(
-  partition: MapPartitionViewModel,
-  row: PartitionRow,
-  layout: JobLayout,
-  followed?: string,
-): TextTokenAtPixel[] {
+export function layOutPartitionPairs(row: PartitionRow, layout: JobLayout, followed?: string): TextTokenAtPixel[] {
   const { mono } = layout.fontSizes
-  const set = (tokens: readonly FigureTextToken[]) => wrapTextTokensIntoLines([tokens], columnsIn(layout), row.lines)
-  let lines = set(tokensOf(partition))
+  const { partition } = row
+  const wrap = (tokens: readonly FigureTextToken[]) => wrapTextTokensIntoLines([tokens], columnsIn(layout), row.lines)
+  let lines = wrap(tokensOf(partition))
   if (followed !== undefined && !lines.flat().some(({ pair }) => pair?.[0] === followed)) {
     const values = findValuesForKey(partition.data, encodeUtf8(followed)).slice(0, partition.pairs.length)
     const own = values.map((value) => tokenOfPair([followed, pairValueForDisplay(value)]))
-    lines = set([...own, ...tokensOf(partition).filter(({ keys }) => keys[0] !== followed)])
+    lines = wrap([...own, ...tokensOf(partition).filter(({ keys }) => keys[0] !== followed)])
   }
   const lineHeight = row.height / row.lines
   return layOutLinesOfTokens(

@@ -1,6 +1,7 @@
-import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
-import type { PartitionFetchStatus, ReduceTaskViewModel } from '../model/reduceTasks.ts'
+import type { PartitionFetchStatus } from '../model/reduceTasks.ts'
+import { rowOfRect } from './evenDivision.ts'
 import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import { shuffleCurve, shuffleLineEndAtReducer } from './messageCurves.ts'
 import { findPartitionRowBox } from './partitionRows.ts'
@@ -11,15 +12,14 @@ export interface ShuffleLineShape {
   readonly reducer: number
   readonly status: Exclude<PartitionFetchStatus, 'none'>
   readonly curve: BezierCurve
-  /** The point where the line ends at the reducer. */
-  readonly entryPoint: Point
+  /** The dot at which the line ends, just left of the reducer's box. */
+  readonly dot: Point
   /** The stroke width in pixels. It grows with the number of pairs. */
   readonly width: number
 }
 
 /** Returns one line for each partition that is not empty. Returns no lines if tasks are drawn as tiles. */
 export function layOutShuffleLines({ maps, reduces }: JobViewModel, layout: JobLayout): ShuffleLineShape[] {
-  if (layout.scale === 'tiles') return []
   return reduces.flatMap((reduce) => {
     const box = boxAtJobColumnAndRow(layout, 'reduce', reduce.index)
     if (box === undefined) return []
@@ -28,16 +28,20 @@ export function layOutShuffleLines({ maps, reduces }: JobViewModel, layout: JobL
       if (status === 'none' || row === undefined) return []
       const entryPoint = shuffleLineEndAtReducer(box, map, maps.length, layout.zoom)
       const records = maps[map]?.partitions?.[reduce.index]?.records ?? 1
-      const curve = shuffleCurve(startBox(layout, row, reduce, reduces.length), entryPoint, layout.zoom)
+      // A small box has a single row for all partitions, so the lines start at evenly spaced heights on its edge.
+      const start = layout.detailed.maps ? row : rowOfRect(row, reduces.length, 0, reduce.index)
+      const curve = shuffleCurve(start, entryPoint, layout.zoom)
       const width = (1.1 + 1.2 * Math.min(2.2, Math.log2(records + 1))) * Math.min(1, layout.zoom)
-      return [{ map, reducer: reduce.index, status, curve, entryPoint, width }]
+      return [
+        {
+          map,
+          reducer: reduce.index,
+          status,
+          curve,
+          dot: { x: entryPoint.x - 4 * layout.zoom, y: entryPoint.y },
+          width,
+        },
+      ]
     })
   })
-}
-
-/** A small box has a single row for all partitions, so the shuffle lines start at evenly spaced heights on its edge. */
-function startBox(layout: JobLayout, row: PixelRect, { index }: ReduceTaskViewModel, reducers: number) {
-  if (layout.detailed.maps) return row
-  const height = row.height / reducers
-  return { ...row, y: row.y + index * height, height }
 }

@@ -1,5 +1,6 @@
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
+import { fitSquaresInArea, rowOfRect } from './evenDivision.ts'
 import type { JobLayout } from './jobLayout.ts'
 
 /** The state of a task, which decides the style of its tile. */
@@ -10,6 +11,7 @@ export interface TaskTileGrid {
   /** One SVG path per state, with all tiles in that state. Thousands of tiles therefore need only four elements. */
   readonly paths: Readonly<Record<TaskTileState, string>>
   readonly counts: Readonly<Record<TaskTileState, number>>
+  readonly total: number
   readonly area: PixelRect
   /** The side length of a tile, in pixels. */
   readonly side: number
@@ -21,28 +23,26 @@ export interface TaskTileGrid {
 export interface MapAndReduceTiles {
   readonly maps: TaskTileGrid
   readonly reduces: TaskTileGrid
-  /** The fraction of each reducer's input that has arrived, from 0 to 1. */
-  readonly copied: readonly number[]
 }
 
-const GAP = 2
 const MAX_TILE_PX = 52
-/** On a narrow stage, tasks are drawn as rows of text. This width is left free beside them for the shuffle messages. */
+/**
+ * When a narrow stage draws the reducers as rows of text, this width stays free to their left for the shuffle messages.
+ */
 const MESSAGE_AREA_PX = 128
 
 export function layOutMapAndReduceTiles(viewModel: JobViewModel, layout: JobLayout): MapAndReduceTiles {
-  const tiles = layOutGrids(viewModel, layout)
-  if (!layout.usesTextRows) return tiles
+  const { maps, reduces } = layOutGrids(viewModel, layout)
+  if (!layout.usesTextRows) return { maps, reduces }
   const { top, bottom, margin, right, part } = layout
   // During the shuffle, leave space for messages in flight to the left of the reducers.
   const x = part === 'shuffle' ? margin + MESSAGE_AREA_PX : margin
-  const lines = (count: number) => (index: number) => {
-    const y = top + (index * (bottom - top)) / count
-    return index < count ? { x, y, width: right - x, height: (bottom - top) / count } : undefined
-  }
-  return part === 'map'
-    ? { ...tiles, maps: { ...tiles.maps, boxOf: lines(viewModel.maps.length) } }
-    : { ...tiles, reduces: { ...tiles.reduces, boxOf: lines(viewModel.reduces.length) } }
+  const area = { x, y: top, width: right - x, height: bottom - top }
+  const asRows = (grid: TaskTileGrid): TaskTileGrid => ({
+    ...grid,
+    boxOf: (index) => (index < grid.total ? rowOfRect(area, grid.total, 0, index) : undefined),
+  })
+  return part === 'map' ? { maps: asRows(maps), reduces } : { maps, reduces: asRows(reduces) }
 }
 
 function layOutGrids(viewModel: JobViewModel, layout: JobLayout): MapAndReduceTiles {
@@ -69,11 +69,6 @@ function layOutGrids(viewModel: JobViewModel, layout: JobLayout): MapAndReduceTi
       ),
       area('reduce', 'output'),
     ),
-    copied: viewModel.reduces.map(({ status, pieces }) => {
-      if (status === 'done') return 1
-      const wanted = pieces.filter((piece) => piece !== 'none').length
-      return wanted === 0 ? 0 : pieces.filter((piece) => piece === 'here').length / viewModel.maps.length
-    }),
   }
 }
 
@@ -83,30 +78,14 @@ function toTileState(status: string): TaskTileState {
 
 /** Lays out tiles in rows, at the largest size at which they all fit into the area. */
 export function layOutTileGrid(states: readonly TaskTileState[], area: PixelRect): TaskTileGrid {
-  const side = sideFor(states.length, area)
-  const inRow = Math.max(1, Math.floor((area.width + GAP) / (side + GAP)))
-  const boxOf = (index: number): PixelRect | undefined =>
-    index < states.length
-      ? {
-          x: area.x + (index % inRow) * (side + GAP),
-          y: area.y + Math.floor(index / inRow) * (side + GAP),
-          width: side,
-          height: side,
-        }
-      : undefined
+  const { side, boxAt } = fitSquaresInArea(states.length, area, 2, MAX_TILE_PX)
   const paths = { waiting: '', running: '', again: '', done: '' }
   const counts = { waiting: 0, running: 0, again: 0, done: 0 }
   states.forEach((state, index) => {
-    const { x, y } = boxOf(index) as PixelRect
+    const { x, y } = boxAt(index)
     paths[state] += `M${x} ${y}h${side}v${side}h${-side}z`
     counts[state]++
   })
-  return { paths, counts, area, side, boxOf }
-}
-
-function sideFor(count: number, { width, height }: PixelRect): number {
-  let side = MAX_TILE_PX
-  const rows = () => Math.ceil(count / Math.max(1, Math.floor((width + GAP) / (side + GAP))))
-  while (side > 2 && rows() * (side + GAP) > height + GAP) side--
-  return side
+  const total = states.length
+  return { paths, counts, total, area, side, boxOf: (index) => (index < total ? boxAt(index) : undefined) }
 }

@@ -5,14 +5,15 @@ import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus } from '../model/reduceTasks.ts'
+import type { JobColumn } from './columnWidths.ts'
+import { rowOfRect } from './evenDivision.ts'
 import { shuffleCurve, shuffleLineEndAtReducer } from './messageCurves.ts'
 
 /** The line from a partition to its reducer in the thumbnail. */
 export interface ThumbnailShuffleLine {
-  readonly map: number
   readonly reducer: number
   readonly status: Exclude<PartitionFetchStatus, 'none'>
-  /** Whether this partition is the next message to arrive. */
+  /** Whether the next message to arrive carries this partition. */
   readonly isNext: boolean
   readonly curve: BezierCurve
 }
@@ -31,35 +32,27 @@ export function layOutJobThumbnail(
   height: number,
 ) {
   const unit = width / UNITS
-  const column = (name: keyof typeof COLUMNS, count: number): PixelRect[] => {
-    const [x, wide] = COLUMNS[name]
-    const pitch = (height - 4) / Math.max(1, count)
-    return Array.from({ length: count }, (_, i) => ({
-      x: x * unit,
-      y: 2 + i * pitch + (pitch * ROW_GAP) / 2,
-      width: wide * unit,
-      height: pitch * (1 - ROW_GAP),
-    }))
-  }
   const { maps, reduces } = viewModel
-  const partitions = column('partition', maps.length)
-  const reducers = column('reduce', reduces.length)
+  const boxAt = (column: JobColumn, index: number): PixelRect => {
+    const [x, columnWidth] = COLUMNS[column]
+    const pitch = (height - 4) / (column === 'reduce' || column === 'output' ? reduces : maps).length
+    return {
+      x: x * unit,
+      y: 2 + index * pitch + (pitch * ROW_GAP) / 2,
+      width: columnWidth * unit,
+      height: pitch * (1 - ROW_GAP),
+    }
+  }
   const next = frame.next?.kind === 'message' ? (frame.next.input as MapReduceMessage) : undefined
   const flying = next?.kind === 'piece' ? { map: next.map, to: tryParseAttemptId(next.reducer)?.task } : undefined
   return {
-    splits: column('split', maps.length),
-    maps: column('map', maps.length),
-    partitions,
-    reduces: reducers,
-    outputs: column('output', reduces.length),
+    boxAt,
     pieces: reduces.flatMap(({ index, pieces }) =>
       pieces.flatMap((status, map): ThumbnailShuffleLine[] => {
-        const [from, to] = [partitions[map], reducers[index]]
-        if (status === 'none' || from === undefined || to === undefined) return []
-        const part = from.height / reduces.length
-        const start = { ...from, y: from.y + index * part, height: part }
-        const curve = shuffleCurve(start, shuffleLineEndAtReducer(to, map, maps.length, unit), 0)
-        return [{ map, reducer: index, status, isNext: flying?.map === map && flying.to === index, curve }]
+        if (status === 'none') return []
+        const start = rowOfRect(boxAt('partition', map), reduces.length, 0, index)
+        const curve = shuffleCurve(start, shuffleLineEndAtReducer(boxAt('reduce', index), map, maps.length, unit), 0)
+        return [{ reducer: index, status, isNext: flying?.map === map && flying.to === index, curve }]
       }),
     ),
     /** The reducer that receives the next message. */

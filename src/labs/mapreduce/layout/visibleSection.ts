@@ -3,21 +3,15 @@ import type { Step } from '../../../engine/record/step.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
+import { findInRecentSteps } from '../recordingScans.ts'
 import type { JobColumnGroup } from './jobLayout.ts'
 
-/** How many steps to search backward. In a large cluster, many heartbeats can lie between two relevant steps. */
-const MAX_LOOKBACK_STEPS = 500
-
 /**
- * Returns the group of columns that a narrow stage should show: the one in which the current event happens. Some
- * events, such as heartbeats, belong to no column. The latest earlier event that does belong to one is then used.
+ * Returns the group of columns that a narrow stage should show: the one in which the current event happens. For an
+ * event that belongs to no column, such as a heartbeat, it keeps the group of the latest earlier event.
  */
 export function findColumnGroupOfCurrentEvent(frame: Frame<MapReduceState>): JobColumnGroup {
-  for (let index = frame.cursor; index > 0 && index > frame.cursor - MAX_LOOKBACK_STEPS; index--) {
-    const found = sectionOfStep(frame.recording.step(index) as Step<unknown>)
-    if (found !== undefined) return found
-  }
-  return 'map'
+  return findInRecentSteps(frame, sectionOfStep) ?? 'map'
 }
 
 function sectionOfStep({ kind, input }: Step<unknown>): JobColumnGroup | undefined {

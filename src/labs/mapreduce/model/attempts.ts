@@ -3,45 +3,64 @@ import { hasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
 import type {
   MapAttempt,
   MapReduceState,
-  MapReduceTaskKind,
+  MapReduceWorkerState,
   ReduceAttempt,
   TaskAttemptId,
   TrackedTaskAttempt,
 } from '../../../protocols/mapreduce/state.ts'
-import { attemptIdOfHdfsUser } from '../../../protocols/mapreduce/state.ts'
+import { attemptIdOfHdfsUser, findTaskOfJob, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
 import { findJobOnMaster } from './displayedJob.ts'
 
-/** The parts of an attempt ID. For example, `m2.1` is the second attempt of map task 2. */
-export interface ParsedAttemptId {
-  readonly kind: MapReduceTaskKind
-  readonly task: number
-  readonly attempt: number
+/**
+ * Parses an attempt ID such as `m2.1`, the second attempt of map task 2. Returns undefined for any other text, such as
+ * the name of a client's write.
+ */
+export function tryParseAttemptId(text: string): ReturnType<typeof parseAttemptId> | undefined {
+  const id = attemptIdOfHdfsUser(text)
+  return /^[mr]\d+\.\d+$/.test(id) ? parseAttemptId(id) : undefined
 }
 
-/** Parses an attempt ID. Returns undefined for any other text, such as the name of another writer. */
-export function tryParseAttemptId(id: string): ParsedAttemptId | undefined {
-  const match = /^([mr])(\d+)\.(\d+)$/.exec(attemptIdOfHdfsUser(id))
-  if (match === null) return undefined
-  return { kind: match[1] === 'm' ? 'map' : 'reduce', task: Number(match[2]), attempt: Number(match[3]) }
+/** Whether the master started the attempt as a backup for a slow attempt. */
+export function isBackupAttempt(master: MapReduceState | undefined, id: TaskAttemptId): boolean {
+  const { kind, task, attempt } = parseAttemptId(id)
+  return (
+    master?.role === 'master' &&
+    master.job !== null &&
+    findTaskOfJob(master.job, kind, task)?.attempts[attempt]?.backup === true
+  )
 }
 
 export const hasAttemptEnded = ({ phase }: MapAttempt | ReduceAttempt): boolean =>
   phase === 'done' || phase === 'failed' || phase === 'killed'
 
-/** The status of a task, derived from the master's records of its attempts. */
-export interface TaskAttemptSummary {
+/** Whether a task has not started: the job is not submitted yet, or the task waits for a worker. */
+export const isTaskPending = ({ status }: { readonly status: string }): boolean =>
+  status === 'planned' || status === 'waiting'
+
+/** Where a map or reduce task runs, according to the master's records of its attempts. */
+export interface TaskWorkerStatus {
+  /** The worker that runs or ran the task's main attempt. */
+  readonly worker: string | undefined
+  /** Whether that worker has crashed, even if the master has not noticed yet. */
+  readonly down: boolean
+  /** The workers on which an attempt or its output was lost, in order. */
+  readonly lost: readonly string[]
+  /** Whether the main attempt is a retry after a failure. */
+  readonly again: boolean
+  /** Whether the main attempt is a backup attempt. */
+  readonly byBackup: boolean
+}
+
+interface TaskAttemptSummary extends TaskWorkerStatus {
   /** The attempt whose output was accepted, or else the first running attempt. Undefined if there is neither. */
   readonly main: TrackedTaskAttempt | undefined
   /** The backup attempt that runs in addition to a slow attempt. */
   readonly backup: TrackedTaskAttempt | undefined
-  /** The workers on which an attempt or its output was lost, in order. */
-  readonly lost: readonly string[]
-  /** Whether `main` is a retry after a failure. */
-  readonly again: boolean
 }
 
-/** @param acceptedAttempt the number of the attempt whose output was accepted, if any. */
+/** @param acceptedAttempt the number of the attempt whose output the master accepted, if any. */
 export function summarizeAttempts(
+  world: World<MapReduceState>,
   attempts: readonly TrackedTaskAttempt[],
   acceptedAttempt: number | undefined,
 ): TaskAttemptSummary {
@@ -54,29 +73,19 @@ export function summarizeAttempts(
   return {
     main,
     backup: running.find((attempt) => attempt.backup && attempt !== main),
+    worker: main?.worker,
+    down: main !== undefined && world.status(main.worker) !== 'up',
+    byBackup: main?.backup === true,
     lost,
     again: main !== undefined && lost.length > 0 && !main.backup,
   }
 }
 
-/**
- * Returns a worker's state for a map attempt. Undefined if the attempt has not started or the worker no longer has it.
- */
-export function findMapAttempt(
+/** Returns a worker's state, or undefined if its tasks belong to an earlier job than the displayed job. */
+export function findWorkerOfDisplayedJob(
   world: World<MapReduceState>,
   worker: string,
-  id: TaskAttemptId,
-): MapAttempt | undefined {
+): MapReduceWorkerState | undefined {
   const state = world.state(worker)
-  return state?.role === 'worker' && hasTasksOfJob(state, findJobOnMaster(world)) ? state.maps[id] : undefined
-}
-
-/** Returns a worker's state for a reduce attempt. */
-export function findReduceAttempt(
-  world: World<MapReduceState>,
-  worker: string,
-  id: TaskAttemptId,
-): ReduceAttempt | undefined {
-  const state = world.state(worker)
-  return state?.role === 'worker' && hasTasksOfJob(state, findJobOnMaster(world)) ? state.reduces[id] : undefined
+  return state?.role === 'worker' && hasTasksOfJob(state, findJobOnMaster(world)) ? state : undefined
 }

@@ -2,19 +2,18 @@
 
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
-import type { Step } from '../../../engine/record/step.ts'
 import { mapReduceClusterOf, readHdfsFileContent } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { mapReduceSettingsOf, settingsOfEachJob } from '../../../protocols/mapreduce/settings.ts'
 import {
   type JobInputFile,
-  MAPREDUCE_CLIENT,
   MAPREDUCE_MASTER,
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
-import { getOrCreate } from '../getOrCreate.ts'
+import { createRecordingScanner } from '../recordingScans.ts'
+import { findClientState } from './nodeStates.ts'
 
 /** Returns the master's job, or null before it is submitted. */
 export function findJobOnMaster(world: World<MapReduceState>): MapReduceJob | null {
@@ -35,24 +34,21 @@ export const shapeOfEachJob = (config: MapReduceConfig): JobProcessingOptions[] 
 /** Returns the client's input files, or for a later job of a chain the previous job's output files in HDFS. */
 export function inputOfDisplayedJob(world: World<MapReduceState>): readonly JobInputFile[] {
   const job = findJobOnMaster(world)
-  if (job === null || positionOfDisplayedJob(world) === 1) {
-    const client = world.state(MAPREDUCE_CLIENT)
-    return client?.role === 'client' ? client.input : []
-  }
+  if (job === null || positionOfDisplayedJob(world) === 1) return findClientState(world)?.input ?? []
   const { namenode, workers } = mapReduceClusterOf(world)
   return job.files.map((name) => ({ name, data: readHdfsFileContent(namenode.files[name] ?? [], workers) ?? '' }))
 }
 
-/** For each recording, the number of steps scanned so far and the steps in which the displayed job changes. */
-const jobChanges = new WeakMap<Recording<MapReduceState>, { read: number; readonly steps: number[] }>()
+/** Collects the steps at which the master moves on to the next job of a chain. */
+const scanJobChanges = createRecordingScanner<MapReduceState, number[]>(
+  () => [],
+  ({ before, after, index }, steps) => {
+    if (before?.role !== 'master' || after?.role !== 'master') return
+    if ((before.job?.chain?.job ?? 1) !== (after.job?.chain?.job ?? 1)) steps.push(index)
+  },
+)
 
 /** Returns the last step that shows the same job as the step `cursor`. Without a chain, that is `length`. */
 export function lastStepOfDisplayedJob(recording: Recording<MapReduceState>, length: number, cursor: number): number {
-  const scan = getOrCreate(jobChanges, recording, () => ({ read: 0, steps: [] }))
-  for (; scan.read < length; scan.read++) {
-    const { before, after, index } = recording.steps[scan.read] as Step<MapReduceState>
-    if (before?.role !== 'master' || after?.role !== 'master') continue
-    if ((before.job?.chain?.job ?? 1) !== (after.job?.chain?.job ?? 1)) scan.steps.push(index)
-  }
-  return Math.min(length, (scan.steps.find((step) => step > cursor) ?? length + 1) - 1)
+  return Math.min(length, (scanJobChanges(recording, length).find((step) => step > cursor) ?? length + 1) - 1)
 }

@@ -24,9 +24,12 @@ export interface EmittedPairs {
   readonly count: number | undefined
 }
 
-type Functions = Pick<JobProcessingOptions, 'own' | 'map' | 'recorded'>
+type Functions = JobProcessingOptions
 
-/** The figure never has space for more pairs of a recorded mapper. */
+/**
+ * At most this many pairs of a recorded Hadoop Streaming mapper are decoded, because the figure never has space for
+ * more.
+ */
 const MAX_SHOWN_RECORDED_PAIRS = 200
 
 const emissionCache = new WeakMap<FileReadProgress, EmittedPairs>()
@@ -39,12 +42,12 @@ export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: 
   if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
   return getOrCreate(emissionCache, attempt.read, () => {
     if (functions.recorded !== undefined) {
-      // The recording does not say which input line gave a pair, so all pairs form one list.
+      // A recorded job does not say which input line produced a pair, so all pairs form one list.
       const pairs = recordedMapperOutput(functions.recorded, attempt.task)
       return { lines: [pairs.slice(0, MAX_SHOWN_RECORDED_PAIRS).map(decodePairForDisplay)], count: pairs.length }
     }
     const records = readRecordsOfSplit(attempt.split, contentsOfFileData(attempt.read.data), functions.map)
-    const pairs = runMap(records.slice(0, PREVIEW_LINE_LIMITS.drawn), attempt, functions)
+    const pairs = runMap(records.slice(0, PREVIEW_LINE_LIMITS.drawn), attempt.split.file, functions)
     return {
       lines: pairs.map((line) => line.map(decodePairForDisplay)),
       count: records.length > PREVIEW_LINE_LIMITS.drawn ? undefined : pairs.flat().length,
@@ -65,7 +68,7 @@ export function emittedValuesForKey(
   const records = readRecordsOfSplit(split, contentsOfFileData(read.data), functions.map)
   // A custom map function can emit any key for any line, so the lines cannot be filtered first.
   const wanted = functions.own === undefined ? records.flatMap(partsContainingKey(key, functions.map)) : records
-  return runMap(wanted, { split }, functions)
+  return runMap(wanted, split.file, functions)
     .flat()
     .filter(([emitted]) => withoutTuplePrefix(emitted) === key)
     .map(([, value]) => pairValueForDisplay(value))
@@ -93,10 +96,10 @@ function partsContainingKey(key: ByteString, mapFunction: MapInputMode): (record
 /** Runs map on the records. Returns no pairs if a custom function fails, because the task itself reports that error. */
 function runMap(
   records: readonly ByteString[],
-  { split }: Pick<MapAttempt, 'split'>,
+  file: string,
   functions: Functions,
 ): readonly (readonly KeyValuePair[])[] {
-  const pairs = catchUserFunctionError(() => mapEachRecord(records, functions, split.file))
+  const pairs = catchUserFunctionError(() => mapEachRecord(records, functions, file))
   return pairs instanceof UserFunctionError ? [] : pairs
 }
 

@@ -1,17 +1,16 @@
+import { group } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { type MapReduceClientState, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import type { MapReduceClientState, MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { fileBlockKey, type InputSplitViewModel } from './inputSplits.ts'
+import { hdfsBlocksByFile } from './nodeStates.ts'
 
 /** The datanodes that an input block passes through. They are drawn beside the first split in that block. */
 export interface InputWritePipeline {
   /** The index of the split. */
   readonly split: number
-  /**
-   * The block's ID in HDFS. `name` identifies the same block by its file and its index in that file (see
-   * `fileBlockKey`).
-   */
+  /** The block's ID in HDFS. */
   readonly id: string
+  /** The block's file and its index in that file, as returned by `fileBlockKey`. */
   readonly name: string
   readonly replicas: readonly { readonly worker: string; readonly stored: boolean }[]
 }
@@ -21,24 +20,18 @@ export function findInputWritePipelines(
   world: World<MapReduceState>,
   client: MapReduceClientState,
   splits: readonly InputSplitViewModel[],
-  { block_bytes }: Pick<MapReduceConfig, 'block_bytes'>,
+  blockBytes: number,
 ): InputWritePipeline[] {
-  const splitOf = new Map<string, number>()
-  for (const { file, offset, index } of splits) {
-    const name = fileBlockKey(file, Math.floor(offset / block_bytes))
-    if (!splitOf.has(name)) splitOf.set(name, index)
-  }
+  const splitsByBlock = group(splits, ({ file, offset }) => fileBlockKey(file, Math.floor(offset / blockBytes)))
   const found: InputWritePipeline[] = []
   const add = (file: string, index: number, id: string, workers: readonly string[]) => {
     const name = fileBlockKey(file, index)
-    const split = splitOf.get(name)
+    const split = splitsByBlock.get(name)?.[0]
     if (split === undefined || workers.length === 0) return
-    const { hosts } = splits[split] as InputSplitViewModel
-    const replicas = workers.map((worker) => ({ worker, stored: hosts.includes(worker) }))
-    found.push({ split, id, name, replicas })
+    const replicas = workers.map((worker) => ({ worker, stored: split.hosts.includes(worker) }))
+    found.push({ split: split.index, id, name, replicas })
   }
-  const namenode = world.state(NAMENODE)
-  const files = namenode?.role === 'namenode' ? namenode.files : {}
+  const files = hdfsBlocksByFile(world)
   for (const { name } of client.input) {
     if (!Object.hasOwn(files, name)) continue
     for (const [index, { id, replicas }] of (files[name] ?? []).entries()) add(name, index, id, replicas)

@@ -11,12 +11,12 @@ export type JobDisplayPhase = (typeof JOB_DISPLAY_PHASES)[number]
  */
 export function currentJobPhase({ maps, reduces }: JobViewModel, last: Step<unknown> | undefined): JobDisplayPhase {
   if (maps.every(({ status }) => status === 'planned')) return 'input'
-  if (reduces.length === 0 && maps.some(({ status }) => status !== 'done')) return 'map'
+  const areMapsDone = maps.every(({ status }) => status === 'done')
+  if (reduces.length === 0 && !areMapsDone) return 'map'
   if (reduces.every(({ status }) => status === 'done')) return 'output'
   if (reduces.some(({ status }) => status === 'writing' || status === 'done')) return 'reduce'
   const hasRun = (line: string) => last?.notes.some((note) => note.line === line) ?? false
   if (hasRun('map.write')) return 'combine'
-  const areMapsDone = maps.every(({ status }) => status === 'done')
   const isFetching = reduces.some(({ pieces }) => pieces.includes('here') || pieces.includes('asked'))
   if (isFetching && (areMapsDone || hasRun('reduce.fetch'))) return 'shuffle'
   return areMapsDone ? 'combine' : 'map'

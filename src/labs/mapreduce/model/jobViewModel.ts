@@ -3,18 +3,19 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { type ChainedJobProgress, chainProgressOf } from '../../../protocols/mapreduce/chain/progress.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { NAMENODE } from '../../../protocols/mapreduce/constants.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
   MAPREDUCE_CLIENT,
-  type MapReduceClientState,
+  MAPREDUCE_MASTER,
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
-import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { findJobOnMaster, inputOfDisplayedJob, shapeOfDisplayedJob } from './displayedJob.ts'
 import { findInputWritePipelines, type InputWritePipeline } from './inputPipelines.ts'
 import { buildSplitViewModels, type InputSplitViewModel, planInputSplits } from './inputSplits.ts'
 import { buildMapTaskViewModels, type MapTaskViewModel } from './mapTasks.ts'
+import { findClientState } from './nodeStates.ts'
 import { buildOutputFileViewModels, type OutputFileViewModel } from './outputFiles.ts'
 import { buildReduceTaskViewModels, type ReduceTaskViewModel } from './reduceTasks.ts'
 
@@ -43,24 +44,24 @@ export interface JobViewModel {
  */
 export function buildJobViewModel(
   frame: Frame<MapReduceState>,
-  focus: DisplayedStepDetails,
   config: MapReduceConfig,
-  detailed: boolean,
+  detailed = true,
 ): JobViewModel {
   const job = findJobOnMaster(frame)
-  const client = findJobClient(frame)
+  const client = findClientState(frame)
   const shape = shapeOfDisplayedJob(frame, config)
   const splits = buildSplitViewModels(frame, inputOfDisplayedJob(frame), job, config, detailed)
   const maps =
     config.input === undefined ? [] : buildMapTaskViewModels(frame, job, splits, detailed ? shape : undefined)
   const { reducers } = countJobTasks(frame, config)
-  const reduces = buildReduceTaskViewModels(frame, job, maps, { ...shape, reducers }, focus, detailed)
+  const reduces = buildReduceTaskViewModels(frame, job, maps, { ...shape, reducers }, detailed)
   return {
     job,
     chain: client?.chain === undefined ? [] : chainProgressOf(mapReduceClusterOf(frame)),
     shape,
     splits,
-    pipelines: job === null && client !== undefined ? findInputWritePipelines(frame, client, splits, config) : [],
+    pipelines:
+      job === null && client !== undefined ? findInputWritePipelines(frame, client, splits, config.block_bytes) : [],
     maps,
     reduces,
     outputs: buildOutputFileViewModels(
@@ -74,21 +75,20 @@ export function buildJobViewModel(
   }
 }
 
-function findJobClient(world: World<MapReduceState>): MapReduceClientState | undefined {
-  const client = world.state(MAPREDUCE_CLIENT)
-  return client?.role === 'client' ? client : undefined
-}
+/** Returns those of the client, the namenode and the master that exist. */
+export const listCoordinatingNodes = (world: World<MapReduceState>): string[] =>
+  [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER].filter((address) => world.status(address) !== undefined)
 
 /** Returns the workers in the order of the scenario. */
 export function listWorkerNames(world: World<MapReduceState>): string[] {
-  return world.addresses.filter((address) => world.state(address)?.role === 'worker').map(String)
+  return mapReduceClusterOf(world).workers.map(({ name }) => name)
 }
 
 /** Returns how many map and reduce tasks the job has, or will have once it starts. */
 export function countJobTasks(
   world: World<MapReduceState>,
   config: MapReduceConfig,
-): { readonly maps: number; readonly reducers: number } {
+): Record<'maps' | 'reducers', number> {
   const job = findJobOnMaster(world)
   if (job !== null && job.maps.length > 0) return { maps: job.maps.length, reducers: job.reduces.length }
   const reducers = config.input === undefined ? 0 : shapeOfDisplayedJob(world, config).reducers

@@ -1,17 +1,13 @@
 import { type ByteString, decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
+import { mapReduceClusterOf, readHdfsFileContent } from '../../../protocols/mapreduce/cluster.ts'
 import { findReportOfReduceTask, parseOutputFile } from '../../../protocols/mapreduce/data/outputFile.ts'
 import { splitOutputLines } from '../../../protocols/mapreduce/recorded/replay.ts'
-import {
-  type KeyValuePair,
-  MAPREDUCE_CLIENT,
-  type MapReduceState,
-  NAMENODE,
-  nameOfOutputFile,
-} from '../../../protocols/mapreduce/state.ts'
+import { type KeyValuePair, type MapReduceState, nameOfOutputFile } from '../../../protocols/mapreduce/state.ts'
+import { createBoundedCache } from '../getOrCreate.ts'
 import { findJobOnMaster } from './displayedJob.ts'
 import { decodePairForDisplay } from './emittedPairs.ts'
-import { readFromLiveReplicas } from './inputSplits.ts'
+import { findClientState, hdfsBlocksByFile } from './nodeStates.ts'
 
 /** A file that a reducer writes to HDFS. */
 export interface OutputFileViewModel {
@@ -27,26 +23,24 @@ export function buildOutputFileViewModels(
   writing: readonly boolean[],
   withPairs: boolean,
 ): OutputFileViewModel[] {
-  const namenode = world.state(NAMENODE)
-  const files = namenode?.role === 'namenode' ? namenode.files : {}
-  const client = world.state(MAPREDUCE_CLIENT)
-  const isRecorded = client?.role === 'client' && client.recordedOutput !== undefined
+  const files = hdfsBlocksByFile(world)
+  const isRecorded = findClientState(world)?.recordedOutput !== undefined
+  const liveWorkers = mapReduceClusterOf(world).workers.filter(({ isUp }) => isUp)
   return writing.map((isWriting, index) => {
     const name = nameOfOutputFile(index, findJobOnMaster(world)?.chain)
-    if (!Object.hasOwn(files, name)) {
-      return { index, status: isWriting ? 'writing' : 'none', pairs: [] }
-    }
+    if (!Object.hasOwn(files, name)) return { index, status: isWriting ? 'writing' : 'none', pairs: [] }
     if (!withPairs) return { index, status: 'stored', pairs: [] }
-    const content = readFromLiveReplicas(world, name)
+    const content = readHdfsFileContent(files[name] ?? [], liveWorkers)
     if (content === undefined) return { index, status: 'gone', pairs: [] }
-    if (isRecorded) return { index, status: 'stored', pairs: recordedPairsOf(content) }
-    return { index, status: 'stored', pairs: pairsOf(content, findReportOfReduceTask(world, index)?.stringLines) }
+    const pairs = isRecorded
+      ? recordedPairsOf(content)
+      : pairsOf(content, findReportOfReduceTask(world, index)?.stringLines)
+    return { index, status: 'stored', pairs }
   })
 }
 
 /** Recently parsed files are cached, because every frame shows the same files. */
-const parsedFileCache = new Map<ByteString, readonly KeyValuePair[]>()
-const MAX_CACHED_FILES = 64
+const parseCached = createBoundedCache<readonly KeyValuePair[]>(64)
 
 const pairsOf = (content: ByteString, stringLines = ''): readonly KeyValuePair[] =>
   parseCached(content + stringLines, () => parseOutputFile(content, stringLines || undefined).map(decodePairForDisplay))
@@ -54,13 +48,3 @@ const pairsOf = (content: ByteString, stringLines = ''): readonly KeyValuePair[]
 /** The values of a recorded job are text, so numbers are not rounded. */
 const recordedPairsOf = (content: ByteString): readonly KeyValuePair[] =>
   parseCached(`${content}text`, () => splitOutputLines(decodeUtf8(content)))
-
-function parseCached(id: string, parse: () => readonly KeyValuePair[]): readonly KeyValuePair[] {
-  let pairs = parsedFileCache.get(id)
-  if (pairs === undefined) {
-    pairs = parse()
-    if (parsedFileCache.size >= MAX_CACHED_FILES) parsedFileCache.clear()
-    parsedFileCache.set(id, pairs)
-  }
-  return pairs
-}

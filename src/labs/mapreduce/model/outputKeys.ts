@@ -1,3 +1,4 @@
+import { ascending } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
@@ -11,14 +12,12 @@ export function outputPairsSortedByCount(
   world: World<MapReduceState>,
   config: MapReduceConfig,
 ): readonly KeyValuePair[] {
-  // A recorded reducer may print any text, so the keys of the map output are more useful.
+  // The reducer of a recorded Hadoop Streaming job may print any text, so list the keys of the map output instead.
   const recorded = recordedJobOf(config)
   if (recorded !== undefined) return countRecordedKeys(recorded)
   const { reducers } = countJobTasks(world, config)
   const outputs = buildOutputFileViewModels(world, Array(reducers).fill(false), true)
   const pairs = outputs.flatMap(({ pairs }) => pairs)
   // Reduce may write several pairs with one key. Such a key is listed once, with its first value.
-  return [...new Map(pairs.toReversed())].sort(
-    ([a, x], [b, y]) => Number(y) - Number(x) || (a < b ? -1 : a > b ? 1 : 0),
-  )
+  return [...new Map(pairs.toReversed())].sort(([a, x], [b, y]) => Number(y) - Number(x) || ascending(a, b))
 }

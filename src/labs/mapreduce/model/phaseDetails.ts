@@ -99,7 +99,7 @@ const formatWorker = (worker: string | undefined) =>
 function formatPartition({ pairs, records }: MapPartitionViewModel): Omit<DetailRow, 'name'> {
   if (records === 0) return { text: 'no pairs' }
   if (records > Math.min(pairs.length, MAX_LISTED_PAIRS)) return { text: formatCountWithSeparators(records, 'pair') }
-  return { text: pairs.map(([key, value]) => formatKeyValuePair(key, value)).join(' '), isData: true }
+  return { text: pairs.map((pair) => formatKeyValuePair(...pair)).join(' '), isData: true }
 }
 
 function toLimitedRows<T>(items: readonly T[], toRow: (item: T) => DetailRow): DetailRow[] {

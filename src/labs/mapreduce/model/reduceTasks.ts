@@ -1,5 +1,6 @@
+import { range, rollup } from 'd3-array'
 import type { ByteString } from '../../../engine/input/utf8.ts'
-import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
@@ -11,27 +12,27 @@ import {
 } from '../../../protocols/mapreduce/data/pairs.ts'
 import { alphabetIndexOfFirstLetter, formatReducerLetterRange } from '../../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import { cacheByIdentity } from '../../../protocols/mapreduce/reduction/cacheByIdentity.ts'
 import {
   type FetchedPartition,
   formatAttemptId,
   type JobInputFile,
   type KeyValuePair,
-  MAPREDUCE_CLIENT,
   type MapReduceClientState,
   type MapReduceJob,
   type MapReduceState,
   type ReduceAttempt,
-  type ReduceTask,
   type TaskAttemptId,
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair, formatPairValue } from '../../../protocols/mapreduce/text/phrases.ts'
-import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 import { sortRecordedKeys } from '../recorded/recordedKeys.ts'
-import { findReduceAttempt, summarizeAttempts } from './attempts.ts'
+import type { TaskWorkerStatus } from './attempts.ts'
+import { findWorkerOfDisplayedJob, summarizeAttempts } from './attempts.ts'
 import { decodePairForDisplay } from './emittedPairs.ts'
 import type { MapTaskViewModel } from './mapTasks.ts'
+import { findClientState } from './nodeStates.ts'
 import { findReducedGroups, type ReducedGroup, sortKeysForPreview } from './reducerGroups.ts'
 
 /** One key at its reducer, with its values. */
@@ -43,11 +44,13 @@ export interface ReducerKeyWithValues {
   readonly fresh: readonly ValueOfPair[]
   /** The result of reduce: its value, or a description of other output. Undefined until reduce has run. */
   readonly sum: ValueOfPair | undefined
-  /** Whether `values` is the order in which a recorded reducer read the values. */
+  /**
+   * True if `values` is already in the order in which the reducer of a recorded job read them, and must not be sorted.
+   */
   readonly isInOrder?: true
   /** The number of pairs that reduce has written for this row. */
   readonly outputLines?: number
-  /** The other keys in this row's group, because the job's compare function finds them equal to `word`. */
+  /** The other keys that are reduced together with `word`, because the job's compare function treats them as equal. */
   readonly equalWords?: readonly string[]
   /** The other keys that reduce has emitted for this row. */
   readonly emittedWords?: readonly string[]
@@ -61,6 +64,10 @@ export function valuesInReduceOrder({ values, fresh, sum, isInOrder }: ReducerKe
   return sum === undefined && !isInOrder ? [...values, ...fresh].sort(comparePairValues) : values
 }
 
+/** Returns each key for which values have arrived, with these values in the order in which reduce receives them. */
+export const listArrivedKeys = (rows: readonly ReducerKeyWithValues[]) =>
+  rows.map((row) => [row.word, valuesInReduceOrder(row)] as const).filter(([, { length }]) => length > 0)
+
 /**
  * The status of one map task's partition at a reducer. `here`: fetched. `asked`: being fetched. `coming`: ready but not
  * requested yet. `none`: empty or not produced yet.
@@ -68,17 +75,11 @@ export function valuesInReduceOrder({ values, fresh, sum, isInOrder }: ReducerKe
 export type PartitionFetchStatus = 'here' | 'asked' | 'coming' | 'none'
 
 /** A reduce task as the figure shows it. */
-export interface ReduceTaskViewModel {
+export interface ReduceTaskViewModel extends TaskWorkerStatus {
   readonly index: number
   readonly status: 'planned' | 'waiting' | 'copying' | 'sorting' | 'writing' | 'done'
-  readonly worker: string | undefined
-  /** Whether that worker has crashed, even if the master has not noticed yet. */
-  readonly down: boolean
-  readonly lost: readonly string[]
-  readonly again: boolean
   /** The backup attempt that runs in addition to a slow attempt. */
   readonly backup: { readonly worker: string; readonly id: TaskAttemptId } | undefined
-  readonly byBackup: boolean
   /** A description of the reducer's keys: "a to i", "a–i, others", "hash mod 3" or "partition()". */
   readonly keys: string
   readonly rows: readonly ReducerKeyWithValues[]
@@ -86,37 +87,40 @@ export interface ReduceTaskViewModel {
   readonly pieces: readonly PartitionFetchStatus[]
 }
 
+export const countFetchedPartitions = ({ pieces }: ReduceTaskViewModel): number =>
+  pieces.filter((piece) => piece === 'here').length
+
 type ReducerKeyRules = Pick<JobProcessingOptions, 'reducers' | 'partitioner' | 'own' | 'recorded'>
 
 /** Returns the job's reduce tasks, or the planned tasks before the job starts. */
 export function buildReduceTaskViewModels(
-  world: World<MapReduceState>,
+  frame: Frame<MapReduceState>,
   job: MapReduceJob | null,
   maps: readonly MapTaskViewModel[],
   config: ReducerKeyRules,
-  focus: DisplayedStepDetails,
   withRows: boolean,
 ): ReduceTaskViewModel[] {
-  const tasks: readonly (ReduceTask | undefined)[] =
-    job !== null && job.reduces.length > 0 ? job.reduces : Array.from({ length: config.reducers }, () => undefined)
-  const client = world.state(MAPREDUCE_CLIENT)
-  const others = client?.role === 'client' && config.partitioner === 'firstLetter' && hasNonLetterKeys(client)
-  return tasks.map((task, index) => {
-    const { main, backup, lost, again } = summarizeAttempts(task?.attempts ?? [], task?.winner?.attempt)
-    const id = main && formatAttemptId('reduce', index, main.attempt)
-    const attempt = main && findReduceAttempt(world, main.worker, formatAttemptId('reduce', index, main.attempt))
-    const fresh = id === undefined ? [] : freshPieces(focus, id)
+  const client = findClientState(frame)
+  const others = client !== undefined && config.partitioner === 'firstLetter' && hasNonLetterKeys(client)
+  return range(config.reducers).map((index) => {
+    const task = job?.reduces[index]
+    const { main, backup, ...workerStatus } = summarizeAttempts(frame, task?.attempts ?? [], task?.winner?.attempt)
+    const id = formatAttemptId('reduce', index, main?.attempt ?? -1)
+    const attempt = main && findWorkerOfDisplayedJob(frame, main.worker)?.reduces[id]
+    const fresh = piecesIn(frame.last?.after, id).slice(piecesIn(frame.last?.before, id).length)
     const rows = withRows ? rowsOf(attempt, fresh, expectedKeys(maps, index), config) : []
     return {
+      ...workerStatus,
       index,
       status:
-        task === undefined ? 'planned' : task.winner !== null ? 'done' : unfinishedStatus(main !== undefined, attempt),
-      worker: main?.worker,
-      down: main !== undefined && world.status(main.worker) !== 'up',
-      lost,
-      again,
+        task === undefined
+          ? 'planned'
+          : task.winner !== null
+            ? 'done'
+            : main
+              ? statusOfRunningAttempt(attempt)
+              : 'waiting',
       backup: backup && { worker: backup.worker, id: formatAttemptId('reduce', index, backup.attempt) },
-      byBackup: main?.backup === true,
       keys: describeReducerKeys(index, config, others),
       rows,
       pieces: fetchStatusesOf(attempt, maps, index),
@@ -157,8 +161,7 @@ function hasNonLetterKeys({ input, map }: MapReduceClientState): boolean {
   })
 }
 
-function unfinishedStatus(begun: boolean, attempt: ReduceAttempt | undefined): ReduceTaskViewModel['status'] {
-  if (!begun) return 'waiting'
+function statusOfRunningAttempt(attempt: ReduceAttempt | undefined): ReduceTaskViewModel['status'] {
   const phase = attempt?.phase
   return phase === 'sorting' || phase === 'writing' || phase === 'done' ? phase : 'copying'
 }
@@ -178,28 +181,14 @@ function fetchStatusesOf(
   })
 }
 
-/** Returns the partitions that the last step added to an attempt. */
-function freshPieces(focus: DisplayedStepDetails, id: TaskAttemptId): readonly FetchedPartition[] {
-  const step = focus.lastStep
-  const before = piecesIn(step?.before, id)
-  const after = piecesIn(step?.after, id)
-  return before === after ? [] : after.slice(before.length)
+/** Returns the partitions that a reduce attempt has fetched, or none if the state is not that of its worker. */
+function piecesIn(state: MapReduceState | undefined, id: TaskAttemptId): readonly FetchedPartition[] {
+  return (state?.role === 'worker' && state.reduces[id]?.pieces) || []
 }
 
-const NO_PIECES: readonly FetchedPartition[] = []
-
-function piecesIn(state: unknown, id: TaskAttemptId): readonly FetchedPartition[] {
-  const worker = state as MapReduceState | undefined
-  return worker?.role === 'worker' ? (worker.reduces[id]?.pieces ?? NO_PIECES) : NO_PIECES
-}
-
-const parsed = new WeakMap<object, readonly KeyValuePair[]>()
-
-function pairsOf(piece: { readonly data: ByteString }): readonly KeyValuePair[] {
-  return getOrCreate(parsed, piece, () =>
-    parsePairs(piece.data).map(([key, value]): KeyValuePair => [key, pairValueForDisplay(value)]),
-  )
-}
+const pairsOf = cacheByIdentity(({ data }: FetchedPartition) =>
+  parsePairs(data).map(([key, value]): KeyValuePair => [key, pairValueForDisplay(value)]),
+)
 
 /** Returns the keys for one reducer in the finished map outputs, limited to the pairs that the figure shows. */
 function expectedKeys(maps: readonly MapTaskViewModel[], reducer: number): ByteString[] {
@@ -216,7 +205,7 @@ function rowsOf(
   toCome: readonly ByteString[],
   { own, recorded }: ReducerKeyRules,
 ): ReducerKeyWithValues[] {
-  // A recording does not say which output lines belong to a key, so its rows have no result.
+  // A recorded Hadoop Streaming job does not say which output lines belong to a key, so the rows show no result.
   if (recorded !== undefined && attempt?.grouped != null)
     return parseKeysWithValues(attempt.grouped).map(([key, values]) => ({
       word: keyAsText(key),
@@ -270,8 +259,9 @@ export const wordsOfRow = ({ word, equalWords = [], emittedWords = [] }: Reducer
 
 export const isRowOfWord = (row: ReducerKeyWithValues, word: string): boolean => wordsOfRow(row).includes(word)
 
-function valuesByKey(pieces: readonly FetchedPartition[]): Map<ByteString, ValueOfPair[]> {
-  const values = new Map<ByteString, ValueOfPair[]>()
-  for (const [key, value] of pieces.flatMap(pairsOf)) getOrCreate(values, key, () => []).push(value)
-  return values
-}
+const valuesByKey = (pieces: readonly FetchedPartition[]) =>
+  rollup(
+    pieces.flatMap(pairsOf),
+    (pairs) => pairs.map(([, value]) => value),
+    ([key]) => key,
+  )

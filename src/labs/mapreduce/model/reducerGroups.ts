@@ -16,7 +16,10 @@ export interface ReducedGroup {
   readonly output: readonly KeyValuePair[]
 }
 
-/** Keyed by an attempt's partitions, which no longer change once reduce has run. */
+/**
+ * The reduce calls of each attempt. The cache key is the attempt's list of fetched partitions, which no longer changes
+ * once reduce has run.
+ */
 const groupCache = new WeakMap<ReduceAttempt['pieces'], readonly ReducedGroup[]>()
 
 /** Returns the calls of reduce in an attempt, in order. Returns undefined if reduce has not run yet. */
@@ -38,7 +41,10 @@ export function findReducedGroups(
   })
 }
 
-/** Returns the keys of each group by its first key. The reducer has made the same call, so the result is cached. */
+/**
+ * Groups the keys that the job's compare function treats as equal, and indexes each group by its first key. This is
+ * fast, because the sandbox has cached the result of the reducer's own sort.
+ */
 function findEqualKeys(pieces: ReduceAttempt['pieces'], own: UserJobFunctions | undefined): Map<unknown, ByteString[]> {
   if (own?.compare === undefined) return new Map()
   const keys = new Set(pieces.flatMap(({ data }) => parsePairs(data).map(([key]) => key)))

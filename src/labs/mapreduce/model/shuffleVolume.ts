@@ -1,13 +1,14 @@
+import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import { parsePairs, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
+import { cacheByIdentity } from '../../../protocols/mapreduce/reduction/cacheByIdentity.ts'
 import {
   formatAttemptId,
   type MapOutputPartition,
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
-import { getOrCreate } from '../getOrCreate.ts'
-import { findMapAttempt, findReduceAttempt } from './attempts.ts'
+import { findWorkerOfDisplayedJob } from './attempts.ts'
 
 /** The size of the finished map tasks' output, with and without the combiner. */
 export interface ShuffleSizeComparison {
@@ -23,7 +24,7 @@ export interface ShuffleSizeComparison {
   readonly fetched: number
 }
 
-export interface ShuffleDataSize {
+interface ShuffleDataSize {
   readonly bytes: number
   readonly pairs: number
 }
@@ -34,48 +35,42 @@ export function compareShuffleSizes(
   job: MapReduceJob | null,
   combiner: boolean,
 ): ShuffleSizeComparison {
-  let combined: ShuffleDataSize = { bytes: 0, pairs: 0 }
-  let emitted: ShuffleDataSize = { bytes: 0, pairs: 0 }
-  job?.maps.forEach((task, index) => {
-    const { report, output } = task
+  const emitted: ShuffleDataSize[] = []
+  const combined: ShuffleDataSize[] = []
+  job?.maps.forEach(({ report, output }, index) => {
     if (report === null) return
-    emitted = sum(emitted, { bytes: report.pairBytes, pairs: report.outputRecords })
-    if (combiner)
-      combined = report.partitions.reduce((all, { bytes, records }) => sum(all, { bytes, pairs: records }), combined)
+    emitted.push({ bytes: report.pairBytes, pairs: report.outputRecords })
+    if (combiner) combined.push(...report.partitions.map(({ bytes, records }) => ({ bytes, pairs: records })))
     else if (output !== null) {
-      const attempt = findMapAttempt(world, output.worker, formatAttemptId('map', index, output.attempt))
-      combined = (attempt?.output ?? []).map(estimateCombinedSize).reduce(sum, combined)
+      const attempt = findWorkerOfDisplayedJob(world, output.worker)?.maps[
+        formatAttemptId('map', index, output.attempt)
+      ]
+      combined.push(...(attempt?.output ?? []).map(estimateCombinedSize))
     }
   })
-  return { with: combined, without: emitted, combiner, fetched: fetchedBytes(world, job) }
+  return { with: totalOf(combined), without: totalOf(emitted), combiner, fetched: fetchedBytes(world, job) }
 }
 
-function sum(a: ShuffleDataSize, b: ShuffleDataSize): ShuffleDataSize {
-  return { bytes: a.bytes + b.bytes, pairs: a.pairs + b.pairs }
+function totalOf(sizes: readonly ShuffleDataSize[]): ShuffleDataSize {
+  return { bytes: sum(sizes, ({ bytes }) => bytes), pairs: sum(sizes, ({ pairs }) => pairs) }
 }
-
-const combinedSizeCache = new WeakMap<MapOutputPartition, ShuffleDataSize>()
 
 /** Estimates the size of a partition after a combiner, which would leave one pair per key. */
-function estimateCombinedSize(partition: MapOutputPartition): ShuffleDataSize {
-  return getOrCreate(combinedSizeCache, partition, () => {
-    const pairs = [...new Map(parsePairs(partition.data)).entries()]
-    return { bytes: pairs.reduce((all, pair) => all + payloadSizeOfPair(pair), 0), pairs: pairs.length }
-  })
-}
+const estimateCombinedSize = cacheByIdentity(({ data }: MapOutputPartition): ShuffleDataSize => {
+  const pairs = new Map(parsePairs(data))
+  return { bytes: sum(pairs, payloadSizeOfPair), pairs: pairs.size }
+})
 
 /**
  * Returns the bytes fetched by the accepted or running attempts. Data that a lost attempt had fetched does not count.
  */
 function fetchedBytes(world: World<MapReduceState>, job: MapReduceJob | null): number {
-  let bytes = 0
-  job?.reduces.forEach(({ attempts, winner }, task) => {
+  return sum(job?.reduces ?? [], ({ attempts, winner }, task) => {
     const main =
       attempts.find(({ attempt }) => attempt === winner?.attempt) ??
       attempts.find(({ state, backup }) => state === 'running' && !backup)
-    if (main === undefined) return
-    const attempt = findReduceAttempt(world, main.worker, formatAttemptId('reduce', task, main.attempt))
-    for (const piece of attempt?.pieces ?? []) bytes += piece.bytes
+    const attempt =
+      main && findWorkerOfDisplayedJob(world, main.worker)?.reduces[formatAttemptId('reduce', task, main.attempt)]
+    return sum(attempt?.pieces ?? [], ({ bytes }) => bytes)
   })
-  return bytes
 }

@@ -4,8 +4,8 @@ import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
 import { useMapReduceRun } from '../typedRun.ts'
 
 /**
- * The pseudocode lines that call the combine and reduce functions. The step that runs one of them continues with the
- * line that writes the output.
+ * The pseudocode lines that call the combine and reduce functions. A step that runs one of these lines also runs the
+ * line that writes the output, which would normally be highlighted.
  */
 const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.emit']
 

@@ -1,14 +1,15 @@
 import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
+import { typedKeys } from '../../../engine/text/collections.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useView } from '../../../store/view.ts'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { mapReduceNodeActions } from '../controls/nodeActions.ts'
 import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
-import { buildJobViewModel, countJobTasks, type JobViewModel, listWorkerNames } from '../model/jobViewModel.ts'
+import { buildJobViewModel, countJobTasks, type JobViewModel } from '../model/jobViewModel.ts'
 import { buildPhaseDetails } from '../model/phaseDetails.ts'
 import { describeMapReduceNode } from '../text/statusText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
@@ -44,12 +45,7 @@ function Sections({ opened }: { opened: MapReduceRun }) {
   const { config } = opened.scenario
   const { details, suggested, chain } = useMemo(() => {
     const { maps, reducers } = countJobTasks(world, config)
-    const viewModel = buildJobViewModel(
-      world,
-      getDisplayedStepDetails(world),
-      config,
-      maps + reducers <= MAX_DETAILED_TASKS,
-    )
+    const viewModel = buildJobViewModel(world, config, maps + reducers <= MAX_DETAILED_TASKS)
     const phase = currentJobPhase(viewModel, world.last)
     return {
       details: buildPhaseDetails(viewModel, phase, world.last),
@@ -58,23 +54,19 @@ function Sections({ opened }: { opened: MapReduceRun }) {
     }
   }, [world, config])
   const section = chosen === 'jobs' && chain.length === 0 ? suggested : (chosen ?? suggested)
-  const titles: readonly (readonly [Section, string])[] = [
-    ['task', details.title],
-    ['workers', 'Workers'],
-    ['bytes', 'Bytes shuffled'],
-    ...(chain.length > 0 ? [['jobs', 'Jobs'] as const] : []),
-  ]
+  const titles = { task: details.title, workers: 'Workers', bytes: 'Bytes shuffled', jobs: 'Jobs' }
+  const sections = typedKeys(titles).filter((id) => id !== 'jobs' || chain.length > 0)
   return (
     <div className={styles.whole} data-behind={isFollowing || undefined}>
       <section className={`${shared.pane} ${styles.pane}`} aria-label="Job">
         <div className={styles.sections} role="group" aria-label="Details to show">
-          {titles.map(([id, title]) => (
+          {sections.map((id) => (
             <button key={id} type="button" aria-pressed={id === section} onClick={() => setChosen(id)}>
-              {title}
+              {titles[id]}
             </button>
           ))}
         </div>
-        {section === 'task' && <TaskDetailsList details={details} />}
+        {section === 'task' && <TaskDetailsList {...details} />}
         {section === 'workers' && <WorkerStatusTable opened={opened} />}
         {section === 'bytes' && <ShuffleBytesChart opened={opened} />}
         {section === 'jobs' && <ChainJobsTable jobs={chain} />}
@@ -99,10 +91,7 @@ function sectionFor(
   world: World<MapReduceState>,
 ): Section {
   if (phase === 'output') return chain.length > 0 ? 'jobs' : 'bytes'
-  const hasTroubledWorker = listWorkerNames(world).some((worker) => {
-    const state = world.state(worker)
-    return world.status(worker) !== 'up' || (state?.role === 'worker' && state.slow > 1)
-  })
+  const hasTroubledWorker = mapReduceClusterOf(world).workers.some(({ isUp, state }) => !isUp || state.slow > 1)
   const isMapping = maps.some(({ status }) => status !== 'done')
   const isDelayed = isMapping || [...maps, ...reduces].some(({ down }) => down)
   if (hasTroubledWorker && isDelayed && phase !== 'input') return 'workers'

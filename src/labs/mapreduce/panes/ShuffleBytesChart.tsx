@@ -3,8 +3,9 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { formatNumberWithSeparators } from '../../../ui/timeline/timelineText.ts'
 import { findJobOnMaster, shapeOfDisplayedJob } from '../model/displayedJob.ts'
-import { compareShuffleSizes, type ShuffleDataSize, type ShuffleSizeComparison } from '../model/shuffleVolume.ts'
+import { compareShuffleSizes, type ShuffleSizeComparison } from '../model/shuffleVolume.ts'
 import type { MapReduceRun } from '../typedRun.ts'
 import { editMapReduceConfig } from '../typedRun.ts'
 import { JobCountersPopup } from './JobCountersPopup.tsx'
@@ -22,7 +23,7 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
   const bytes = compareShuffleSizes(world, job, combiner)
   const canCombine = own === undefined || own.combine !== undefined
   const recorded = recordedJobOf(config)
-  // Without a recorded combiner, nothing is known about the size of its output.
+  // If a job was recorded without a combiner, the combined size is unknown, so there is nothing to compare.
   if (recorded !== undefined && !config.combiner)
     return (
       <p className={styles.note}>
@@ -41,8 +42,8 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
         {!use(WholeStackLayerContext) && recorded === undefined && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
-        <Bar name="with" amount={bytes.with} bytes={bytes} counted={bytes.combiner} />
-        <Bar name="without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
+        <Bar name="with" bytes={bytes} />
+        <Bar name="without" bytes={bytes} />
       </div>
       <p className={styles.note}>
         <span>
@@ -73,18 +74,13 @@ function CombinerSwitch({ on }: { on: boolean }) {
   )
 }
 
-interface BarProps {
-  name: 'with' | 'without'
-  amount: ShuffleDataSize
-  bytes: ShuffleSizeComparison
-  counted: boolean
-}
-
 /**
- * One bar of the comparison. `counted` is true for the combiner setting that the run uses; that bar is solid for the
- * bytes fetched so far and pale for the rest. The bar for the other setting is only an outline.
+ * One bar of the comparison. For the combiner setting that the run uses, the bar is solid for the bytes fetched so far
+ * and pale for the rest. For the other setting, it is only an outline.
  */
-function Bar({ name, amount, bytes, counted }: BarProps) {
+function Bar({ name, bytes }: { name: 'with' | 'without'; bytes: ShuffleSizeComparison }) {
+  const amount = bytes[name]
+  const counted = bytes.combiner === (name === 'with')
   const maxBytes = Math.max(1, bytes.with.bytes, bytes.without.bytes)
   const share = (value: number) => `${Math.min(100, (value / maxBytes) * 100)}%`
   return (
@@ -109,7 +105,7 @@ function describeCombinerEffect(
   canCombine: boolean,
 ): string {
   if (without.pairs === 0) return 'No map task has finished yet.'
-  const number = (value: number) => value.toLocaleString('en')
+  const number = formatNumberWithSeparators
   const counted = combiner ? combined : without
   if (fetched < counted.bytes && fetched > 0) {
     return `Fetched so far: ${number(fetched)} B. The map output has ${number(counted.pairs)} ${combiner ? 'combined pairs' : 'pairs'}.`

@@ -2,7 +2,7 @@ import type { JobPhaseDetails } from '../model/phaseDetails.ts'
 import styles from './TaskDetailsList.module.css'
 
 /** The input splits, the output of one map task, or the input of one reducer. */
-export function TaskDetailsList({ details: { note, rows } }: { details: JobPhaseDetails }) {
+export function TaskDetailsList({ note, rows }: JobPhaseDetails) {
   return (
     <>
       <p className={styles.note}>{note}</p>

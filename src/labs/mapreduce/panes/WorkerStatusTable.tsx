@@ -1,7 +1,7 @@
-import { useMemo } from 'react'
 import { useView } from '../../../store/view.ts'
+import { TableColumnTitles } from '../components/TableColumnTitles.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
-import { describeWorkerActivity, formatSecondsOneDecimal } from '../text/statusText.ts'
+import { describeWorkerActivity } from '../text/statusText.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../timeline/heartbeats.ts'
 import type { MapReduceRun } from '../typedRun.ts'
 import styles from './WorkerStatusTable.module.css'
@@ -16,23 +16,22 @@ export function WorkerStatusTable({ opened }: { opened: MapReduceRun }) {
   const { heartbeat_s } = opened.scenario.config
   const selected = useView((view) => view.selected)
   const select = useView((view) => view.select)
-  const workers = useMemo(() => listWorkerNames(world), [world])
   const window_us = SHOWN_HEARTBEATS * heartbeat_s * 1e6
   return (
-    // A long list scrolls. The box is focusable so that it can be scrolled with the keyboard.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <div className={styles.workers} tabIndex={0} role="region" aria-label="Workers">
       <table>
-        <thead className="visually-hidden">
-          <tr>
-            <th scope="col">Worker</th>
-            <th scope="col">Current task</th>
-            <th scope="col">Heartbeats, sent every {heartbeat_s} s</th>
-            <th scope="col">Time since the last heartbeat</th>
-          </tr>
-        </thead>
+        <TableColumnTitles
+          className="visually-hidden"
+          titles={[
+            'Worker',
+            'Current task',
+            `Heartbeats, sent every ${heartbeat_s} s`,
+            'Time since the last heartbeat',
+          ]}
+        />
         <tbody>
-          {workers.map((worker) => {
+          {listWorkerNames(world).map((worker) => {
             const activity = describeWorkerActivity(world, worker)
             const failed = activity.status === 'failed'
             const heartbeats = findRecentHeartbeats(opened.recording, opened.cursor, worker, world.now_us, window_us)
@@ -53,7 +52,7 @@ export function WorkerStatusTable({ opened }: { opened: MapReduceRun }) {
                   </svg>
                 </td>
                 <td className={styles.ago}>
-                  {heartbeats.ago_us === undefined ? '–' : formatSecondsOneDecimal(heartbeats.ago_us)}
+                  {heartbeats.ago_us === undefined ? '–' : `${(heartbeats.ago_us / 1e6).toFixed(1)} s`}
                 </td>
               </tr>
             )

@@ -8,7 +8,10 @@ import styles from './RecordedCommandsMenu.module.css'
 export const RECORDED_SETTING_REASON =
   'A recorded job cannot run its commands again, so its input, mappers, reducers, partitioner and combiner are fixed.'
 
-/** A popup that shows the commands of a recorded job as text. It takes the place of the editors. */
+/**
+ * A popup that shows the commands of a recorded job as text. It replaces the text and job editors, because a recorded
+ * job cannot be edited.
+ */
 export function RecordedCommandsMenu({ job }: { job: RecordedJob }) {
   const { mapper, combiner, reducer, partitioner, comparator, reduces } = job
   const rows: readonly (readonly [name: string, code: string | undefined, fallback: string])[] = [

@@ -1,23 +1,23 @@
+import { groups } from 'd3-array'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { escapeRecordedKey } from '../../../protocols/mapreduce/recorded/replay.ts'
 import type { RecordedJob } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { keyOrderOfRecordedJob, partitionerOfRecordedJob } from '../../../protocols/mapreduce/recorded/shuffle.ts'
+import { cacheByIdentity } from '../../../protocols/mapreduce/reduction/cacheByIdentity.ts'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
-import { getOrCreate } from '../getOrCreate.ts'
-
-const keyCounts = new WeakMap<RecordedJob, readonly KeyValuePair[]>()
 
 /** Returns the keys that the mappers emitted, each with its number of pairs, most frequent first. */
-export function countRecordedKeys(job: RecordedJob): readonly KeyValuePair[] {
-  return getOrCreate(keyCounts, job, () => {
-    const counts = new Map<string, number>()
-    for (const [key] of job.maps.flatMap(({ output }) => output)) counts.set(key, (counts.get(key) ?? 0) + 1)
-    return [...counts].sort(([, a], [, b]) => b - a).map(([key, count]) => [escapeRecordedKey(key), count])
-  })
-}
+export const countRecordedKeys = cacheByIdentity(({ maps }: RecordedJob): readonly KeyValuePair[] =>
+  groups(
+    maps.flatMap(({ output }) => output),
+    ([key]) => key,
+  )
+    .map(([key, { length }]) => [escapeRecordedKey(key), length] as const)
+    .sort(([, a], [, b]) => b - a),
+)
 
-/** Sorts keys as the figure shows them, with `\t` for a tab, in the order of the job's comparator. */
+/** Sorts keys with the job's comparator. The keys are in their display form, in which a tab is written as `\t`. */
 export function sortRecordedKeys(job: RecordedJob, keys: readonly ByteString[]): ByteString[] {
   const compare = keyOrderOfRecordedJob(job)
   const withTabs = (key: ByteString) => key.replaceAll('\\t', '\t')

@@ -1,15 +1,20 @@
+import { categoryFill, categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
 import type { LegendEntry } from '../../lab.ts'
 
 /** The legend entries for reducer patterns, repeated tasks, the shuffle and block replicas. */
 export const mapReduceLegend: readonly LegendEntry[] = [
   {
-    drawing: (
-      <>
-        <rect x="6" y="8" width="16" height="16" rx="2" fill="var(--cat-1)" />
-        <rect x="26" y="8" width="16" height="16" rx="2" fill="url(#pattern-cat-2)" />
-        <rect x="46" y="8" width="16" height="16" rx="2" fill="url(#pattern-cat-3)" />
-      </>
-    ),
+    drawing: [0, 1, 2].map((reducer) => (
+      <rect
+        key={reducer}
+        x={6 + 20 * reducer}
+        y="8"
+        width="16"
+        height="16"
+        rx="2"
+        fill={categoryFill(categoryStyleOf(reducer))}
+      />
+    )),
     name: 'Solid, stripes, dots',
     meaning: 'Each reducer has its own pattern. The same pattern marks the map output that goes to this reducer',
   },

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { hasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
@@ -9,21 +10,22 @@ import {
   type TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
 import { formatJobFailure, type JobFailure } from '../../../protocols/mapreduce/text/failures.ts'
-import { tryParseAttemptId } from '../model/attempts.ts'
+import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
+import { isBackupAttempt } from '../model/attempts.ts'
 
 /** A short description of a worker's current activity, and whether the worker has failed. */
-export interface WorkerActivitySummary {
+interface WorkerActivitySummary {
   readonly text: string
   readonly status: 'fine' | 'failed'
 }
 
-const PHASE_LABELS = {
+const PHASE_LABELS: Readonly<Record<string, string>> = {
   reading: 'reading',
   mapping: 'mapping',
   copying: 'fetching',
   sorting: 'sorting',
   writing: 'writing',
-} as const
+}
 
 /** Returns a text such as "reducer 1 fetching", "map task 0 done", "idle", "crashed" or "marked dead". */
 export function describeWorkerActivity(world: World<MapReduceState>, worker: string): WorkerActivitySummary {
@@ -37,25 +39,12 @@ export function describeWorkerActivity(world: World<MapReduceState>, worker: str
   const attempts = hasTasksOfJob(state, master?.job)
     ? [...Object.values(state.maps), ...Object.values(state.reduces)]
     : []
-  const running = attempts.flatMap(({ id, phase }) =>
-    phase in PHASE_LABELS
-      ? [`${formatAttemptName(master, id)} ${PHASE_LABELS[phase as keyof typeof PHASE_LABELS]}`]
-      : [],
-  )
-  if (running.length > 0) return { text: `${running.join(', ')}${slow}`, status: 'fine' }
-  const done = attempts.filter(({ phase }) => phase === 'done').map(({ id }) => formatAttemptName(master, id))
-  const last = done.at(-1)
-  return { text: last === undefined ? `idle${slow}` : `${last} done${slow}`, status: 'fine' }
-}
-
-/** Returns a name such as "map task 2", or "reducer 2 backup" for a backup attempt. */
-function formatAttemptName(master: MapReduceMasterState | undefined, id: TaskAttemptId): string {
-  const name = tryParseAttemptId(id)
-  if (name === undefined) return id
-  const job = master?.job
-  const tasks = name.kind === 'map' ? job?.maps : job?.reduces
-  const backup = tasks?.[name.task]?.attempts[name.attempt]?.backup === true
-  return `${name.kind === 'map' ? 'map task' : 'reducer'} ${name.task}${backup ? ' backup' : ''}`
+  const nameOf = (id: TaskAttemptId) => `${formatMapReduceTask(id)}${isBackupAttempt(master, id) ? ' backup' : ''}`
+  const running = attempts
+    .filter(({ phase }) => phase in PHASE_LABELS)
+    .map(({ id, phase }) => `${nameOf(id)} ${PHASE_LABELS[phase]}`)
+  const done = attempts.findLast(({ phase }) => phase === 'done')
+  return { text: `${running.join(', ') || (done ? `${nameOf(done.id)} done` : 'idle')}${slow}`, status: 'fine' }
 }
 
 /** Returns a one-line summary of a node's state. */
@@ -77,7 +66,7 @@ export function describeMapReduceNode(world: World<MapReduceState>, address: str
     }
     case 'namenode': {
       const files = Object.values(state.files)
-      const blocks = files.reduce((sum, list) => sum + list.length, 0)
+      const blocks = sum(files, ({ length }) => length)
       return `metadata for ${formatCountWithSeparators(files.length, 'file')} and ${formatCountWithSeparators(blocks, 'block')}`
     }
     case 'client':
@@ -95,8 +84,3 @@ export const CLIENT_PHASE_LABELS = {
   done: 'the job is done',
   failed: 'the job has failed',
 } as const
-
-/** Formats a time as seconds with one decimal: "0.3 s". */
-export function formatSecondsOneDecimal(time_us: number): string {
-  return `${(time_us / 1e6).toFixed(1)} s`
-}

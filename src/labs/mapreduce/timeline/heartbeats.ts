@@ -1,27 +1,30 @@
-import { bisectLeft, bisectRight } from 'd3-array'
+import { bisector } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Microseconds } from '../../../engine/kernel/time.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
+import type { Step } from '../../../engine/record/step.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
+import { roundToTenth } from '../../../scene/graphics/geometry.ts'
 import { getOrCreate } from '../getOrCreate.ts'
+import { createRecordingScanner } from '../recordingScans.ts'
 
-/** The steps and times at which the master received a worker's heartbeats, in order. */
-interface HeartbeatLog {
-  readonly steps: number[]
-  readonly times: Microseconds[]
-}
+/** Collects, for each worker, the steps in which the master receives a heartbeat from that worker. */
+const scanHeartbeats = createRecordingScanner(
+  () => new Map<Address | null, Step<MapReduceState>[]>(),
+  (step: Step<MapReduceState>, heard) => {
+    if (step.kind !== 'message' || step.node !== MAPREDUCE_MASTER) return
+    const { kind } = step.input as MapReduceMessage
+    if (kind === 'pong' || kind === 'register') getOrCreate(heard, step.from, () => []).push(step)
+  },
+)
 
-interface ScanProgress {
-  read: number
-  readonly heard: Map<Address, HeartbeatLog>
-}
-
-const scanCache = new WeakMap<Recording<MapReduceState>, ScanProgress>()
+const byIndex = bisector(({ index }: Step<unknown>) => index)
+const byTime = bisector(({ time_us }: Step<unknown>) => time_us)
 
 /** The recent heartbeats that the master has received from one worker. */
-export interface RecentHeartbeats {
+interface RecentHeartbeats {
   /** The arrival times within the time window that ends now, oldest first. */
   readonly times: readonly Microseconds[]
   /** The time since the last heartbeat. Undefined before the first heartbeat. */
@@ -40,27 +43,11 @@ export function findRecentHeartbeats(
   now_us: Microseconds,
   window_us: Microseconds,
 ): RecentHeartbeats {
-  const log = scanUpTo(recording, cursor).get(worker)
-  if (log === undefined) return { times: [], ago_us: undefined }
-  const last = bisectRight(log.steps, cursor) - 1
-  const heartbeats = log.times.slice(bisectLeft(log.times, now_us - window_us), last + 1)
-  const at = log.times[last]
-  return { times: heartbeats, ago_us: at === undefined ? undefined : now_us - at }
-}
-
-/** Continues the cached scan of the recording up to step `cursor`. */
-function scanUpTo(recording: Recording<MapReduceState>, cursor: number): ReadonlyMap<Address, HeartbeatLog> {
-  const scan = getOrCreate(scanCache, recording, () => ({ read: 0, heard: new Map() }))
-  for (; scan.read < cursor; scan.read++) {
-    const { kind, node, from, input, time_us, index } = recording.steps[scan.read] ?? {}
-    if (kind !== 'message' || node !== MAPREDUCE_MASTER || from == null || index === undefined) continue
-    const { kind: message } = input as MapReduceMessage
-    if (message !== 'pong' && message !== 'register') continue
-    const log = getOrCreate(scan.heard, from, () => ({ steps: [], times: [] }))
-    log.steps.push(index)
-    log.times.push(time_us as Microseconds)
-  }
-  return scan.heard
+  const steps = scanHeartbeats(recording, cursor).get(worker) ?? []
+  const end = byIndex.right(steps, cursor)
+  const recent = steps.slice(byTime.left(steps, now_us - window_us), end)
+  const last = steps[end - 1]
+  return { times: recent.map(({ time_us }) => time_us), ago_us: last && now_us - last.time_us }
 }
 
 /**
@@ -74,7 +61,7 @@ export function heartbeatSvgPath(
   width: number,
 ): string {
   // A spike is 16 px wide, and the right end of the line is the current time.
-  const x = (time: Microseconds) => Math.round((1 - (now_us - time) / window_us) * (width - 16) * 10) / 10
+  const x = (time: Microseconds) => roundToTenth((1 - (now_us - time) / window_us) * (width - 16))
   let path = 'M0 12'
   let end = 0
   for (const time of heartbeats) {

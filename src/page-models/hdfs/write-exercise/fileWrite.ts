@@ -1,3 +1,4 @@
+import { range, sum } from 'd3-array'
 import * as v from 'valibot'
 import { chooseReplicaTargets } from '../../../protocols/hdfs/namenode/replicaPlacement.ts'
 import { mapReduceConfigSchema } from '../../../protocols/mapreduce/config.ts'
@@ -14,7 +15,7 @@ export interface HdfsFileWrite {
   readonly blockBytes: number
   readonly replication: number
   readonly datanodes: readonly DatanodeInRack[]
-  /** `client`, or the name of a datanode. */
+  /** The node that writes the file: `client`, or the name of a datanode. */
   readonly writer: string
 }
 
@@ -31,7 +32,7 @@ export interface HdfsFilePlacement {
 
 /** Returns the datanodes w1, w2, … in the racks r1, r2, … */
 export function createDatanodesInRacks(racks: number, datanodesPerRack: number): DatanodeInRack[] {
-  return Array.from({ length: racks * datanodesPerRack }, (_, i) => ({
+  return range(racks * datanodesPerRack).map((i) => ({
     name: `w${i + 1}`,
     rack: `r${Math.floor(i / datanodesPerRack) + 1}`,
   }))
@@ -44,8 +45,8 @@ export const configForFileWrite = ({ blockBytes, replication, datanodes }: HdfsF
 })
 
 /**
- * Asks the namenode's placement policy for the first blocks. The policy goes round robin, so the pipelines repeat once
- * it is back at its starting position.
+ * Returns the write pipelines (lists of datanodes) of the first blocks. The namenode chooses datanodes round robin, so
+ * later blocks repeat these pipelines in order.
  */
 function findRepeatingPipelines(write: HdfsFileWrite): string[][] {
   const namenode = createInitialNamenodeState(v.parse(mapReduceConfigSchema, configForFileWrite(write)))
@@ -57,7 +58,7 @@ function findRepeatingPipelines(write: HdfsFileWrite): string[][] {
   return pipelines
 }
 
-/** Computes the blocks, placement and storage of a file. The time does not depend on the number of blocks. */
+/** Computes the blocks, placement and storage of a file. The running time does not depend on the number of blocks. */
 export function placeHdfsFile(write: HdfsFileWrite): HdfsFilePlacement {
   const { fileBytes, blockBytes } = write
   const pipelines = findRepeatingPipelines(write)
@@ -68,10 +69,8 @@ export function placeHdfsFile(write: HdfsFileWrite): HdfsFilePlacement {
   })
   const last = blockAt(blockCount - 1)
   const datanodes = write.datanodes.map((datanode) => {
-    const replicaCount = pipelines.reduce(
-      (count, pipeline, i) =>
-        count + (pipeline.includes(datanode.name) ? Math.ceil((blockCount - i) / pipelines.length) : 0),
-      0,
+    const replicaCount = sum(pipelines, (pipeline, i) =>
+      pipeline.includes(datanode.name) ? Math.ceil((blockCount - i) / pipelines.length) : 0,
     )
     const unusedBytes = last.replicas.includes(datanode.name) ? blockBytes - last.bytes : 0
     return { ...datanode, replicaCount, bytes: replicaCount * blockBytes - unusedBytes }
@@ -80,7 +79,7 @@ export function placeHdfsFile(write: HdfsFileWrite): HdfsFilePlacement {
     blockCount,
     lastBlockBytes: last.bytes,
     replicasPerBlock: last.replicas.length,
-    storedBytes: datanodes.reduce((sum, { bytes }) => sum + bytes, 0),
+    storedBytes: sum(datanodes, ({ bytes }) => bytes),
     datanodes,
     blockAt,
   }

@@ -3,12 +3,12 @@ import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { configForFileWrite, type HdfsFileWrite, placeHdfsFile } from './fileWrite.ts'
 
-/** A run with more blocks would only repeat the same steps. */
+/** The simulated write stops after this many blocks, because further blocks would only repeat the same steps. */
 export const MAX_STEPPED_HDFS_BLOCKS = 64
 
 const FILE = 'data.bin'
 
-/** Returns the steps of the run that show each part of the answer. */
+/** Returns, for each part of the exercise's answer, an expression that finds the step of the run that shows it. */
 export const stepsOfFileWrite = (writer: string, blockCount: number) => ({
   start: `write @${writer}`,
   placement: `allocate ${writer}>namenode`,

@@ -1,8 +1,10 @@
 import { BYTES_PER_MB, formatExactBinarySize } from '../../../engine/text/binarySize.ts'
+import { integersBetween } from '../../../engine/text/collections.ts'
 import { invalidInput, type ParsedInput, quoteEntry, urlFieldFromParser } from '../../../engine/text/parsedInput.ts'
 import { binarySizeUnits, parsePastedNumber } from '../../../engine/text/pastedNumber.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
+import type { HdfsFileWrite } from './fileWrite.ts'
 
 export const HDFS_EXERCISE_LIMITS = {
   fileBytes: LARGE_FILE_LIMITS.bytes,
@@ -12,10 +14,7 @@ export const HDFS_EXERCISE_LIMITS = {
   datanodesPerRack: 10,
 } as const
 
-export interface HdfsExerciseSettings {
-  readonly fileBytes: number
-  readonly blockBytes: number
-  readonly replication: number
+export interface HdfsExerciseSettings extends Omit<HdfsFileWrite, 'datanodes'> {
   readonly racks: number
   readonly datanodesPerRack: number
   /** The node that writes the file: a client outside the cluster, or the first datanode. */
@@ -52,11 +51,7 @@ const sizeField = (urlName: string, defaultMegabytes: number, max: number): UrlF
 })
 
 const countField = (urlName: string, defaultCount: number, max: number): UrlField<number> =>
-  urlChoiceField(
-    Array.from({ length: max }, (_, i) => i + 1),
-    defaultCount,
-    { urlName },
-  )
+  urlChoiceField(integersBetween(1, max), defaultCount, { urlName })
 
 export const hdfsExerciseUrlCodec = createUrlCodecFromFields<HdfsExerciseSettings>({
   fileBytes: sizeField('file', 200, HDFS_EXERCISE_LIMITS.fileBytes),

@@ -30,7 +30,10 @@ export interface StoredFile {
   readonly datanodes: typeof DATANODES
 }
 
-/** Writes a file and appends to it in the HDFS simulation. One simulated byte represents 1 MB, because a record is limited to 8 MB. */
+/**
+ * Writes a file and appends to it in the HDFS simulation. One simulated byte represents 1 MB, because the simulation
+ * cannot append a real record of 16 MB.
+ */
 export function simulateStoredFile({ size_mb, records }: StoredFileSettings): StoredFile {
   const appends = Array.from({ length: records }, () => ({ do: 'append', file: FILE, bytes: APPENDED_RECORD_MB }))
   const { cluster, operations } = simulateSmallHadoopRun({ block_bytes: HDFS_BLOCK_MB, workers: DATANODES }, [
@@ -48,7 +51,7 @@ export function simulateStoredFile({ size_mb, records }: StoredFileSettings): St
   }
 }
 
-/** The results of the page "HDFS: a file in 64 MB blocks". */
+/** Computes the results of the page "HDFS: a file in 64 MB blocks" for a URL state. */
 export async function computeStoredFileFacts(urlState: string): Promise<RunResultSnapshot> {
   const settings = storedFileUrlCodec.read(urlState)
   const { blocks, recordOffsets_mb } = simulateStoredFile(settings)

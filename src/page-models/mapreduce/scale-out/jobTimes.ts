@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
@@ -21,8 +22,8 @@ export interface ScaleOutJobTime {
 export function simulateScaleOut(tasks: number): ScaleOutJobTime[] {
   return CLUSTER_SIZES.map((workers) => {
     const config = {
-      input: { pairs: Array.from({ length: tasks }, () => [['key', 1]]) },
-      workers: Array.from({ length: workers }, (_, i) => ({ name: `w${i + 1}`, slots: 1 })),
+      input: { pairs: range(tasks).map(() => [['key', 1]]) },
+      workers: range(workers).map((i) => ({ name: `w${i + 1}`, slots: 1 })),
       replication: Math.min(3, workers),
       heartbeat_s: TASK_s,
       timeout_s: 3 * TASK_s,
@@ -35,7 +36,9 @@ export function simulateScaleOut(tasks: number): ScaleOutJobTime[] {
   })
 }
 
-/** The results of the page "Scale out": `minutes` has the job time for each number of workers. */
+/**
+ * Computes the results of the page "Scale out" for a URL state. `minutes` has the job time for each number of workers.
+ */
 export async function computeScaleOutFacts(urlState: string): Promise<RunResultSnapshot> {
   const { tasks } = scaleOutUrlCodec.read(urlState)
   return {

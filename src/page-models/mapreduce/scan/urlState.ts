@@ -5,7 +5,10 @@ import type { DatabaseUpdateWorkload } from './accessTimes.ts'
 /** The smallest percentage of updated records that the chart shows. */
 export const MIN_UPDATED_PERCENT = 0.0001
 
-/** A number in the URL and in an input field. It accepts forms such as 1e10 and 10,000,000,000. */
+/**
+ * Declares a numeric setting that is both an input field and a value in the URL. Its parser accepts forms such as 1e10
+ * and 10,000,000,000.
+ */
 function workloadField(title: string, min: number, max: number, defaultValue: number, unit: RegExp) {
   const parse = (text: string) => {
     const parsed = parsePastedNumber(text, [[unit, 1]])

@@ -34,7 +34,7 @@ describe('word count in key steps', () => {
     const shape = { maps: 4, reducers: 3, keys: [6, 5, 2], hasBackups: false }
     const layout = layOutJob(size, zoom, shape, 'map', { presenting, hasNodes: false })
     const combined = maps.flatMap((map) =>
-      layOutPartitionRows(map, layout).flatMap((row) => layOutPartitionPairs(map.partitions[row.reducer], row, layout)),
+      layOutPartitionRows(map, layout).flatMap((row) => layOutPartitionPairs(row, layout)),
     )
     expect(maps.flatMap((map) => layOutEmittedPairs(map, layout)).filter(({ pair }) => pair)).toHaveLength(26)
     expect(combined.filter(({ pair }) => pair)).toHaveLength(16)

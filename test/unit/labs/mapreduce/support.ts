@@ -14,7 +14,6 @@ import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../../src/protocols/mapreduce/state.ts'
-import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 export interface RecordedJob {
@@ -53,7 +52,7 @@ export function recordJob(scenario: Scenario): RecordedJob {
 
 export function jobViewModelAt({ recording, config }: RecordedJob, cursor: number): JobViewModel {
   const frame = recording.frame(cursor) as Frame<unknown>
-  return buildJobViewModel(frame, getDisplayedStepDetails(frame), config, true)
+  return buildJobViewModel(frame, config)
 }
 
 /** Returns the layout of a frame on a stage of the given size. */
@@ -64,10 +63,9 @@ export function jobLayoutAt(
   part: JobColumnGroup = 'map',
 ): JobFigureAtStep {
   const frame = recording.frame(cursor) as Frame<unknown>
-  const focus = getDisplayedStepDetails(frame)
   const layout = layOutJob(size, 1, countJobTasks(recording.frame(cursor), config), part)
-  const picture = buildJobViewModel(frame, focus, config, layout.scale === 'boxes')
-  return layOutJobFigureAtStep(frame, focus, picture, layout, undefined)
+  const picture = buildJobViewModel(frame, config, layout.scale === 'boxes')
+  return layOutJobFigureAtStep(frame, picture, layout, undefined)
 }
 
 /** Returns the first step that matches. Throws if there is none. */

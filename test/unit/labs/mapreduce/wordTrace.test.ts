@@ -14,7 +14,6 @@ import {
 import { wrapTextTokensIntoLines } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
-import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, runOf } from './support.ts'
@@ -192,15 +191,7 @@ test('a message with many pairs includes the followed word', () => {
   const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
   const picture = jobViewModelAt(many, frame.cursor)
   const followed = { word: 'e', isNarrated: false }
-  const { messages } = layOutJobFigureAtStep(
-    frame,
-    getDisplayedStepDetails(frame),
-    picture,
-    layout,
-    undefined,
-    true,
-    followed,
-  )
+  const { messages } = layOutJobFigureAtStep(frame, picture, layout, undefined, followed)
   expect(messages.flatMap(({ words }) => words ?? [])).toContain('e')
 })
 

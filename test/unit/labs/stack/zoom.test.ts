@@ -72,17 +72,9 @@ const DRAW: Readonly<
   Record<WholeStackLayer, (run: LoadedRun) => { readonly messages: readonly { readonly id: number }[] }>
 > = {
   mapreduce({ frame, scenario }) {
-    const [config, focus] = [scenario.config as MapReduceConfig, getDisplayedStepDetails(frame)]
+    const config = scenario.config as MapReduceConfig
     const layout = layOutJob(SIZE, 1, countJobTasks(frame as World<never>, config), 'map', false)
-    return layOutJobFigureAtStep(
-      frame,
-      focus,
-      buildJobViewModel(frame, focus, config, true),
-      layout,
-      undefined,
-      true,
-      undefined,
-    )
+    return layOutJobFigureAtStep(frame, buildJobViewModel(frame, config), layout, undefined)
   },
   mesos: ({ frame }) =>
     buildMesosShapes(

@@ -5,7 +5,7 @@ import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
 /** Draws the backup attempts of slow reducers below the reducer column. */
-export function BackupReduceAttempts({ drawing: { viewModel, layout, active } }: { drawing: JobFigureAtStep }) {
+export function BackupReduceAttempts({ viewModel, layout, active }: JobFigureAtStep) {
   const running = viewModel.reduces.filter(({ backup, status }) => backup !== undefined && status !== 'done')
   const [first, ...others] = running
   if (first?.backup === undefined) return null

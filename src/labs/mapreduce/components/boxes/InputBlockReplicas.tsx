@@ -1,31 +1,24 @@
-import type { InputReplicaShape } from '../../layout/jobFrameLayout.ts'
-import type { JobLayout } from '../../layout/jobLayout.ts'
+import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
 import { CenteredText, ColumnArrow, DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
-interface InputBlockReplicasProps {
-  marks: readonly InputReplicaShape[]
-  layout: JobLayout
-  /**
-   * Returns the CSS class for a split's replicas. It dims or highlights them while the user follows a word through the
-   * job.
-   */
-  look: (split: number) => string | undefined
+interface InputBlockReplicasProps extends JobFigureAtStep {
+  /** Returns the CSS class that dims or highlights a box, such as `split 0`, while the user follows a word. */
+  look: (boxName: string) => string | undefined
 }
 
 /** Draws the datanodes of each block's write pipeline in order. A replica becomes solid once it is stored. */
-export function InputBlockReplicas({ marks, layout, look }: InputBlockReplicasProps) {
-  const { fontSizes, zoom } = layout
+export function InputBlockReplicas({ replicas, layout: { fontSizes, zoom }, look }: InputBlockReplicasProps) {
   return (
     <g>
-      {marks.map((replica, i) => {
+      {replicas.map((replica, i) => {
         const { split, worker, stored, x, y, height } = replica
-        const before = marks[i - 1]
+        const before = replicas[i - 1]
         return (
           <g
             key={`${split} ${worker}`}
-            className={look(split)}
+            className={look(`split ${split}`)}
             data-node={worker}
             data-replica={`${split} ${worker}`}
             data-stored={stored}

@@ -1,5 +1,6 @@
 import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
+import { rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import {
   boxPadding,
@@ -15,7 +16,7 @@ import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 import type { JobBoxProps } from './boxParts.tsx'
 
-/** A split of the input, with the datanodes that store it. `showsFile` adds the name of its file, if that fits. */
+/** Draws an input split with the datanodes that store it. With `showsFile`, the title also names the split's file. */
 export function InputSplitBox({
   split,
   map,
@@ -39,7 +40,6 @@ export function InputSplitBox({
   const location = truncateTextToWidth(formatSplitLocation(split), box.width - pad - numberWidth, fontSizes.text)
   const titleWidth = estimateTextWidth(`Split ${index} ${split.file}`, fontSizes.text)
   const hasFileName = showsFile && !isInTitle && titleWidth <= box.width - pad - 12 * zoom
-  const middle = box.y + box.height / 2
   return (
     <g data-split={index} data-stored={stored}>
       <DocumentShape
@@ -60,8 +60,8 @@ export function InputSplitBox({
           </tspan>
         )}
       </text>
-      <ClickableWords words={words} tone={stored ? ink.data : (ink.dataPale ?? '')} size={fontSizes.mono} />
-      <ColumnArrow from={box.x + box.width} to={columns.map.x - 2} y={middle} pale={!stored} />
+      <ClickableWords words={words} tone={stored ? ink.data : ink.faintMono} size={fontSizes.mono} />
+      <ColumnArrow from={box.x + box.width} to={columns.map.x - 2} y={rectCenter(box).y} pale={!stored} />
     </g>
   )
 }

@@ -4,7 +4,7 @@ import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { ClickableWords, FollowedWordContext } from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutPartitionPairs, layOutPartitionRows, partitionRowIndent } from '../../layout/partitionRows.ts'
-import type { MapPartitionViewModel, MapTaskViewModel } from '../../model/mapTasks.ts'
+import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
@@ -14,12 +14,15 @@ interface MapOutputBoxProps {
   box: PixelRect
   layout: JobLayout
   active: ReadonlySet<string>
-  reducers: number
 }
 
 /** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
-export function MapOutputBox({ map, box, layout, active, reducers }: MapOutputBoxProps) {
-  const { zoom, detailed } = layout
+export function MapOutputBox(props: MapOutputBoxProps) {
+  const {
+    map,
+    box,
+    layout: { zoom, detailed },
+  } = props
   const { partitions, index } = map
   return (
     <g
@@ -28,23 +31,17 @@ export function MapOutputBox({ map, box, layout, active, reducers }: MapOutputBo
       data-node={partitions === undefined ? undefined : map.worker}
     >
       <rect className={styles.frame} {...box} rx={Math.min(8 * zoom, box.height / 4)} />
-      {partitions !== undefined &&
-        (detailed.maps ? (
-          <PartitionRows map={map} layout={layout} active={active} />
-        ) : (
-          <PartitionCounts map={map} box={box} layout={layout} reducers={reducers} />
-        ))}
+      {detailed.maps ? <PartitionRows {...props} /> : <PartitionCounts {...props} />}
     </g>
   )
 }
 
-function PartitionRows({ map, layout, active }: Pick<MapOutputBoxProps, 'map' | 'layout' | 'active'>) {
+function PartitionRows({ map, layout, active }: MapOutputBoxProps) {
   const followed = useContext(FollowedWordContext)
   const { mono } = layout.fontSizes
   const side = mono * 0.9
   return layOutPartitionRows(map, layout).map((row) => {
     const { reducer, lines, x, y, width, height } = row
-    const partition = map.partitions?.[reducer] as MapPartitionViewModel
     return (
       <g key={reducer} data-partition={`${map.index} ${reducer}`}>
         {active.has(`partition ${map.index} ${reducer}`) && (
@@ -56,7 +53,7 @@ function PartitionRows({ map, layout, active }: Pick<MapOutputBoxProps, 'map' | 
           y={y + (height / lines - side) / 2}
           side={side}
         />
-        <ClickableWords words={layOutPartitionPairs(partition, row, layout, followed)} size={mono} />
+        <ClickableWords words={layOutPartitionPairs(row, layout, followed)} size={mono} />
       </g>
     )
   })
@@ -66,9 +63,9 @@ function PartitionRows({ map, layout, active }: Pick<MapOutputBoxProps, 'map' | 
  * The compact form of a map task's output, for a small box: one colored square per reducer, with the number of pairs if
  * it fits.
  */
-function PartitionCounts({ map: { partitions = [] }, box, layout, reducers }: Omit<MapOutputBoxProps, 'active'>) {
+function PartitionCounts({ map: { partitions = [] }, box, layout }: MapOutputBoxProps) {
   const { zoom, fontSizes } = layout
-  const cell = (box.width - 12 * zoom) / reducers
+  const cell = (box.width - 12 * zoom) / partitions.length
   const beside = cell >= 40 * zoom
   const under = !beside && box.height >= 36 * zoom
   const side = Math.min(12 * zoom, box.height * 0.45, cell - 4)

@@ -1,12 +1,12 @@
 import { useContext } from 'react'
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
-import { countMonospaceCharsThatFit, estimateTextWidth, truncateLabel } from '../../../../scene/graphics/fitText.ts'
+import { countMonospaceCharsThatFit, truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import { FollowedWordContext, rowHighlightBox, WordClickTarget } from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
-import { textWidthInCharacters } from '../../layout/text/flowTokens.ts'
+import { monospaceCharWidth, textWidthInCharacters } from '../../layout/text/flowTokens.ts'
 import type { OutputFileViewModel } from '../../model/outputFiles.ts'
 import { MonospaceText } from '../MonospaceText.tsx'
 import { DocumentShape } from '../shapes.tsx'
@@ -23,16 +23,21 @@ export function OutputFileBox({ output, box, layout, active }: JobBoxProps & { o
   const stored = status === 'stored'
   const pad = boxPadding(box, layout)
   const head = boxTitleBaseline(box, layout)
-  const look = stored ? '' : styles.pale
   return (
     <g data-output={index} data-standing={status}>
-      <DocumentShape box={box} zoom={zoom} className={`${look} ${active ? styles.activeBox : ''}`} />
+      <DocumentShape
+        box={box}
+        zoom={zoom}
+        className={`${stored ? '' : styles.pale} ${active ? styles.activeBox : ''}`}
+      />
       <text className={stored ? ink.strong : ink.faint} x={box.x + pad} y={head} fontSize={fontSizes.text}>
         File {index}
       </text>
-      {!stored && <WrappedBoxText text={STATUS_LABELS[status]} box={box} layout={layout} />}
-      {stored && detailed.reduces && <Pairs output={output} layout={layout} />}
-      {stored && !detailed.reduces && <WrappedBoxText text={summaryOf(pairs)} box={box} layout={layout} />}
+      {stored && detailed.reduces ? (
+        <Pairs output={output} layout={layout} />
+      ) : (
+        <WrappedBoxText text={stored ? summaryOf(pairs) : STATUS_LABELS[status]} box={box} layout={layout} />
+      )}
     </g>
   )
 }
@@ -45,16 +50,15 @@ function summaryOf(pairs: readonly KeyValuePair[]): string {
 function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLayout }) {
   const placed = layOutOutputRows(output, layout, useContext(FollowedWordContext))
   if (placed === undefined) return null
-  const { rows } = placed
   const { mono } = layout.fontSizes
   return (
     <>
-      {rows.map(({ row: [word, count], x, y, width }, i) => {
+      {placed.rows.map(({ row: [word, count], x, y, width }, i) => {
         const charsIn = (space: number) => countMonospaceCharsThatFit(space, mono)
         const maxColumns = Math.max(charsIn(width * 0.6), charsIn(width) - word.length - 1)
         const value = String(count)
         const number = textWidthInCharacters(value) <= maxColumns ? value : truncateLabel(value, maxColumns)
-        const numberWidth = textWidthInCharacters(number) * estimateTextWidth('0', mono, 'code')
+        const numberWidth = textWidthInCharacters(number) * monospaceCharWidth(mono)
         return (
           <WordClickTarget key={i} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>

@@ -1,6 +1,7 @@
 import { useContext } from 'react'
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { rectCenter } from '../../../../scene/graphics/geometry.ts'
 import {
   FollowedWordContext,
   KeyInHeadlineContext,
@@ -10,15 +11,20 @@ import {
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutReducerRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
+import { monospaceCharWidth } from '../../layout/text/flowTokens.ts'
 import { formatReducerRows } from '../../layout/text/keyGroups.ts'
-import { type ReduceTaskViewModel, wordsOfRow } from '../../model/reduceTasks.ts'
+import { isTaskPending } from '../../model/attempts.ts'
+import { countFetchedPartitions, type ReduceTaskViewModel, wordsOfRow } from '../../model/reduceTasks.ts'
 import { MonospaceText } from '../MonospaceText.tsx'
 import { ColumnArrow, ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 import { HiddenKeyCountLabel, type JobBoxProps, WrappedBoxText } from './boxParts.tsx'
 
-/** A key range that is slightly too wide is condensed, down to this share of its width. A wider one is hidden. */
+/**
+ * If the label of a reducer's key range does not fit, it is squeezed to at least this fraction of its width. If that is
+ * not enough, the label is hidden.
+ */
 const MIN_KEY_RANGE_SCALE = 0.9
 
 /** Draws a reduce task with its key range, and each key with its values and result. */
@@ -26,11 +32,11 @@ export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { r
   const { fontSizes, zoom, columns, detailed } = layout
   const { status: standing, again, byBackup, lost, worker, down } = reduce
   const redone = again || byBackup || (lost.length > 0 && standing === 'waiting')
-  const look = standing === 'planned' || standing === 'waiting' ? styles.pale : redone ? styles.again : ''
+  const pale = isTaskPending(reduce)
+  const look = pale ? styles.pale : redone ? styles.again : ''
   const pad = boxPadding(box, layout)
   const side = Math.min(fontSizes.text, box.height * 0.4)
   const head = boxTitleBaseline(box, layout)
-  const pale = look === styles.pale
   // A finished reducer's output is in HDFS, so it survives a crash of the worker.
   const isLost = down && standing !== 'done'
   const titleX = box.x + pad + side + 5 * zoom
@@ -75,7 +81,7 @@ export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { r
       <ColumnArrow
         from={box.x + box.width}
         to={columns.output.x - 2}
-        y={box.y + box.height / 2}
+        y={rectCenter(box).y}
         pale={standing !== 'done' && standing !== 'writing'}
       />
     </g>
@@ -93,12 +99,11 @@ function formatWorkerLabel({ worker, lost, byBackup }: ReduceTaskViewModel, hasN
 }
 
 /** Returns the text for a small box: the fetch progress at first, and later the words with their counts. */
-function summaryOf({ status, pieces, rows }: ReduceTaskViewModel): string {
-  if (status === 'planned' || status === 'waiting') return ''
-  if (status === 'copying') {
-    const wanted = pieces.filter((piece) => piece !== 'none').length
-    return `fetched ${pieces.filter((piece) => piece === 'here').length} of ${wanted}`
-  }
+function summaryOf(reduce: ReduceTaskViewModel): string {
+  const { status, pieces, rows } = reduce
+  if (isTaskPending(reduce)) return ''
+  if (status === 'copying')
+    return `fetched ${countFetchedPartitions(reduce)} of ${pieces.filter((piece) => piece !== 'none').length}`
   const sums = rows.filter(({ sum }) => sum !== undefined)
   const hasOtherKeys = rows.some(({ emittedWords, outputLines }) => emittedWords !== undefined || outputLines !== 1)
   if (sums.length === 0 || sums.length > 12 || hasOtherKeys) return formatCountWithSeparators(rows.length, 'key')
@@ -112,7 +117,7 @@ function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layou
   const placed = layOutReducerRows(reduce, layout, followed ?? featured)
   if (placed === undefined) return null
   const { mono } = layout.fontSizes
-  const cell = estimateTextWidth('0', mono, 'code')
+  const cell = monospaceCharWidth(mono)
   const groups = formatReducerRows(
     placed.rows.map(({ row }) => row),
     (placed.rows[0]?.width ?? 0) / cell,

@@ -27,7 +27,7 @@ export function WrappedBoxText({ text, box, layout }: { text: string; box: Pixel
   ))
 }
 
-/** The last line of a box that cannot show all its keys. */
+/** Draws "… N more" as the last line of a box that cannot show all its keys. */
 export function HiddenKeyCountLabel({
   rows: { more, moreAt },
   layout,

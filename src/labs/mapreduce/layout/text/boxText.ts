@@ -3,25 +3,25 @@ import { wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution
 import type { KeyValuePair, MapInputMode } from '../../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit, estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../../scene/graphics/geometry.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
+import { createBoundedCache } from '../../getOrCreate.ts'
 import type { InputSplitViewModel } from '../../model/inputSplits.ts'
 import type { JobViewModel } from '../../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
-import { valuesInReduceOrder } from '../../model/reduceTasks.ts'
+import { listArrivedKeys } from '../../model/reduceTasks.ts'
 import { boxAtJobColumnAndRow, JOB_TEXT_LINE_HEIGHT, type JobLayout } from '../jobLayout.ts'
 import {
   ELLIPSIS_TOKEN,
   type FigureTextToken,
+  monospaceCharWidth,
   type TextTokenAtColumn,
   textWidthInCharacters,
   tokenOfPair,
   wrapTextTokensIntoLines,
 } from './flowTokens.ts'
 
-/** A text token with its pixel position in the figure. */
-export interface TextTokenAtPixel extends FigureTextToken {
-  readonly x: number
-  /** The text baseline. */
-  readonly y: number
+/** A word or pair with its pixel position in the figure. `y` is the baseline of the text. */
+export interface TextTokenAtPixel extends FigureTextToken, Point {
   readonly width: number
 }
 
@@ -34,14 +34,11 @@ export function boxTitleBaseline(box: PixelRect, { fontSizes }: JobLayout): numb
 export const boxPadding = (box: PixelRect, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
 
 /** Returns how many lines fit under the title of a box, and the line height to use if `wanted` lines are needed. */
-export function measureTextLinesInBox(box: PixelRect, layout: JobLayout, wanted: number) {
+export function measureTextLinesInBox(box: PixelRect, layout: JobLayout, wanted = Number.POSITIVE_INFINITY) {
   const { mono } = layout.fontSizes
   const space = box.y + box.height - boxTitleBaseline(box, layout) - mono * 0.42
-  const most = Math.max(0, Math.floor(space / (mono * JOB_TEXT_LINE_HEIGHT.low) + 0.05))
-  return {
-    maxLines: most,
-    lineHeight: Math.min(mono * JOB_TEXT_LINE_HEIGHT.high, space / Math.max(1, Math.min(most, wanted))),
-  }
+  const maxLines = Math.max(0, Math.floor(space / (mono * JOB_TEXT_LINE_HEIGHT.low) + 0.05))
+  return { maxLines, lineHeight: Math.min(mono * JOB_TEXT_LINE_HEIGHT.high, space / clamp(wanted, 1, maxLines)) }
 }
 
 /** Returns the baseline of a split's footer, which says where the split is stored. */
@@ -69,7 +66,7 @@ export function layOutInputSplitText(
 ): TextTokenAtPixel[] {
   const box = boxAtJobColumnAndRow(layout, 'split', split.index)
   if (box === undefined) return []
-  const { lineHeight } = measureTextLinesInBox(box, layout, Number.POSITIVE_INFINITY)
+  const { lineHeight } = measureTextLinesInBox(box, layout)
   const aboveFoot = Math.floor((lastBaselineAboveFooter(box, layout) - boxTitleBaseline(box, layout)) / lineHeight)
   const keepsFoot = shouldShowInputSplitLocation(split, layout) && aboveFoot >= MIN_LINES_ABOVE_FOOT
   return layOutInBox(tokensOf(split.text, mapFunction), box, layout, keepsFoot ? aboveFoot : undefined)
@@ -103,12 +100,10 @@ export function layOutTaskTextRow(
   const ofReduce = () => {
     const written = outputs[index]?.pairs ?? []
     if (part === 'output' && written.length > 0) return pairs(written)
-    const rows = reduces[index]?.rows ?? []
-    return rows
-      .filter((row) => valuesInReduceOrder(row).length > 0)
-      .map(
-        (row): FigureTextToken => ({ text: `${row.word}→[${valuesInReduceOrder(row).join(', ')}]`, keys: [row.word] }),
-      )
+    return listArrivedKeys(reduces[index]?.rows ?? []).map(([word, values]) => ({
+      text: `${word}→[${values.join(', ')}]`,
+      keys: [word],
+    }))
   }
   const x = box.x + estimateTextWidth('m00 ', fontSizes.mono, 'code')
   const lineHeight = fontSizes.mono * JOB_TEXT_LINE_HEIGHT.low
@@ -125,7 +120,7 @@ export function layOutLinesOfTokens(
   lineHeight: number,
   size: number,
 ): TextTokenAtPixel[] {
-  const cell = estimateTextWidth('0', size, 'code')
+  const cell = monospaceCharWidth(size)
   return lines.flatMap((line, i) =>
     line.map(({ at, ...token }) => ({
       ...token,
@@ -145,9 +140,9 @@ function layOutInBox(
   const { mono } = layout.fontSizes
   const pad = boxPadding(box, layout)
   // Use the same line height in every box, so that the emitted pairs line up with the input text that they come from.
-  const { maxLines: most, lineHeight } = measureTextLinesInBox(box, layout, Number.POSITIVE_INFINITY)
+  const { maxLines: most, lineHeight } = measureTextLinesInBox(box, layout)
   if (most < 1) return []
-  const maxColumns = (box.width - 2 * pad) / estimateTextWidth('0', mono, 'code')
+  const maxColumns = (box.width - 2 * pad) / monospaceCharWidth(mono)
   const flowed = wrapTextTokensIntoLines(lines, maxColumns, maxLines ?? most)
   return layOutLinesOfTokens(
     flowed,
@@ -157,31 +152,24 @@ function layOutInBox(
   )
 }
 
-const tokenCache = new Map<string, readonly (readonly FigureTextToken[])[]>()
-const MAX_CACHED_TEXTS = 256
+const cacheTokens = createBoundedCache<FigureTextToken[][]>(256)
 
 /** Splits each line of a text into tokens, each with the keys that map emits for it. */
 function tokensOf(text: string, mapFunction: MapInputMode): readonly (readonly FigureTextToken[])[] {
-  const name = `${mapFunction} ${text}`
-  let lines = tokenCache.get(name)
-  if (lines === undefined) {
-    const shown = text.replace(/\n+$/, '').split('\n')
-    lines = shown.map((line) =>
-      mapFunction === 'pairs' ? tokensOfPair(line) : line.split(' ').map(tokenOfWord(mapFunction)),
-    )
-    if (tokenCache.size >= MAX_CACHED_TEXTS) tokenCache.clear()
-    tokenCache.set(name, lines)
-  }
-  return lines
+  const tokenOfWord = (word: string) => ({
+    text: word,
+    keys: wordCountMap(encodeUtf8(word), mapFunction).map(([key]) => decodeUtf8(key)),
+  })
+  return cacheTokens(`${mapFunction} ${text}`, () =>
+    text
+      .replace(/\n+$/, '')
+      .split('\n')
+      .map((line) => (mapFunction === 'pairs' ? tokensOfPair(line) : line.split(' ').map(tokenOfWord))),
+  )
 }
 
-const tokenOfWord = (mapFunction: MapInputMode) => (text: string) => ({
-  text,
-  keys: wordCountMap(encodeUtf8(text), mapFunction).map(([key]) => decodeUtf8(key)),
-})
-
 /** Splits the line of an input pair into its key and its value, which the figure separates with a space. */
-function tokensOfPair(line: string): readonly FigureTextToken[] {
+function tokensOfPair(line: string): FigureTextToken[] {
   const space = line.lastIndexOf(' ')
   if (space < 0) return [{ text: line, keys: [] }]
   const key = line.slice(0, space)

@@ -1,4 +1,3 @@
-import { sum } from 'd3-array'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../../../protocols/mapreduce/text/phrases.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
@@ -16,6 +15,8 @@ export const tokenOfPair = (pair: KeyValuePair): FigureTextToken => ({
   keys: [pair[0]],
   pair,
 })
+
+export const monospaceCharWidth = (fontSize: number): number => estimateTextWidth('0', fontSize, 'code')
 
 export const ELLIPSIS_TOKEN: FigureTextToken = { text: '…', keys: [] }
 
@@ -40,7 +41,7 @@ const squeezeOf = (character = '') => (NARROW_CHARACTERS.test(character) ? SQUEE
  */
 export function offsetsToNarrowPunctuation(text: string, size: number): string | undefined {
   if (!NARROW_CHARACTERS.test(text)) return undefined
-  const half = estimateTextWidth('0', size, 'code') / 2
+  const half = monospaceCharWidth(size) / 2
   // SVG's `dx` has one entry for each code point.
   return Array.from(text)
     .map((character, i, all) => (-half * (squeezeOf(all[i - 1]) + squeezeOf(character))).toFixed(2))
@@ -49,10 +50,9 @@ export function offsetsToNarrowPunctuation(text: string, size: number): string |
 
 /** Returns the width of a text, measured in monospace characters. */
 export function textWidthInCharacters(text: string): number {
-  const maxColumns = text.match(WIDE_CHARACTERS) ?? []
-  const units = sum(maxColumns, (character) => character.length)
+  const wide = text.match(WIDE_CHARACTERS) ?? []
   const narrow = text.split(NARROW_CHARACTERS).length - 1
-  return text.length - units + (maxColumns.length * 5) / 3 - narrow * SQUEEZE
+  return text.length - wide.join('').length + (wide.length * 5) / 3 - narrow * SQUEEZE
 }
 
 /**

@@ -5,7 +5,7 @@ import { type ReducerKeyWithValues, valuesInReduceOrder } from '../../model/redu
 import { textWidthInCharacters } from './flowTokens.ts'
 
 /** The rows of a reducer as text, such as `"rose"` and `→ [1, 3] → 4`. */
-export interface ReducerRowTexts {
+interface ReducerRowTexts {
   readonly texts: readonly { readonly key: string; readonly values: string }[]
   /** The column at which the values of every row start. */
   readonly valuesAt: number

@@ -5,7 +5,8 @@ import {
 } from '../../../../page-models/mapreduce/blocks/storedFile.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { DiagramBox, DiagramText, divideEvenly } from '../../diagrams/diagramParts.tsx'
+import { DiagramBox, DiagramText } from '../../diagrams/diagramParts.tsx'
+import { divideEvenly } from '../../layout/evenDivision.ts'
 import { DatanodeRacks, PartlyFilledBlock, STORED_BLOCK_SLOTS, StoredReplicaTiles } from './storedFileParts.tsx'
 
 const FILE_ROW = { y: 96, height: 100 } as const
@@ -71,7 +72,6 @@ export function StoredFileFigure({ file, written_mb, size: { width, height } }: 
       <DatanodeRacks
         datanodes={file.datanodes}
         area={{ x: 0, y: RACKS_Y, width, height: height - RACKS_Y }}
-        columns={new Set(file.datanodes.map(({ rack }) => rack)).size}
         isNarrow={isNarrow}
         renderDisk={(datanode, space) => <StoredReplicaTiles datanode={datanode} blocks={file.blocks} space={space} />}
       />

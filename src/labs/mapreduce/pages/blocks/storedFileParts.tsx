@@ -1,11 +1,17 @@
 // The parts that the page "HDFS: a file in 64 MB blocks" shares with the HDFS exercise.
+
 import { groups } from 'd3-array'
 import type { ReactNode } from 'react'
 import type { DatanodeInRack } from '../../../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import { DiagramBox, DiagramText, divideEvenly } from '../../diagrams/diagramParts.tsx'
+import { rectAround, rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { DiagramBox, DiagramText } from '../../diagrams/diagramParts.tsx'
+import { columnOfRect, rowOfRect } from '../../layout/evenDivision.ts'
 
-/** A file's row and each datanode always have space for this many blocks, so that nothing moves when a block is added. */
+/**
+ * The drawing of the file and of each datanode reserves space for this many blocks, so that nothing moves when a block
+ * is added.
+ */
 export const STORED_BLOCK_SLOTS = 4
 
 /** Draws a block's capacity, and its data to scale. */
@@ -18,43 +24,37 @@ export function PartlyFilledBlock({ box, filledFraction }: { box: PixelRect; fil
   )
 }
 
+export const MAX_RACKS_PER_ROW = 3
+
 interface DatanodeRacksProps {
   readonly datanodes: readonly DatanodeInRack[]
   readonly area: PixelRect
-  /** The number of racks side by side. */
-  readonly columns: number
   readonly isNarrow: boolean
   /** Draws the contents of a datanode into the space beside its name. */
   renderDisk(datanode: string, space: PixelRect): ReactNode
 }
 
-export function DatanodeRacks({ datanodes, area, columns, isNarrow, renderDisk }: DatanodeRacksProps) {
+export function DatanodeRacks({ datanodes, area, isNarrow, renderDisk }: DatanodeRacksProps) {
   const racks = groups(datanodes, ({ rack }) => rack)
+  const columns = Math.min(MAX_RACKS_PER_ROW, racks.length)
   const gap = isNarrow ? 10 : 30
   const nameWidth = !isNarrow ? 230 : datanodes.length < 10 ? 62 : 80
   return racks.map(([rack, members], r) => {
-    const column = divideEvenly(area.x, area.x + area.width, columns, gap, r % columns)
-    const row = divideEvenly(
-      area.y,
-      area.y + area.height,
-      Math.ceil(racks.length / columns),
-      gap,
-      Math.floor(r / columns),
-    )
-    const bottom = row.from + row.size
+    const row = rowOfRect(area, Math.ceil(racks.length / columns), gap, Math.floor(r / columns))
+    const frame = columnOfRect(row, columns, gap, r % columns)
+    const inside = { x: frame.x + 12, y: frame.y + 14, width: frame.width - 24, height: frame.height - 70 }
     return (
       <g key={rack}>
-        <DiagramBox box={{ x: column.from, y: row.from, width: column.size, height: row.size }} look="group" />
-        <DiagramText x={column.center} y={bottom - 28} anchor="middle" tone="faint">
+        <DiagramBox box={frame} look="group" />
+        <DiagramText x={rectCenter(frame).x} y={frame.y + frame.height - 28} anchor="middle" tone="faint">
           Rack {r + 1}
         </DiagramText>
         {members.map(({ name }, i) => {
-          const { from, size, center } = divideEvenly(row.from + 14, bottom - 56, members.length, 14, i)
-          const box = { x: column.from + 12, y: from, width: column.size - 24, height: size }
+          const box = rowOfRect(inside, members.length, 14, i)
           return (
             <g key={name}>
               <DiagramBox box={box} />
-              <DiagramText x={box.x + (isNarrow ? 8 : 18)} y={center}>
+              <DiagramText x={box.x + (isNarrow ? 8 : 18)} y={rectCenter(box).y}>
                 {isNarrow ? name : `Datanode ${name}`}
               </DiagramText>
               {renderDisk(name, { ...box, x: box.x + nameWidth, width: box.width - nameWidth - 10 })}
@@ -75,20 +75,18 @@ interface ReplicaTilesProps {
 /** Draws a numbered tile for each block that a datanode stores. */
 export function StoredReplicaTiles({ datanode, blocks, space }: ReplicaTilesProps) {
   const height = Math.min(68, space.height - 14)
-  return blocks.map(({ replicas }, index) => {
-    const { from, size } = divideEvenly(space.x, space.x + space.width, STORED_BLOCK_SLOTS, 8, index)
-    const tile = { x: from, y: space.y + (space.height - height) / 2, width: size, height }
-    return (
+  const row = rectAround(rectCenter(space), space.width, height)
+  return blocks.map(
+    ({ replicas }, index) =>
       replicas.includes(datanode) && (
         <DiagramBox
           key={index}
-          box={tile}
+          box={columnOfRect(row, STORED_BLOCK_SLOTS, 8, index)}
           radius={4}
           look="data"
           label={String(index + 1)}
           fontSize={Math.min(38, height - 14)}
         />
-      )
-    )
-  })
+      ),
+  )
 }

@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { useMemo } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
@@ -12,8 +13,9 @@ import { CalculatorPage, CalculatorSection } from '../../../../ui/page/Calculato
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
-import { DiagramBox, DiagramText, divideEvenly } from '../../diagrams/diagramParts.tsx'
+import { DiagramBox, DiagramText } from '../../diagrams/diagramParts.tsx'
 import { HadoopPageDiagram } from '../../diagrams/PageDiagram.tsx'
+import { divideEvenly } from '../../layout/evenDivision.ts'
 
 const MACHINES_PER_ROW = 8
 const TIME_LABEL_WIDTH = 150
@@ -94,21 +96,20 @@ function JobTimeBars({
             <DiagramText x={0} y={center} size={34} tone="strong">
               {isNarrow ? workers : formatCount(workers, 'machine')}
             </DiagramText>
-            {Array.from({ length: workers }, (_, i) => {
-              const [x, y] = [
-                iconsX + (i % MACHINES_PER_ROW) * iconPitch,
-                iconsTop + 44 * Math.floor(i / MACHINES_PER_ROW),
-              ]
-              return (
-                <DiagramBox
-                  key={i}
-                  box={{ x, y: y + 3, width: 0.78 * iconPitch, height: 38 }}
-                  radius={5}
-                  look="strong"
-                  label={isNarrow ? undefined : '≡'}
-                />
-              )
-            })}
+            {range(workers).map((i) => (
+              <DiagramBox
+                key={i}
+                box={{
+                  x: iconsX + (i % MACHINES_PER_ROW) * iconPitch,
+                  y: iconsTop + 44 * Math.floor(i / MACHINES_PER_ROW) + 3,
+                  width: 0.78 * iconPitch,
+                  height: 38,
+                }}
+                radius={5}
+                look="strong"
+                label={isNarrow ? undefined : '≡'}
+              />
+            ))}
             <DiagramBox
               box={{ x: barX, y: center - 32, width: minutes * minuteWidth, height: 64 }}
               radius={6}

@@ -100,7 +100,10 @@ interface NumberFieldProps {
   onChange(to: number): void
 }
 
-/** An input for a number. An invalid value changes nothing and shows the allowed range. */
+/**
+ * An input for a number. If the text is not a valid number, the setting stays unchanged and a message gives the allowed
+ * range.
+ */
 function NumberField({ field, value, onChange }: NumberFieldProps) {
   const id = useId()
   const [typed, setTyped] = useState<string>()

@@ -1,3 +1,4 @@
+import { sort } from 'd3-array'
 import {
   breakEvenPercent,
   type DatabaseUpdateWorkload,
@@ -19,7 +20,7 @@ const PERCENTS = [0, 1, 2, 3, 4, 5]
  * setting and the break-even point.
  */
 export function buildAccessTimeChart(update: DatabaseUpdateWorkload): ChartModel {
-  const percents = [...new Set([...PERCENTS, update.percent])].sort((a, b) => a - b)
+  const percents = sort(new Set([...PERCENTS, update.percent]))
   const hours = (of: (update: DatabaseUpdateWorkload) => number): readonly ChartPoint[] =>
     percents.map((percent) => [percent, of({ ...update, percent }) / 3600])
   const breakEven = breakEvenPercent(update)

@@ -1,6 +1,8 @@
+import { range } from 'd3-array'
 import type { ReactNode } from 'react'
 import { formatReducerLetterRange } from '../../../../protocols/mapreduce/data/partitioners.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import { TableColumnTitles } from '../../components/TableColumnTitles.tsx'
 import styles from './WordCountPhaseTables.module.css'
 import type { CountedWord, WordCountAnswer, WordCountExercise } from './wordCountExercise.ts'
 
@@ -52,17 +54,7 @@ export function WordCountPhaseTables({ exercise, answer }: { exercise: WordCount
         }
       >
         <table className={styles.table}>
-          <thead>
-            <tr>
-              <th scope="col">Map task and split</th>
-              <th scope="col">Map output</th>
-              {answer.reduces.map((_, reducer) => (
-                <th key={reducer} scope="col">
-                  {partitionTitle(reducer)}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <TableColumnTitles titles={['Map task and split', 'Map output', ...range(reducers).map(partitionTitle)]} />
           <tbody>
             {answer.maps.map(({ split, emitted, partitions }, task) => (
               <tr key={task}>
@@ -85,13 +77,7 @@ export function WordCountPhaseTables({ exercise, answer }: { exercise: WordCount
       </ExerciseSection>
       <ExerciseSection title="Shuffle and reduce" subtitle="each reducer fetches its partition from every map task">
         <table className={styles.table}>
-          <thead>
-            <tr>
-              <th scope="col">Reducer</th>
-              <th scope="col">Values grouped by key</th>
-              <th scope="col">Output</th>
-            </tr>
-          </thead>
+          <TableColumnTitles titles={['Reducer', 'Values grouped by key', 'Output']} />
           <tbody>
             {answer.reduces.map(({ groups, output }, reducer) => (
               <tr key={reducer}>

@@ -14,7 +14,7 @@ export interface WordCountExercise {
   readonly reducers: number
   readonly combiner: 'off' | 'on'
   readonly partitioner: 'firstLetter' | 'hash'
-  /** As `config.words` in a scenario. */
+  /** `plain` ignores case and punctuation, and `asTheyStand` keeps them. */
   readonly words: 'plain' | 'asTheyStand'
 }
 

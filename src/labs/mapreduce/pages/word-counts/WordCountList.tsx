@@ -1,12 +1,13 @@
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { max } from 'd3-array'
+import { type KeyboardEvent, useRef } from 'react'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { barChartAxisMaximum, type RankedWord } from './counting/wordTables.ts'
+import { LIST_ROW_HEIGHT_PX, useVirtualRows } from './useVirtualRows.ts'
 import styles from './WordCountList.module.css'
 import { WordRankMinimap } from './WordRankMinimap.tsx'
 
-/** Must match the row height in the style sheet. */
-const ROW_HEIGHT_PX = 31
-/** Browsers do not render content beyond roughly ten million pixels. */
+/** The list ends after this many rows, because browsers do not render content beyond roughly ten million pixels. */
 const MAX_ROWS = 300_000
 /** The height of the legend above the rows. */
 const HEADER_HEIGHT_PX = 22
@@ -27,40 +28,32 @@ export function WordCountList({ words, all, chosen, onChoose }: WordCountListPro
   const frame = useRef<HTMLDivElement>(null)
   const box = useRef<HTMLDivElement>(null)
   const height = Math.max(0, (useElementSize(frame)?.height ?? 0) - HEADER_HEIGHT_PX)
-  const [top, setTop] = useState(0)
-  const first = Math.min(Math.floor(top / ROW_HEIGHT_PX), Math.max(0, words.length - 1))
-  const last = Math.min(words.length, MAX_ROWS, Math.ceil((top + height) / ROW_HEIGHT_PX))
+  const { top, first, end, onScroll, rowAttributes } = useVirtualRows(box, words, height)
+  const last = Math.min(MAX_ROWS, end)
   const shown = words.slice(first, last)
   const chosenIndex = chosen === undefined ? -1 : words.indexOf(chosen)
-  // Compute this from the space for the whole list, not from the list's current height. Pinning a row makes the list
-  // shorter, which could change the result and make the row flicker.
-  const isPinned =
-    chosenIndex >= 0 &&
-    (chosenIndex * ROW_HEIGHT_PX < top - ROW_HEIGHT_PX / 2 ||
-      (chosenIndex + 1) * ROW_HEIGHT_PX > top + height - PINNED_HEIGHT_PX + ROW_HEIGHT_PX / 2)
-  const scale = barChartAxisMaximum(shown.reduce((max, { count }) => Math.max(max, count), 1))
+  // The selected word is pinned below the list while the middle of its row is out of view. This uses the height
+  // available to the whole list, not its current height, because pinning a row makes the list shorter, which could
+  // unpin the row again.
+  const chosenY = (chosenIndex + 0.5) * LIST_ROW_HEIGHT_PX
+  const isPinned = chosenIndex >= 0 && (chosenY < top || chosenY > top + height - PINNED_HEIGHT_PX)
+  const scale = barChartAxisMaximum(max(shown, ({ count }) => count) ?? 1)
   const goTo = (index: number) => {
     const { current } = box
     if (current === null) return
-    const [above, below] = [index * ROW_HEIGHT_PX, (index + 1) * ROW_HEIGHT_PX - current.clientHeight]
-    current.scrollTop = Math.max(below, Math.min(above, current.scrollTop))
+    const [above, below] = [index * LIST_ROW_HEIGHT_PX, (index + 1) * LIST_ROW_HEIGHT_PX - current.clientHeight]
+    current.scrollTop = clamp(current.scrollTop, below, above)
   }
-  // Scroll to the top when the order or the search changes.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the effect must run again when the list changes
-  useEffect(() => {
-    if (box.current !== null) box.current.scrollTop = 0
-  }, [words])
   const move = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     if (step === undefined) return
     event.preventDefault()
-    const next = Math.max(0, Math.min(words.length - 1, chosenIndex + step))
+    const next = clamp(chosenIndex + step, 0, words.length - 1)
     const word = words[next]
     if (word === undefined) return
     onChoose(word.word)
     goTo(next)
   }
-  const isByCount = words === all
   return (
     <div className={styles.frame} ref={frame} data-wide={(all[0]?.count ?? 0) >= 100_000 || undefined}>
       <p className={styles.key}>
@@ -78,18 +71,15 @@ export function WordCountList({ words, all, chosen, onChoose }: WordCountListPro
       <div
         className={styles.list}
         ref={box}
-        style={{ height: Math.floor((height - (isPinned ? PINNED_HEIGHT_PX : 0)) / ROW_HEIGHT_PX) * ROW_HEIGHT_PX }}
-        onScroll={({ currentTarget }) => setTop(currentTarget.scrollTop)}
+        style={{
+          height: Math.floor((height - (isPinned ? PINNED_HEIGHT_PX : 0)) / LIST_ROW_HEIGHT_PX) * LIST_ROW_HEIGHT_PX,
+        }}
+        onScroll={onScroll}
         onKeyDown={move}
       >
-        <ol style={{ height: Math.min(words.length, MAX_ROWS) * ROW_HEIGHT_PX }}>
+        <ol style={{ height: Math.min(words.length, MAX_ROWS) * LIST_ROW_HEIGHT_PX }}>
           {shown.map((one, i) => (
-            <li
-              key={one.word}
-              style={{ top: (first + i) * ROW_HEIGHT_PX }}
-              aria-posinset={first + i + 1}
-              aria-setsize={words.length}
-            >
+            <li key={one.word} {...rowAttributes(i)}>
               <Row word={one} scale={scale} isChosen={one === chosen} onChoose={onChoose} />
             </li>
           ))}
@@ -101,19 +91,19 @@ export function WordCountList({ words, all, chosen, onChoose }: WordCountListPro
           <p>
             {chosenIndex < first
               ? 'Selected word (higher in the list)'
-              : `${(chosenIndex - Math.round((top + height - PINNED_HEIGHT_PX) / ROW_HEIGHT_PX)).toLocaleString('en')} more`}
+              : `${(chosenIndex - Math.round((top + height - PINNED_HEIGHT_PX) / LIST_ROW_HEIGHT_PX)).toLocaleString('en')} more`}
           </p>
           <Row word={chosen} scale={scale} isChosen onChoose={() => goTo(chosenIndex)} />
         </div>
       )}
-      {isByCount && (
+      {words === all && (
         <WordRankMinimap
           words={all}
           from={first + 1}
           to={last}
           chosen={chosen?.rank}
           onGo={(rank) => {
-            if (box.current !== null) box.current.scrollTop = (rank - 1) * ROW_HEIGHT_PX
+            if (box.current !== null) box.current.scrollTop = (rank - 1) * LIST_ROW_HEIGHT_PX
           }}
         />
       )}
@@ -129,8 +119,7 @@ interface RowProps {
 }
 
 function Row({ word: { word, count, exactCount, rank }, scale, isChosen, onChoose }: RowProps) {
-  // The pinned word may be far more frequent than the visible words, so its bar can exceed the scale.
-  const isLonger = count > scale
+  // The pinned word may be far more frequent than the visible words, so its bar is limited to the scale.
   const share = (part: number) => `${(Math.min(part, scale) / scale) * 100}%`
   return (
     <button
@@ -142,7 +131,7 @@ function Row({ word: { word, count, exactCount, rank }, scale, isChosen, onChoos
     >
       <span className={styles.rank}>{rank.toLocaleString('en')}</span>
       <span className={styles.word}>{word}</span>
-      <span className={styles.bar} data-longer={isLonger || undefined}>
+      <span className={styles.bar} data-longer={count > scale || undefined}>
         {exactCount > 0 && <i className={styles.exactMatches} style={{ width: share(exactCount) }} />}
         {count > exactCount && <i className={styles.others} style={{ width: share(count - exactCount) }} />}
       </span>

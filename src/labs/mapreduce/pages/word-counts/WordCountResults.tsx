@@ -1,4 +1,5 @@
-import { Download, Search } from 'lucide-react'
+import { maxIndex, sum } from 'd3-array'
+import { Download } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
 import { encodeUtf8 } from '../../../../engine/input/utf8.ts'
 import { reducerForKey } from '../../../../protocols/mapreduce/data/partitioners.ts'
@@ -12,7 +13,7 @@ import {
   sortRankedWords,
   type WordMatchingMode,
 } from './counting/wordTables.ts'
-import { simulateWordCount } from './simulateText.ts'
+import { useListTools } from './useListTools.tsx'
 import { type TextWithWordCounts, useWordSearch } from './useWordCounts.ts'
 import { WordCountList } from './WordCountList.tsx'
 import styles from './WordCountResults.module.css'
@@ -36,9 +37,8 @@ interface WordCountResultsProps {
 export function WordCountResults({ counted, mode, word, picker, onShow }: WordCountResultsProps) {
   const { text } = counted
   const words = counted.words[mode]
-  const total = useMemo(() => words.reduce((sum, { count }) => sum + count, 0), [words])
-  const [search, setSearch] = useState('')
-  const [order, setOrder] = useState<keyof typeof ORDERS>('count')
+  const total = useMemo(() => sum(words, ({ count }) => count), [words])
+  const { search, order, controls } = useListTools('words', `Search ${words.length.toLocaleString('en')} words`, ORDERS)
   const ordered = useMemo(() => sortRankedWords(words, order), [words, order])
   const rows = useMemo(() => filterRankedWords(ordered, search), [ordered, search])
   const chosen = useMemo(
@@ -50,15 +50,18 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
   )
   const { found, share } = useWordSearch(counted, chosen?.word, mode)
   const [selection, setSelection] = useState<{ of: RankedWord; split: number; hit: number }>()
-  const busiestSplit =
-    found?.splits.reduce((best, { count }, i, all) => (count > (all[best]?.count ?? 0) ? i : best), 0) ?? 0
+  const busiestSplit = found ? maxIndex(found.splits, ({ count }) => count) : 0
   const { split, hit } =
     selection !== undefined && selection.of === chosen ? selection : { split: busiestSplit, hit: 0 }
-  const select = (place: { split: number; hit: number }) => chosen && setSelection({ of: chosen, ...place })
-  const occurrence = chosen && { word: chosen, found, split, hit, onHit: (to: number) => select({ split, hit: to }) }
+  const occurrence = chosen && {
+    word: chosen,
+    found,
+    split,
+    hit,
+    select: (split: number, hit: number) => setSelection({ of: chosen, split, hit }),
+  }
   const { job } = text
   const reducer = chosen === undefined ? 0 : reducerForKey(encodeUtf8(chosen.word), job.partitioner, job.reducers)
-  const size = text.source.size
   const downloadCsv = () => {
     const counts = rows.map(({ word, count }) => [word, count])
     downloadFile(
@@ -87,23 +90,14 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
         </h1>
         <div className={styles.about} data-aside>
           <p>
-            <b>{text.name}</b>, {total.toLocaleString('en')} words, {formatSize(size)}, read as {text.encoding}
+            <b>{text.name}</b>, {total.toLocaleString('en')} words, {formatSize(text.source.size)}, read as{' '}
+            {text.encoding}
             {text.note && <span> The file {text.note}.</span>}
           </p>
           {picker}
         </div>
         <div className={styles.tools} data-aside>
-          <label className={styles.search}>
-            <Search size={16} aria-hidden="true" />
-            <input
-              type="search"
-              value={search}
-              placeholder={`Search ${words.length.toLocaleString('en')} words`}
-              aria-label="Search the words"
-              onChange={({ target }) => setSearch(target.value)}
-            />
-          </label>
-          <SegmentedControl label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
+          {controls}
           <span className={styles.gap} />
           <div className={styles.mode}>
             <SegmentedControl
@@ -123,23 +117,10 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
       {chosen && occurrence && (
         <>
           <aside className={styles.sidebar} aria-label={`Details of “${chosen.word}”`} data-aside>
-            <WordDetailsPane
-              selection={occurrence}
-              mode={mode}
-              words={counted.words}
-              total={total}
-              share={share}
-              onStep={(lines) => simulateWordCount(`Lines with “${chosen.word}”`, lines.join('\n'), mode)}
-            />
+            <WordDetailsPane selection={occurrence} mode={mode} words={counted.words} total={total} share={share} />
           </aside>
           <section className={styles.strip} aria-label="Input splits">
-            <WordOccurrencesBySplitChart
-              selection={occurrence}
-              reducer={reducer}
-              splits={text.splits}
-              size={size}
-              onSplit={(to) => select({ split: to, hit: 0 })}
-            />
+            <WordOccurrencesBySplitChart selection={occurrence} reducer={reducer} text={text} />
           </section>
         </>
       )}

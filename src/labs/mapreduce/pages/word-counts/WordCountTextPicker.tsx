@@ -2,12 +2,11 @@ import { useState } from 'react'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { Popup } from '../../../../ui/menus/Popup.tsx'
 import menus from '../../controls/Menus.module.css'
-import { BUILT_IN_TEXTS } from '../../textScenario.ts'
+import { BuiltInTextButtons } from '../../controls/menuFields.tsx'
 
 interface WordCountTextPickerProps {
   onFile(file: File): void
-  /** @param place the text's name in the URL. */
-  onBuiltIn(place: string): void
+  onBuiltIn(urlSegment: string): void
 }
 
 /** A popup for choosing another text to count: a user's file or a built-in text. */
@@ -35,19 +34,12 @@ export function WordCountTextPicker({ onFile, onBuiltIn }: WordCountTextPickerPr
             }}
           />
         </label>
-        <div className={menus.choices} role="group" aria-label="Built-in texts">
-          {BUILT_IN_TEXTS.map(({ path, title }) => (
-            <Button
-              key={path}
-              onClick={() => {
-                setOpen(false)
-                onBuiltIn(path.replace(/^texts\/|\.txt$/g, ''))
-              }}
-            >
-              {title}
-            </Button>
-          ))}
-        </div>
+        <BuiltInTextButtons
+          onChoose={({ path }) => {
+            setOpen(false)
+            onBuiltIn(path.replace(/^texts\/|\.txt$/g, ''))
+          }}
+        />
       </div>
     </Popup>
   )

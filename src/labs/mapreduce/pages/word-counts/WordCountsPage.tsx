@@ -32,8 +32,8 @@ function parseUrlState(rest: string): UrlState {
 
 function formatUrlState({ text, mode, word }: UrlState): string {
   if (mode === undefined && word === undefined) return text
-  const words = [text || 'declaration', mode === 'asTheyStand' ? 'standing' : 'plain']
-  return [...words, ...(word === undefined ? [] : [encodeURIComponent(word)])].join('/')
+  const path = `${text || 'declaration'}/${mode === 'asTheyStand' ? 'standing' : 'plain'}`
+  return word === undefined ? path : `${path}/${encodeURIComponent(word)}`
 }
 
 /** The page that counts the words of a whole text and shows where each word occurs. */

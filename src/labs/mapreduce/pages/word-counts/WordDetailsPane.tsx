@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
 import { useMemo } from 'react'
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
@@ -10,6 +11,7 @@ import {
   type WordCountTables,
   type WordMatchingMode,
 } from './counting/wordTables.ts'
+import { simulateWordCount } from './simulateText.ts'
 import styles from './WordDetailsPane.module.css'
 
 /** This many spellings are listed individually. The rest are summed in one row. */
@@ -26,7 +28,7 @@ export interface WordOccurrenceSelection {
   split: number
   /** The index of the selected line. */
   hit: number
-  onHit(hit: number): void
+  select(split: number, hit: number): void
 }
 
 interface WordDetailsPaneProps {
@@ -38,13 +40,13 @@ interface WordDetailsPaneProps {
   total: number
   /** The progress of the search, from 0 to 1. */
   share: number
-  onStep(lines: readonly string[]): void
 }
 
 /** Shows the details of a word: its spellings, the lines that contain it, and checks of the counts. */
-export function WordDetailsPane({ selection, mode, words, total, share, onStep }: WordDetailsPaneProps) {
-  const { word, found, split, hit, onHit } = selection
+export function WordDetailsPane({ selection, mode, words, total, share }: WordDetailsPaneProps) {
+  const { word, found, split, hit, select } = selection
   const { count = 0, hits = [] } = found?.splits[split] ?? {}
+  const lines = [...new Set(hits.map(({ text }) => text))]
   return (
     <>
       <header className={styles.head}>
@@ -64,7 +66,9 @@ export function WordDetailsPane({ selection, mode, words, total, share, onStep }
               : `${formatCountWithSeparators(count, 'time')} in split ${split}`}
           </h3>
           {hits.length > 0 && (
-            <Button onClick={() => onStep([...new Set(hits.map(({ text }) => text))])}>Step through</Button>
+            <Button onClick={() => simulateWordCount(`Lines with “${word.word}”`, lines.join('\n'), mode)}>
+              Step through
+            </Button>
           )}
         </header>
         {found === undefined ? (
@@ -75,8 +79,8 @@ export function WordDetailsPane({ selection, mode, words, total, share, onStep }
           <ol>
             {hits.map((one, i) => (
               <li key={`${one.line} ${one.offset}`}>
-                <button type="button" aria-pressed={i === hit} onClick={() => onHit(i)}>
-                  <OccurrenceLine hit={one} />
+                <button type="button" aria-pressed={i === hit} onClick={() => select(split, i)}>
+                  <OccurrenceLine {...one} />
                 </button>
               </li>
             ))}
@@ -104,7 +108,7 @@ function Spellings({ selection, mode, words }: Pick<WordDetailsPaneProps, 'selec
     return { forms: forms.filter(([form]) => form !== word), all: (counted?.count ?? count) - count }
   }, [word, count, mode, words])
   const named = forms.length === MAX_NAMED_SPELLINGS + 1 ? forms : forms.slice(0, MAX_NAMED_SPELLINGS)
-  const others = named.reduce((left, [, times]) => left - times, all)
+  const others = all - sum(named, ([, times]) => times)
   return (
     <section className={styles.forms}>
       <header>
@@ -133,7 +137,7 @@ function Spellings({ selection, mode, words }: Pick<WordDetailsPaneProps, 'selec
 }
 
 /** Shows a line with the word in a fixed column, so that the occurrences are aligned vertically. */
-function OccurrenceLine({ hit: { line, text, at, length } }: { hit: WordOccurrence }) {
+function OccurrenceLine({ line, text, at, length }: WordOccurrence) {
   // Cut the preceding text at a word boundary.
   const before = text.slice(0, at).match(new RegExp(`(?:^|(?<=\\s)).{0,${MAX_CHARS_BEFORE}}$`))?.[0] ?? ''
   return (

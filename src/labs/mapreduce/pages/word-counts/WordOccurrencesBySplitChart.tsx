@@ -1,14 +1,15 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useRef } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import type { WordCountInputSplit } from './counting/openText.ts'
+import type { TextPreparedForCounting, WordCountInputSplit } from './counting/openText.ts'
 import { bytesPerTickMark } from './counting/wordSearch.ts'
 import type { WordOccurrenceSelection } from './WordDetailsPane.tsx'
 import styles from './WordOccurrencesBySplitChart.module.css'
 
-const [HEIGHT, CORNER, GAP, LEAST] = [48, 10, 4, 40]
+const [HEIGHT, CORNER, GAP, MIN_WIDTH] = [48, 10, 4, 40]
 
 /** At most five digits fit, so larger counts are abbreviated. */
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
@@ -18,40 +19,42 @@ interface SplitChartProps {
   selection: WordOccurrenceSelection
   /** The reducer that sums the counts of this word. */
   reducer: number
-  splits: readonly WordCountInputSplit[]
-  /** The size of the text in bytes. */
-  size: number
-  onSplit(split: number): void
+  text: TextPreparedForCounting
 }
 
 /** Draws the splits of the text with a tick mark for each occurrence of the word, and each map task's count. */
-export function WordOccurrencesBySplitChart({ selection, reducer, splits, size, onSplit }: SplitChartProps) {
-  const { found, split, hit, onHit } = selection
+export function WordOccurrencesBySplitChart({ selection, reducer, text: { splits, source } }: SplitChartProps) {
+  const { found, split, hit, select } = selection
   const { word, count } = selection.word
   const row = useRef<HTMLDivElement>(null)
   const availableWidth = useElementSize(row)?.width ?? 0
-  const width = Math.max(LEAST, (availableWidth - 2) / splits.length - GAP)
+  const width = Math.max(MIN_WIDTH, (availableWidth - 2) / splits.length - GAP)
   const hits = found?.splits[split]?.hits ?? []
   const splitsWithWord = found?.splits.filter((split) => split.count > 0).length
   const { offset = 0, line } = hits[hit] ?? {}
   // Converts a byte offset in the text into an x coordinate within its split.
   const xInSplit = ({ offset: begin, length }: WordCountInputSplit, place: number) =>
-    Math.max(2, Math.min(width - 2, ((place - begin) / Math.max(1, length)) * width))
-  const step = bytesPerTickMark(size)
+    clamp(((place - begin) / Math.max(1, length)) * width, 2, width - 2)
+  const step = bytesPerTickMark(source.size)
   return (
     <>
       <div className={styles.about} data-aside>
         <h2>{word}</h2>
         <p>{splitsWithWord === undefined ? 'Searching…' : `in ${splitsWithWord} of ${splits.length} splits`}</p>
         <div>
-          <Button className={styles.go} aria-label="Previous line" disabled={hit <= 0} onClick={() => onHit(hit - 1)}>
+          <Button
+            className={styles.go}
+            aria-label="Previous line"
+            disabled={hit <= 0}
+            onClick={() => select(split, hit - 1)}
+          >
             <ChevronLeft size={18} aria-hidden="true" />
           </Button>
           <Button
             className={styles.go}
             aria-label="Next line"
             disabled={hit + 1 >= hits.length}
-            onClick={() => onHit(hit + 1)}
+            onClick={() => select(split, hit + 1)}
           >
             <ChevronRight size={18} aria-hidden="true" />
           </Button>
@@ -70,7 +73,7 @@ export function WordOccurrencesBySplitChart({ selection, reducer, splits, size, 
                 aria-pressed={i === split}
                 aria-label={`Split ${i}: ${has === undefined ? 'not counted yet' : formatCount(has.count, 'occurrence')}`}
                 data-empty={has?.count === 0 || undefined}
-                onClick={() => onSplit(i)}
+                onClick={() => select(i, 0)}
               >
                 <span>m{i}</span>
                 <svg width={width} height={HEIGHT} aria-hidden="true">

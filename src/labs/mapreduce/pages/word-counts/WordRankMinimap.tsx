@@ -1,10 +1,12 @@
 import { useRef } from 'react'
+import { integersBetween } from '../../../../engine/text/collections.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { RankedWord } from './counting/wordTables.ts'
 import styles from './WordRankMinimap.module.css'
 
 const WIDTH = 92
-/** More points would make no visible difference. */
+/** The number of points on the curve. More points would make no visible difference. */
 const OUTLINE_POINTS = 80
 
 interface WordRankMinimapProps {
@@ -22,9 +24,9 @@ export function WordRankMinimap({ words, from, to, chosen, onGo }: WordRankMinim
   const height = useElementSize(box)?.height ?? 0
   const total = Math.max(2, words.length)
   const yOfRank = (rank: number) => (Math.log(Math.max(1, rank)) / Math.log(total)) * (height - 4) + 2
-  const rankAt = (y: number) => Math.round(total ** Math.max(0, Math.min(1, (y - 2) / (height - 4))))
+  const rankAt = (y: number) => Math.round(total ** clamp((y - 2) / (height - 4), 0, 1))
   const maxLogCount = Math.log(1 + (words[0]?.count ?? 1))
-  const outline = Array.from({ length: OUTLINE_POINTS + 1 }, (_, i) => {
+  const outline = integersBetween(0, OUTLINE_POINTS).map((i) => {
     const rank = Math.min(words.length, Math.round(total ** (i / OUTLINE_POINTS)))
     const { count = 1 } = words[rank - 1] ?? {}
     return `${(Math.log(1 + count) / maxLogCount) * (WIDTH - 4)},${yOfRank(rank)}`

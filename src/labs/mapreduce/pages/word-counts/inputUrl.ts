@@ -36,7 +36,7 @@ export type WordCountInput =
 
 /** Content that would need a longer URL is kept in memory instead, because many programs cannot handle such links. */
 const MAX_URL_LENGTH = 30_000
-/** A text longer than this is unlikely to fit into a URL, so no time is spent on compressing it. */
+/** A text with more characters than this is unlikely to fit into a URL, so no time is spent on compressing it. */
 const MAX_PACKED_CHARS = 1_000_000
 
 /**
@@ -101,14 +101,12 @@ export function parseWordCountInput(segment: string): WordCountInput | JobOutput
   }
   const unpacked = decompressFromUrl(packed, 4 * MAX_PACKED_CHARS)
   const { v: version, name, job, pairs } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
-  const written = v.safeParse(writtenPairs, pairs)
-  if (version === 1 && typeof name === 'string' && written.success) {
-    return { kind: 'written', name, pairs: written.output }
+  if (version === 1 && typeof name === 'string') {
+    if (v.is(writtenPairs, pairs)) return { kind: 'written', name, pairs }
+    const config = v.safeParse(mapReduceConfigSchema, { ...Object(job), workers: 1 })
+    if (config.success) return { kind: 'job', name, job: config.output }
   }
-  const config = v.safeParse(mapReduceConfigSchema, { ...Object(job), workers: 1 })
-  return version === 1 && typeof name === 'string' && config.success
-    ? { kind: 'job', name, job: config.output }
-    : 'The link is incomplete or damaged. Copy it again, or ask the sender for the text file.'
+  return 'The link is incomplete or damaged. Copy it again, or ask the sender for the text file.'
 }
 
 /** Returns a job with one reducer. A block size of 0 lets the page choose the splits. */

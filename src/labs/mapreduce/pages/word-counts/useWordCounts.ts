@@ -12,7 +12,7 @@ export interface TextWithWordCounts {
   readonly workers: WordCountWorkerPool
 }
 
-export type WordCountProgress =
+type WordCountProgress =
   | { readonly kind: 'working'; readonly share: number }
   | { readonly kind: 'failed'; readonly why: string }
   | ({ readonly kind: 'counted' } & TextWithWordCounts)

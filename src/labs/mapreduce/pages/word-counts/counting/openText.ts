@@ -24,7 +24,6 @@ export interface TextPreparedForCounting {
   readonly encoding: string
   /** A note for the user about how the file was decoded. */
   readonly note?: string | undefined
-  readonly blob: Blob
   readonly source: TextSource
   readonly splits: readonly WordCountInputSplit[]
   readonly job: WordCountJobConfig
@@ -37,7 +36,7 @@ const DEFAULT_SPLIT_COUNT = 15
  * equal splits.
  */
 const MAX_INSPECTED_BYTES = 1_000_000
-/** The maximum file size. It ensures that the count of any word fits in 32 bits. */
+/** The maximum file size. In a larger file, the count of a word might not fit in 32 bits. */
 const MAX_FILE_BYTES = 4_000_000_000
 /** The size limit for a file that is not UTF-8, because such a file must be converted in memory. */
 const MAX_IN_MEMORY_BYTES = 512_000_000
@@ -54,12 +53,15 @@ export async function openTextForCounting(input: WordCountInput, asWhole = false
 
 async function openFile(file: File, asWhole: boolean): Promise<TextPreparedForCounting> {
   const { name } = file
-  const job = defaultWordCountJob(undefined)
+  const withSplits = async (blob: Blob, isText: boolean, encoding: string, note?: string) => {
+    const splits = createSplits(0, blob.size, await chooseSplitBytes(blob))
+    return { name, encoding, note, source: sourceOf(blob, isText), splits, job: defaultWordCountJob(undefined) }
+  }
   if (file.size > MAX_FILE_BYTES) throw new RangeError(`${name} is too large. The limit is ${MAX_FILE_BYTES / 1e9} GB.`)
   try {
     const head = new Uint8Array(await file.slice(0, FILE_TYPE_SAMPLE_BYTES).arrayBuffer())
     const start = asWhole || file.size <= FILE_TYPE_SAMPLE_BYTES ? undefined : findUtf8TextOffset(head)
-    if (start !== undefined) return await withSplits(name, file.slice(start), false, { encoding: 'UTF-8', job })
+    if (start !== undefined) return await withSplits(file.slice(start), false, 'UTF-8')
     if (file.size > MAX_IN_MEMORY_BYTES) {
       throw new RangeError(
         `${name} is not in UTF-8. Files larger than ${MAX_IN_MEMORY_BYTES / 1e6} MB must be in UTF-8.`,
@@ -67,23 +69,20 @@ async function openFile(file: File, asWhole: boolean): Promise<TextPreparedForCo
     }
     const decoded = decodeToUtf8(new Uint8Array(await file.arrayBuffer()))
     if (!decoded.ok) throw new RangeError(`${name} ${decoded.why}.`)
-    const { encoding, note } = decoded
-    return await withSplits(name, new Blob([decoded.bytes]), true, { encoding, note, job })
+    return await withSplits(new Blob([decoded.bytes]), true, decoded.encoding, decoded.note)
   } catch (error) {
     if (error instanceof RangeError) throw error
     throw new Error(`${name} cannot be read. It may be a folder, or it may have been moved or changed.`)
   }
 }
 
-async function withSplits(
-  name: string,
-  blob: Blob,
-  isText: boolean,
-  rest: Pick<TextPreparedForCounting, 'encoding' | 'note' | 'job'>,
-): Promise<TextPreparedForCounting> {
-  const ranges = inputSplitRanges(blob.size, await chooseSplitBytes(blob))
-  const splits = ranges.map((range, i) => ({ ...range, border: i === 0 ? 0 : range.offset + 1 }))
-  return { name, blob, source: sourceOf(blob, isText), splits, ...rest }
+/** Divides a file into splits. The file starts at the byte offset `begin` of the whole text. */
+function createSplits(begin: number, fileBytes: number, splitBytes: number): WordCountInputSplit[] {
+  return inputSplitRanges(fileBytes, splitBytes).map(({ offset, length }, i) => ({
+    offset: begin + offset,
+    length,
+    border: begin + offset + (i === 0 ? 0 : 1),
+  }))
 }
 
 async function chooseSplitBytes(blob: Blob): Promise<number> {
@@ -106,22 +105,13 @@ async function openJob({
   const splits: WordCountInputSplit[] = []
   let all: ByteString = ''
   for (const { data } of jobInputFiles(job, texts)) {
-    const begin = all.length
-    const size = split_bytes ?? (block_bytes || splitBytesIn(data))
-    splits.push(
-      ...inputSplitRanges(data.length, size).map(({ offset, length }, i) => ({
-        offset: begin + offset,
-        length,
-        // A line that starts exactly at a split boundary belongs to the previous split, except at the start of a file.
-        border: begin + offset + (i === 0 ? 0 : 1),
-      })),
-    )
+    splits.push(...createSplits(all.length, data.length, split_bytes ?? (block_bytes || splitBytesIn(data))))
     // Replace a byte order mark with spaces, because it is not part of a word.
     all += data.replace(/^\xef\xbb\xbf/, '   ')
     if (!all.endsWith('\n')) all += '\n'
   }
   const blob = new Blob([Uint8Array.from(all, (byte) => byte.charCodeAt(0))])
-  return { name, encoding: 'UTF-8', blob, source: sourceOf(blob, true), splits, job }
+  return { name, encoding: 'UTF-8', source: sourceOf(blob, true), splits, job }
 }
 
 function sourceOf(blob: Blob, isText: boolean): TextSource {

@@ -1,3 +1,4 @@
+import { bisectRight, sum } from 'd3-array'
 import { findLineEnding, indexAfterLineEnding } from '../../../../../engine/input/lineEndings.ts'
 import { splitIntoNormalizedWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
 import {
@@ -7,6 +8,7 @@ import {
   type TextSource,
 } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
 import { isWordSeparator, type TextChunk } from '../../../../../protocols/mapreduce/data/wordCountTable.ts'
+import { getOrCreate } from '../../../getOrCreate.ts'
 import type { WordMatchingMode } from './wordTables.ts'
 
 /** A search for a word in the original text. */
@@ -25,8 +27,9 @@ export interface WordSearchQuery {
 export interface WordOccurrence {
   /** The line number, starting at 1. */
   readonly line: number
-  /** The surrounding text of the line. */
+  /** The part of the line around the word. */
   readonly text: string
+  /** The index in `text` at which the word starts. */
   readonly at: number
   readonly length: number
   /** The byte offset in the whole text. */
@@ -35,15 +38,17 @@ export interface WordOccurrence {
 
 /** The occurrences of the word in one split. */
 interface SplitOccurrences {
-  readonly count: number
+  count: number
   /** The first occurrences, up to `MAX_LISTED_OCCURRENCES`. */
-  readonly hits: readonly WordOccurrence[]
+  readonly hits: WordOccurrence[]
   /**
    * The tick marks to draw for the occurrences, in ascending order. Each is a byte offset in the text divided by
    * `bytesPerTickMark`.
    */
-  readonly places: readonly number[]
+  readonly places: number[]
 }
+
+const noOccurrences = (): SplitOccurrences => ({ count: 0, hits: [], places: [] })
 
 /** A worker's search result for one chunk of the text. */
 export interface ChunkSearchResult {
@@ -70,17 +75,6 @@ const CONTEXT_CHARS = 160
 
 /** Returns how many bytes one tick mark covers. The figure can distinguish about a thousand positions. */
 export const bytesPerTickMark = (size: number): number => Math.max(1, size / 1200)
-
-/** Returns the index of the split whose map task reads the line that starts at `start`. */
-function findSplitOfLine(start: number, borders: readonly number[]): number {
-  let [low, high] = [0, borders.length]
-  while (high - low > 1) {
-    const middle = (low + high) >> 1
-    if ((borders[middle] as number) <= start) low = middle
-    else high = middle
-  }
-  return low
-}
 
 /** Returns a function that searches one chunk of a text for the word. */
 export function createChunkSearcher({
@@ -109,7 +103,7 @@ export function createChunkSearcher({
   const skipsPrefilter = countsAll || /[σς]/.test(word)
   const mayHave = (text: string) => skipsPrefilter || (mode === 'plain' ? text.toLowerCase() : text).includes(word)
   return ({ bytes, offset, line }) => {
-    const splits = new Map<number, { count: number; hits: WordOccurrence[]; places: number[] }>()
+    const splits = new Map<number, SplitOccurrences>()
     let [words, lineBreaks] = [0, 0]
     for (let from = 0; from < bytes.length; ) {
       const lineEnd = findLineEnding(bytes, from)
@@ -124,9 +118,9 @@ export function createChunkSearcher({
         const [all, hits] = countInToken(form)
         words += all
         if (hits === 0) continue
-        const split = findSplitOfLine(from === 0 ? line : offset + from, borders)
-        const found = splits.get(split) ?? { count: 0, hits: [], places: [] }
-        splits.set(split, found)
+        // The line belongs to the last split whose border is at or before the start of the line.
+        const split = bisectRight(borders, from === 0 ? line : offset + from, 1) - 1
+        const found = getOrCreate(splits, split, noOccurrences)
         found.count += hits
         const place = offset + from + Math.floor((start / text.length) * (end - from))
         const drawn = Math.floor(place / step)
@@ -162,11 +156,7 @@ export async function searchTextForWord(
   isWanted: (share: number) => boolean,
   pieceBytes?: number,
 ): Promise<WordSearchResult | undefined> {
-  const splits = Array.from({ length: splitCount }, () => ({
-    count: 0,
-    hits: [] as WordOccurrence[],
-    places: [] as number[],
-  }))
+  const splits = Array.from({ length: splitCount }, noOccurrences)
   let [words, lines] = [0, 1]
   const add = (done: ChunkResult<ChunkSearchResult>, share: number) => {
     for (const [index, { count, hits, places }] of done.splits) {
@@ -183,5 +173,5 @@ export async function searchTextForWord(
     return isWanted(share)
   }
   const isWhole = await processTextInChunks(source, workers, add, pieceBytes)
-  return isWhole ? { words, count: splits.reduce((sum, { count }) => sum + count, 0), splits } : undefined
+  return isWhole ? { words, count: sum(splits, ({ count }) => count), splits } : undefined
 }

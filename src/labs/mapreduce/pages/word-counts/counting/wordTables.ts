@@ -1,5 +1,6 @@
 import type { MapReduceConfig } from '../../../../../protocols/mapreduce/config.ts'
 import { splitIntoNormalizedWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
+import { getOrCreate } from '../../../getOrCreate.ts'
 import type { ReducerOutputPair } from '../inputUrl.ts'
 
 /** Whether words are compared exactly, or ignoring case and punctuation. */
@@ -45,8 +46,7 @@ export function mergeWordSpellingVariants(exactCounts: WordCountsByExactSpelling
   const counts = new Map<string, { count: number; exactCount: number; forms: [number, number][] }>()
   exactCounts.forEach(([form, count], index) => {
     for (const word of splitIntoNormalizedWords(form)) {
-      const known = counts.get(word) ?? { count: 0, exactCount: 0, forms: [] }
-      counts.set(word, known)
+      const known = getOrCreate(counts, word, () => ({ count: 0, exactCount: 0, forms: [] }))
       known.count += count
       if (form === word) known.exactCount += count
       const last = known.forms.at(-1)
@@ -59,10 +59,10 @@ export function mergeWordSpellingVariants(exactCounts: WordCountsByExactSpelling
     .map(([word, counted], i) => ({ word, ...counted, rank: i + 1 }))
 }
 
+const { compare } = new Intl.Collator('en')
+
 export function sortRankedWords(words: readonly RankedWord[], order: 'count' | 'alphabet'): readonly RankedWord[] {
-  if (order === 'count') return words
-  const { compare } = new Intl.Collator('en')
-  return [...words].sort((a, b) => compare(a.word, b.word))
+  return order === 'count' ? words : words.toSorted((a, b) => compare(a.word, b.word))
 }
 
 /** Returns the words that contain the search text. */
@@ -96,8 +96,7 @@ export function sortOutputPairs(
   order: 'written' | 'key' | 'value',
 ): readonly ReducerOutputPair[] {
   if (order === 'written') return pairs
-  const { compare } = new Intl.Collator('en')
-  return [...pairs].sort(([, a, m], [, b, n]) => {
+  return pairs.toSorted(([, a, m], [, b, n]) => {
     if (order === 'key') return compare(a, b)
     if (typeof m === 'number' && typeof n === 'number') return n - m
     return typeof m === typeof n ? compare(String(m), String(n)) : typeof m === 'number' ? -1 : 1
