@@ -13,7 +13,7 @@ export default {
   Drawing({ frame, width, height }) {
     const [outline, model] = [buildLineageOutline(frame), buildLineageModel(frame)]
     const layout = layOutLineage(outline, model, FIGURE_SIZE)
-    // Only the partitions are in view. The headers and the footer hold nothing but text.
+    // The thumbnail hides all text, so it is cropped to the partitions and leaves out the headers and the footer.
     const columns = layout.slots.filter(({ isFold }) => !isFold)
     const [left, right] = [columns[0]?.x ?? 0, Math.max(1, ...columns.map((slot) => slot.x + slot.width))]
     const viewBox = `${left - MARGIN} ${layout.top} ${right - left + 2 * MARGIN} ${layout.bottom - layout.top + MARGIN}`

@@ -5,6 +5,6 @@ import type { Glossary } from '../../scene/glossary/terms.ts'
 export const sparkGlossary: Glossary = {
   ...commonGlossaryTerms,
   ...sparkGlossaryTerms,
-  // In the manual's glossary, "executor" is the Mesos term.
+  // The shared glossary uses "executor" for the Mesos term. In this lab, the word must link to the Spark term.
   executor: sparkGlossaryTerms['Spark executor'],
 }

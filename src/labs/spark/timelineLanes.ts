@@ -19,7 +19,10 @@ function createTaskBar(task: SparkTask, from: number): GanttTaskBar {
   }
 }
 
-/** A bar lasts while the executor works on a task. It counts as failed if the task ends without a report. */
+/**
+ * Returns one timeline bar for each task that an executor ran. A bar is marked as failed if its task ended without a
+ * result.
+ */
 function listTaskBars(recording: Recording<unknown>, length: number): GanttTaskBar[] {
   const bars: GanttTaskBar[] = []
   const running = new Map<Address, { readonly task: SparkTask; readonly bar: number }>()

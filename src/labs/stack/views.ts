@@ -18,7 +18,7 @@ import { StackStatePane } from './panes/StackStatePane.tsx'
 import type { WholeStackScenario } from './typedRun.ts'
 import { STACK_VIEW_OPTIONS } from './viewOptions.ts'
 
-/** “MapReduce” is too long for a lane name. */
+/** The names of the timeline lanes. “MapReduce” is too long, so that lane is called “Job”. */
 const LANES = { ...STACK_LAYER_TITLES, mapreduce: 'Job' }
 
 /** One timeline lane per layer. A lane is red while its layer has not yet detected a machine's crash. */

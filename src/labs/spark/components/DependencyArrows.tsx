@@ -1,19 +1,19 @@
 import { rddBlockId, shuffleFileId } from '../../../protocols/spark/state.ts'
 import { type DependencyArrow, layOutDependencyArrows, type PlacedShuffleFile } from '../layout/dependencyArrows.ts'
-import type { LineageLayout } from '../layout/lineageLayout.ts'
+import type { LineageDrawingProps } from '../layout/lineageLayout.ts'
 import { isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
 import { formatShuffleBlock } from '../model/recordText.ts'
 import styles from './lineage.module.css'
 import { formatFileShapePath } from './PartitionBox.tsx'
 
-/** In drawing order, so that the important arrows are on top. */
+/** The styles of arrows, in drawing order, so that the important arrows are on top. */
 const TONES = ['pale', 'used', 'computing', 'recomputed'] as const
 const ARROWHEADS = { pale: 'head-pale', used: 'head-route', computing: 'head-finger', recomputed: 'head-recomputed' }
 
 function toneOf({ dependency, source, target }: DependencyArrow, model: LineageModel): (typeof TONES)[number] {
   const partition = model.partitions.get(rddBlockId(target.rdd, target.partition))
   if (partition === undefined) return 'pale'
-  // A shuffle has so many arrows that they are highlighted only after a loss.
+  // A shuffle has many arrows, so they are marked as recomputed only if the partition was lost.
   const isHighlighted = dependency.kind === 'narrow' || partition.recomputed === 'lost'
   if (isPartitionRecomputed(partition) && isHighlighted) return 'recomputed'
   if (dependency.kind === 'narrow') return partition.status === 'computing' ? 'computing' : 'used'
@@ -22,7 +22,7 @@ function toneOf({ dependency, source, target }: DependencyArrow, model: LineageM
 }
 
 /** Draws the arrows between partitions, and the shuffle files at which the arrows of a wide dependency start. */
-export function DependencyArrows({ model, layout }: { model: LineageModel; layout: LineageLayout }) {
+export function DependencyArrows({ model, layout }: LineageDrawingProps) {
   const { arrows, files } = layOutDependencyArrows(layout)
   const isDefined = (rdd: number) => rdd < model.driver.definedRdds
   const arrowsWith = (tone: string) =>

@@ -11,7 +11,9 @@ interface FoldButtonsProps {
   onFocus(rdd: number): void
 }
 
-/** Draws each fold as a button that moves the view to the nearest RDD in the fold. */
+/**
+ * Draws a button for each fold, which is a group of hidden columns. The button brings the nearest hidden RDD into view.
+ */
 export function FoldButtons({
   layout: { slots, top, bottom },
   space: { origin, zoom },
@@ -30,7 +32,8 @@ export function FoldButtons({
     const label = `Show ${formatCount(count, isEarlier ? 'earlier RDD' : 'later RDD')}`
     return (
       <button
-        // The outer buttons keep their keys, and so the keyboard focus, when the view moves.
+        // The first and the last button keep their React keys when other columns come into view, so they keep the
+        // keyboard focus.
         key={index === slots.length - 1 ? 'last' : index}
         type="button"
         className={styles.fold}

@@ -1,7 +1,6 @@
-import type { Address } from '../../../engine/kernel/role.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import type { LineageLayout } from '../layout/lineageLayout.ts'
-import type { LineageModel, LineageOutline } from '../model/lineageModel.ts'
+import type { LineageDrawingProps } from '../layout/lineageLayout.ts'
+import type { LineageOutline } from '../model/lineageModel.ts'
 import {
   describeLoopIteration,
   describeStageCacheUse,
@@ -12,15 +11,11 @@ import { DependencyArrows } from './DependencyArrows.tsx'
 import styles from './lineage.module.css'
 import { RddColumn } from './RddColumn.tsx'
 
-interface LineageGraphProps {
-  outline: LineageOutline
-  model: LineageModel
-  layout: LineageLayout
-  chosen?: Address | undefined
-}
+type LineageGraphProps = LineageDrawingProps & { outline: LineageOutline }
 
 /** The lineage graph: RDDs as columns, partitions as rows, and a header above each stage. */
-export function LineageGraph({ outline, model, layout, chosen }: LineageGraphProps) {
+export function LineageGraph(props: LineageGraphProps) {
+  const { model, layout } = props
   const { slots, rows, gutter, top, bottom } = layout
   const hasRowTitles = gutter > 40
   const definedColumns = slots.flatMap(({ columns }) => columns).filter(({ rdd }) => rdd.id < model.driver.definedRdds)
@@ -44,14 +39,13 @@ export function LineageGraph({ outline, model, layout, chosen }: LineageGraphPro
           {hasRowTitles ? `Partition ${partition}` : partition}
         </text>
       ))}
-      <StageHeaders outline={outline} model={model} layout={layout} />
+      <StageHeaders {...props} />
       <path className={styles.boundary} d={boundaries.map((x) => `M${x} 2V${bottom}`).join('')} />
-      <DependencyArrows model={model} layout={layout} />
+      <DependencyArrows {...props} />
       {slots.map(
-        ({ isFold, columns }, index) =>
-          !isFold && <RddColumn key={columns[0]?.rdd.id} model={model} layout={layout} index={index} chosen={chosen} />,
+        ({ isFold, columns }, index) => !isFold && <RddColumn key={columns[0]?.rdd.id} {...props} index={index} />,
       )}
-      <Footer model={model} layout={layout} boundaries={boundaries} />
+      <Footer {...props} boundaries={boundaries} />
     </>
   )
 }
@@ -80,8 +74,8 @@ function StageHeaders({ outline, model, layout }: LineageGraphProps) {
   })
 }
 
-/** Shows the latest results. Until an action returns, it names the wide dependencies instead. */
-function Footer({ model, layout, boundaries }: Omit<LineageGraphProps, 'outline'> & { boundaries: readonly number[] }) {
+/** Shows the results of the latest actions. Before any action has returned, it labels the wide dependencies instead. */
+function Footer({ model, layout, boundaries }: LineageDrawingProps & { boundaries: readonly number[] }) {
   const { rows, rowCount, width } = layout
   const y = layout.bottom + 13
   const range =

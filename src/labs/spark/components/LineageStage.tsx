@@ -47,9 +47,10 @@ function Stage({ run: { frame, recording, length } }: { run: SparkRun }) {
   const space = useFigureSpace(stage, SIZING)
   const model = useMemo(() => buildLineageModel(frame), [frame])
   const lastOutline = useMemo(() => buildLineageOutline(recording.frame(length)), [recording, length])
-  // A second submission starts the lineage again, so the run may end with fewer RDDs than this frame has.
+  // The layout normally uses the RDDs at the end of the run. But running the program again clears the lineage, so the
+  // run may end with fewer RDDs than this frame has.
   const outline = lastOutline.rdds.length < model.driver.rdds.length ? buildLineageOutline(frame) : lastOutline
-  // An opened fold stays open until the user moves to another step.
+  // Hidden columns that the user has brought into view stay in view until the user moves to another step.
   const [opened, setOpened] = useState<{ frame: unknown; rdd: number }>()
   const focusRdd = opened?.frame === frame ? opened.rdd : model.focus.rdd
   const showsEveryRdd = stage.toggles.everyRdd

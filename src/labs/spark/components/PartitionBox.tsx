@@ -5,7 +5,7 @@ import { describePartitionLocation, isPartitionRecomputed } from '../model/linea
 import { formatRecordForFigure, listRecordLines } from '../model/recordText.ts'
 import styles from './lineage.module.css'
 
-/** The lines of a box move closer together if that makes space for another record. */
+/** A box uses a smaller line height, down to this minimum, if another record then fits. */
 const MIN_LINE_HEIGHT = 13
 const MAX_LINE_HEIGHT = 15
 
@@ -30,7 +30,8 @@ export function PartitionBox({ rect, partition, isFile, namesExecutor }: Partiti
   const status = partition?.status ?? 'pending'
   const sample = partition?.records ?? { count: 0, bytes: 0, sample: [] }
   const maxLines = Math.max(1, Math.floor((rect.height - 3) / MIN_LINE_HEIGHT))
-  // Records in the row of a crashed executor would look as if they had survived. Only the input file does.
+  // Hide the records that a crashed executor computed, because they would look as if they had survived the crash. The
+  // input file does survive, so its records stay.
   const hidesRecords = status === 'computed' && partition?.isExecutorLost && !isFile
   const { records, rest } = hidesRecords
     ? { records: [], rest: 'not stored' }

@@ -1,26 +1,19 @@
-import type { Address } from '../../../engine/kernel/role.ts'
 import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import type { LineageLayout, PlacedLineageSlot } from '../layout/lineageLayout.ts'
+import type { LineageDrawingProps, PlacedLineageSlot } from '../layout/lineageLayout.ts'
 import { fitPartitionNote } from '../layout/partitionNotes.ts'
 import { SHUFFLE_FILE_GAP } from '../layout/shuffleFileWidths.ts'
 import { CACHED_TAG_WIDTH } from '../layout/visibleColumns.ts'
 import { formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
-import { isPartitionRecomputed, type LineageModel } from '../model/lineageModel.ts'
+import { isPartitionRecomputed } from '../model/lineageModel.ts'
 import styles from './lineage.module.css'
 import { PartitionBox } from './PartitionBox.tsx'
 
-interface RddColumnProps {
-  model: LineageModel
-  layout: LineageLayout
-  /** The index of the column's slot. */
-  index: number
-  /** The executor that the user has selected. */
-  chosen: Address | undefined
-}
-
-/** Draws an RDD's name, operation and partitions. Until the program defines the RDD, only its outline is drawn. */
-export function RddColumn({ model, layout, index, chosen }: RddColumnProps) {
+/**
+ * Draws the name, operation and partitions of the RDD in the layout's slot `index`. Until the program defines the RDD,
+ * only its outline is drawn.
+ */
+export function RddColumn({ model, layout, index, chosen }: LineageDrawingProps & { index: number }) {
   const { x, width, boxes, columns, fileWidth } = layout.slots[index] as PlacedLineageSlot
   const { rdd, chain, operations } = columns[0] as LineageColumn
   const isDefined = (chain[0] ?? rdd).id < model.driver.definedRdds

@@ -5,7 +5,10 @@ import { useSession } from '../../../store/session/session.ts'
 
 const MAX_LISTED_WARNINGS = 3
 
-/** Shows the first warnings of the whole run, because the sidebar's list may be scrolled out of view. */
+/**
+ * Shows the program's first warnings in a notice. The sidebar also lists them, but that list may be scrolled out of
+ * view.
+ */
 export function useProgramWarningNotice(): void {
   const recording = useSession(({ opened }) => (opened?.isRecording ? undefined : opened?.recording))
   useEffect(() => {

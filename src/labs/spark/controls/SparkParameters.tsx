@@ -5,7 +5,10 @@ import { withSparkConfig } from '../editor/editedSparkScenario.ts'
 import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
 import { editSparkScenario, useSparkRun } from '../typedRun.ts'
 
-/** Keeps the names that a scenario gives to its executors, because its actions may refer to them. */
+/**
+ * Returns the `executors` setting for `count` executors. Existing names are kept, because the scenario's actions may
+ * refer to them.
+ */
 function resizeExecutors({ executors }: SparkConfig, count: number): SparkConfig['executors'] {
   if (typeof executors === 'number') return count
   return [...new Set([...executors, ...sparkExecutorNames({ executors: count })])].slice(0, count)

@@ -6,7 +6,10 @@ import { withSparkConfig } from '../editor/editedSparkScenario.ts'
 import type { SparkRun } from '../typedRun.ts'
 import { editSparkScenario } from '../typedRun.ts'
 
-/** Each of these lessons has a counterpart with its own key steps, which is better than an edited run. */
+/**
+ * Pairs of built-in scenarios that differ only in `cache()`. The button opens the other scenario instead of editing the
+ * program, because that scenario has its own key steps.
+ */
 const COUNTERPARTS: Readonly<Record<string, string>> = {
   'spark-pagerank': 'spark-pagerank-no-cache',
   'spark-pagerank-no-cache': 'spark-pagerank',

@@ -32,7 +32,10 @@ export function ProgramEditorButton({ label }: { label: string }) {
   )
 }
 
-/** The program of the scenario whose editor must open and show the error of its draft. */
+/**
+ * Holds the source of a program to request its editor. The editor then opens and shows the error in the program's
+ * draft.
+ */
 export const useProgramEditorRequest = create<string | undefined>()(() => undefined)
 
 /** Shows the editor on request, and when the run of a file or link stops at an error in its program. */
@@ -50,15 +53,15 @@ export function RequestedProgramEditor() {
     if (stoppedScenario?.lab !== 'spark' || isEmbedded || presenting || page !== undefined) return
     const { program } = stoppedScenario.config
     const trial = new AbortController()
-    // A run also stops at the step limit or when the user cancels it. Only an error rejects the trial.
+    // A run may also have stopped at the step limit, or because the user canceled it. The trial run tells these cases
+    // apart, because it is rejected only if the program has an error.
     recordTrialRun(stoppedScenario, trial.signal).catch(() => {
-      // The user has begun to fix the program if it has a draft.
+      // If the program has a draft, the user has already begun to fix it, so the editor does not open by itself.
       if (programDrafts.read(program) === undefined) useProgramEditorRequest.setState(program)
     })
     return () => trial.abort()
   }, [stoppedScenario, view])
-  if (requested === undefined || scenario === undefined) return null
-  if (scenario.config.program !== requested) return null
+  if (scenario === undefined || scenario.config.program !== requested) return null
   return (
     <Suspense>
       <LazyEditor

@@ -12,8 +12,8 @@ import { precomputeUserFunctions } from '../../../store/user-code/precompute.ts'
 import type { SparkScenario } from '../typedRun.ts'
 
 /**
- * Runs a scenario's program without faults, and returns its first error, in the driver or a task. A slow program runs in a
- * worker. After an abort, the result means nothing, and may never arrive.
+ * Runs a scenario's program without faults, and returns the first error in the driver or in a task. A slow program runs
+ * in a web worker. If `controller` is aborted, the promise may never settle, and its result must be ignored.
  */
 export async function findSparkProgramError(
   scenario: SparkScenario,
@@ -21,14 +21,16 @@ export async function findSparkProgramError(
   onProgress: (text: string) => void,
 ): Promise<UserCodeError | undefined> {
   try {
-    // Validation would also report an error before the first action, but without its line number.
+    // Run the program up to its first action. Validation would find an error in this part too, but without its line
+    // number.
     finishesQuickly(() => describePausedSparkProgram(sparkProgramOf(scenario.config, scenario.files), []))
     const checked = validateScenario({ ...toScenarioDocument(scenario), actions: [{ do: 'submit' }] }, scenarioFormats)
     if (!checked.ok) return new UserCodeError(formatErrorSentences(checked.errors).join(' '))
     const trial = withScenarioFiles(checked.scenario, scenario.files)
     await precomputeUserFunctions(trial, controller, onProgress)
     if (!controller.signal.aborted) await recordTrialRun(trial, controller.signal)
-    // The caller records the run again and draws it. In the same browser task, that would be one long pause.
+    // Yield to the browser, because the caller will now record and draw the run again. Doing both at once would freeze
+    // the page for longer.
     await new Promise((resolve) => setTimeout(resolve))
     return undefined
   } catch (thrown) {

@@ -3,11 +3,14 @@ import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import type { SparkScenario } from '../typedRun.ts'
 
-/** Returns the open scenario with a changed config, and without the key steps that described the old run. */
+/**
+ * Returns the scenario with a changed config. Unless it is based on a lesson, it loses its key steps, which describe
+ * the old run.
+ */
 export function withSparkConfig(scenario: SparkScenario, changes: Partial<SparkConfig>): SparkScenario {
   const { beats: _, ...withoutKeySteps } = scenario
   const opened = getRunBeingEdited()
-  // The player replaces the headlines of an edited lesson, but it would show those of any other scenario.
+  // An edited lesson can keep its key steps, because the player replaces their outdated headlines.
   const isLesson = opened !== undefined && builtInScenarioNameOf(opened) !== undefined
   return { ...(isLesson ? scenario : withoutKeySteps), config: { ...scenario.config, ...changes } }
 }

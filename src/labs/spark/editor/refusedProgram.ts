@@ -10,8 +10,9 @@ import { programDrafts } from './programDrafts.ts'
 const HEADING = '// This program has an error. Choose “Edit the program” to fix it.\n'
 
 /**
- * The stand-in has the input, the executors and the actions of the refused scenario. Its program is the refused program
- * as a comment, so its draft replaces no draft of another program.
+ * Creates a substitute for a scenario whose program is invalid, so that the page can open it and show the editor. The
+ * substitute has the same input, executors and actions. Its program is the invalid program, commented out. Drafts are
+ * stored by program, so this text also gives the substitute a draft of its own.
  */
 export async function prepareRefusedProgram({
   beats: _keySteps,
@@ -29,7 +30,8 @@ export async function prepareRefusedProgram({
   return {
     scenario: prepared.scenario,
     showEditor() {
-      // A draft of an earlier release may belong to the refused program. This is the only way to open that draft.
+      // An earlier release may have stored a draft for the invalid program. Start from that draft, because the user has
+      // no other way to reach it.
       const first = programDrafts.read(config.program) ?? { program: config.program }
       if (programDrafts.read(program) === undefined) programDrafts.write(program, first)
       useProgramEditorRequest.setState(program)

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatSparkMessageLabel, type SparkMessage } from '../../../protocols/spark/messages.ts'
@@ -18,7 +19,7 @@ const MAX_LABELS = 3
 export function layOutSparkNodes(nodes: readonly Address[], area: PixelRect): Map<Address, PixelRect> {
   const maxWidth = area.width / nodes.length - 4
   const widths = nodes.map((node) => clamp(estimateTextWidth(String(node), 13) + 18, NODE_HEIGHT, maxWidth))
-  const gap = (area.width - 8 - widths.reduce((a, b) => a + b)) / Math.max(1, nodes.length - 1)
+  const gap = (area.width - 8 - sum(widths)) / Math.max(1, nodes.length - 1)
   let x = area.x + 4 - gap
   return new Map(
     nodes.map((node, index) => {
@@ -46,8 +47,13 @@ export function layOutSparkMessages(
     const reach = Math.min(40, Math.abs(to.x - from.x) / 3) * side
     const curve: BezierCurve = { from, control: { x: from.x + reach, y }, control2: { x: to.x - reach, y }, to }
     const message = record.message as SparkMessage
-    const content = { label: formatSparkMessageLabel(message), isData: message.kind === 'blocks' }
-    return { record, look, ...content, candidates: () => candidatePositionsAlongPaths([curve]) }
+    return {
+      record,
+      look,
+      label: formatSparkMessageLabel(message),
+      isData: message.kind === 'blocks',
+      candidates: () => candidatePositionsAlongPaths([curve]),
+    }
   })
   return placeMessages(routes, {
     obstacles: [...nodes.values()],

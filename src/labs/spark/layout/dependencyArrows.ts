@@ -1,5 +1,6 @@
+import { range } from 'd3-array'
 import type { RddDependency } from '../../../protocols/spark/program/types.ts'
-import { formatSvgPoint, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageLayout, PlacedLineageSlot } from './lineageLayout.ts'
 import { CLOSED_FILE_WIDTH, SHUFFLE_FILE_GAP } from './shuffleFileWidths.ts'
@@ -15,7 +16,10 @@ export interface DependencyArrow {
   readonly path: string
 }
 
-/** The shuffle file beside a partition. It has one block for each partition of the child, if so many fit. */
+/**
+ * The shuffle file beside a partition. It is drawn with one block for each partition of the child RDD, or as a single
+ * block if these do not fit.
+ */
 export interface PlacedShuffleFile {
   readonly shuffle: number
   readonly rdd: number
@@ -39,7 +43,7 @@ function placeBlocks(box: PixelRect, count: number, width = CLOSED_FILE_WIDTH): 
   const shown = box.height / count >= MIN_BLOCK_PITCH ? count : 1
   const pitch = Math.min(MAX_BLOCK_PITCH, box.height / shown)
   const top = box.y + (box.height - shown * pitch) / 2 + 1.5
-  return Array.from({ length: shown }, (_, i) => ({
+  return range(shown).map((i) => ({
     x: box.x + box.width + SHUFFLE_FILE_GAP,
     y: top + i * pitch,
     width,
@@ -47,7 +51,10 @@ function placeBlocks(box: PixelRect, count: number, width = CLOSED_FILE_WIDTH): 
   }))
 }
 
-/** Lists the dependencies between slots. A fold gets only one of each kind to each other slot. */
+/**
+ * Lists the dependencies between the figure's columns. A fold hides many RDDs, so its dependencies of the same kind are
+ * merged into one.
+ */
 function listSlotDependencies(slots: readonly PlacedLineageSlot[]) {
   const slotOfRdd = new Map(slots.flatMap((slot, index) => slot.columns.map(({ rdd }) => [rdd.id, index] as const)))
   const found = new Map<string, { from: number; to: number; child: LineageColumn; dependency: RddDependency }>()
@@ -92,11 +99,11 @@ export function layOutDependencyArrows({ slots }: LineageLayout): {
       for (const target of targets) {
         if (dependency.kind === 'narrow' && target.partition !== partition + dependency.offset) continue
         const spread = dependency.kind === 'shuffle' ? (sourceIndex + 0.5) / sources.length - 0.5 : 0
-        const end = { x: target.x - 1, y: target.y + target.height / 2 + spread * Math.min(40, target.height - 6) }
+        const end = { x: target.x - 1, y: rectCenter(target).y + spread * Math.min(40, target.height - 6) }
         let path: string
         if (to === from + 1) {
           const origin = blocks[target.partition] ?? blocks[0] ?? box
-          const start = { x: origin.x + origin.width, y: origin.y + origin.height / 2 }
+          const start = { x: origin.x + origin.width, y: rectCenter(origin).y }
           path = `M${formatSvgPoint(start)}${curveTo(start, end)}`
         } else {
           const origin = blocks.at(-1) ?? box

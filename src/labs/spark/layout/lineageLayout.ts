@@ -1,17 +1,20 @@
+import { range, sum } from 'd3-array'
+import type { Address } from '../../../engine/kernel/role.ts'
 import type { SparkStage } from '../../../protocols/spark/state.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { LineageColumn } from '../model/lineageColumns.ts'
 import type { LineageModel, LineageOutline } from '../model/lineageModel.ts'
 import { extraWidthOfFile, fitOpenShuffleFiles } from './shuffleFileWidths.ts'
 import { chooseLineageSlots, type LineageSlot, measureLineageSlots } from './visibleColumns.ts'
 
-/** The stage header, the RDD's name and its operation. */
+/** The height of the three lines above the partitions: the stage header, the RDD's name and its operation. */
 const HEADER_HEIGHT = 62
-/** The line below the partitions, for captions and results. */
+/** The height of the line below the partitions, for captions and results. */
 const FOOTER_HEIGHT = 20
-/** The driver, the executors and their messages. */
+/** The height of the row with the driver, the executors and their messages. */
 const CLUSTER_HEIGHT = 44
-/** The line above a box that names its executor. */
+/** The height of the line above a partition's box that names its executor. */
 const NOTE_HEIGHT = 16
 /** The space below a box for arrows that pass it. */
 const BYPASS_HEIGHT = 7
@@ -25,7 +28,10 @@ export interface PlacedLineageSlot extends LineageSlot {
   readonly x: number
   /** The width of the column's shuffle files, if there is space to show their records. */
   readonly fileWidth: number | undefined
-  /** The boxes of the visible partitions. A fold has one invisible box in each row, where arrows end. */
+  /**
+   * The boxes of the visible partitions. A fold (a placeholder for hidden columns) has one invisible box in each row,
+   * where arrows end.
+   */
   readonly boxes: readonly (PixelRect & { readonly partition: number })[]
 }
 
@@ -48,11 +54,17 @@ export interface LineageLayout {
   readonly cluster: PixelRect
 }
 
-export interface LineageLayoutOptions {
-  readonly width: number
-  readonly height: number
+/** The props that the parts of the lineage graph share. */
+export interface LineageDrawingProps {
+  readonly model: LineageModel
+  readonly layout: LineageLayout
+  /** The executor that the user has selected. */
+  readonly chosen?: Address | undefined
+}
+
+interface LineageLayoutOptions extends ElementSize {
   readonly showsEveryRdd?: boolean
-  /** Replaces the model's focus, after the user has opened a fold. */
+  /** The RDD to keep in view instead of the model's focus. It is set after the user has clicked on hidden columns. */
   readonly focusRdd?: number | undefined
 }
 
@@ -64,7 +76,7 @@ export function layOutLineage(
   const { width, height, showsEveryRdd = false, focusRdd = model.focus.rdd } = options
   const choose = (gutter: number) =>
     chooseLineageSlots(outline, model, { width: width - gutter, focusRdd, showsEveryRdd })
-  // The row labels shrink to numbers if that avoids a fold.
+  // The row labels shrink from "Partition 0" to "0" if all columns then fit.
   const hasFold = (gutter: number) => choose(gutter).some(({ isFold }) => isFold)
   const gutter = width < 640 || (hasFold(74) && !hasFold(20)) ? 20 : 74
   const chosen = choose(gutter)
@@ -78,15 +90,15 @@ export function layOutLineage(
   const firstRow = Math.min(focusedRow - (focusedRow % rowsPerPage), rowCount - rowsPerPage)
   const noteHeight = hasNotes ? NOTE_HEIGHT : 0
   const pitch = Math.min(available / rowsPerPage, noteHeight + MAX_BOX_HEIGHT + BYPASS_HEIGHT)
-  const rows = Array.from({ length: rowsPerPage }, (_, index) => ({
+  const rows = range(rowsPerPage).map((index) => ({
     partition: firstRow + index,
     y: HEADER_HEIGHT + index * pitch + noteHeight,
     height: pitch - noteHeight - BYPASS_HEIGHT,
   }))
 
   const fileWidths = fitOpenShuffleFiles(chosen, outline, { width: width - gutter, boxHeight: rows[0]?.height ?? 0 })
-  const widthForSlots = fileWidths.reduce<number>((rest, file) => rest - extraWidthOfFile(file), width - gutter)
-  const gaps = chosen.reduce((total, { gap }) => total + gap, 0)
+  const widthForSlots = width - gutter - sum(fileWidths, extraWidthOfFile)
+  const gaps = sum(chosen, ({ gap }) => gap)
   const stretch = Math.min(MAX_GAP_STRETCH, 1 + (widthForSlots - measureLineageSlots(chosen)) / Math.max(1, gaps))
   const columnStretch = Math.min(
     MAX_COLUMN_STRETCH,
@@ -109,8 +121,6 @@ export function layOutLineage(
       boxes: boxes.map((row) => ({ ...row, x, width: slotWidth })),
     }
   })
-  const cluster = { x: 0, y: height - CLUSTER_HEIGHT, width, height: CLUSTER_HEIGHT }
-  const bottom = HEADER_HEIGHT + rowsPerPage * pitch
   return {
     width,
     slots,
@@ -120,8 +130,8 @@ export function layOutLineage(
     hasNotes,
     headers: placeHeaders(slots, model, width),
     top: HEADER_HEIGHT,
-    bottom,
-    cluster,
+    bottom: HEADER_HEIGHT + rowsPerPage * pitch,
+    cluster: { x: 0, y: height - CLUSTER_HEIGHT, width, height: CLUSTER_HEIGHT },
   }
 }
 

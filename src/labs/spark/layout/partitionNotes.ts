@@ -1,6 +1,7 @@
 import type { RddPartitionStatus } from '../../../protocols/spark/partitionStatus.ts'
 import { rddBlockId } from '../../../protocols/spark/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import type { LineageColumn } from '../model/lineageColumns.ts'
 import { describePartitionLocation, type LineageModel } from '../model/lineageModel.ts'
 import type { LineageLayout } from './lineageLayout.ts'
 
@@ -26,17 +27,18 @@ export function fitPartitionNote(
 ): string | undefined {
   const noteAt = (slotIndex: number) => {
     const slot = slots[slotIndex]
-    const id = rddBlockId(slot?.columns[0]?.rdd.id ?? -1, row)
-    const partition = slot?.isFold ? undefined : model.partitions.get(id)
+    if (slot === undefined || slot.isFold) return undefined
+    const { rdd } = slot.columns[0] as LineageColumn
+    const id = rddBlockId(rdd.id, row)
+    const partition = model.partitions.get(id)
     if (partition === undefined) return undefined
     const { task, status } = partition
     const isRead = status === 'cached' && model.cacheReads.has(id)
-    const isFile = slot?.columns[0]?.rdd.operation === 'textFile'
+    const isFile = rdd.operation === 'textFile'
     const texts = isRead ? [`read from ${task.executor}’s cache`] : listNoteTexts(partition, isFile)
-    // The header names the latest job, which may not have read the file.
+    // The stage header names the latest job. If an earlier job read the file, the note names that job.
     const job = model.driver.stages[task.stage]?.job
-    const isEarlierRead =
-      isFile && status === 'computed' && job !== model.stageOfRdd.get(slot.columns[0]?.rdd.id ?? -1)?.job
+    const isEarlierRead = isFile && status === 'computed' && job !== model.stageOfRdd.get(rdd.id)?.job
     return { task, texts: isEarlierRead ? [`${texts[0]} in job ${job}`, ...texts] : texts }
   }
   const note = noteAt(index)

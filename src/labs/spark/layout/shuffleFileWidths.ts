@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { LineageOutline } from '../model/lineageModel.ts'
 import { type LineageSlot, measureLineageSlots } from './visibleColumns.ts'
@@ -6,7 +7,7 @@ import { type LineageSlot, measureLineageSlots } from './visibleColumns.ts'
 export const SHUFFLE_FILE_GAP = 6
 /** The width of a shuffle file that does not show its records. */
 export const CLOSED_FILE_WIDTH = 9
-/** Leaves space for the title "Shuffle file". */
+/** The minimum width of a shuffle file that shows its records. It leaves space for the title "Shuffle file". */
 const MIN_OPEN_FILE_WIDTH = 72
 /** The height that a block needs for one line of text. */
 const MIN_OPEN_BLOCK_PITCH = 16
@@ -34,6 +35,6 @@ export function fitOpenShuffleFiles(
     const texts = shuffleBlockTexts.get(shuffles.find(({ parent }) => parent === rdd.id)?.shuffle ?? null)
     return texts?.reduce((max, text) => Math.max(max, estimateTextWidth(text, 13, 'code') + 12), MIN_OPEN_FILE_WIDTH)
   })
-  const total = widths.reduce<number>((sum, file) => sum + extraWidthOfFile(file), measureLineageSlots(slots))
+  const total = measureLineageSlots(slots) + sum(widths, extraWidthOfFile)
   return total <= width ? widths : []
 }

@@ -1,3 +1,4 @@
+import { sort, sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { buildLineageColumns, formatRddTitle, type LineageColumn } from '../model/lineageColumns.ts'
@@ -29,7 +30,7 @@ const startsWithShuffle = ({ dependencies }: LineageColumn): boolean =>
   dependencies.some(({ kind }) => kind === 'shuffle')
 
 export const measureLineageSlots = (slots: readonly LineageSlot[]): number =>
-  slots.reduce((total, { width, gap }) => total + gap + width, 0)
+  sum(slots, ({ width, gap }) => gap + width)
 
 /** Returns the slots that show the columns in `shown` and fold the others. */
 function foldColumns(columns: readonly LineageColumn[], shown: ReadonlyMap<LineageColumn, number>): LineageSlot[] {
@@ -67,11 +68,8 @@ export function chooseLineageSlots(
     0,
     merged.findIndex(({ chain }) => chain.some(({ id }) => id === focusRdd)),
   )
-  const distanceOf = (column: LineageColumn) => Math.abs(merged.indexOf(column) - focusIndex + 0.1)
-  const [focus, ...others] = merged.toSorted((a, b) => distanceOf(a) - distanceOf(b)) as [
-    LineageColumn,
-    ...LineageColumn[],
-  ]
+  const byDistance = sort(merged, (column) => Math.abs(merged.indexOf(column) - focusIndex + 0.1))
+  const [focus, ...others] = byDistance as [LineageColumn, ...LineageColumn[]]
   const widthForFocus = width - 2 * (FOLD_WIDTH + SHUFFLE_GAP)
   const shown = new Map([[focus, Math.min(measureColumn(focus, outline), Math.max(MIN_COLUMN_WIDTH, widthForFocus))]])
   const showWhere = (isWanted: (column: LineageColumn) => boolean) => {
@@ -101,7 +99,7 @@ export function chooseLineageSlots(
     (column) => !shown.has(column) && parentsOfShown.has(column.rdd.id) && childrenOf(column).length > 2,
   )
   showWhere((column) => reused.includes(column))
-  // The neighbors of a reused RDD belong to the first iteration, so they stay folded.
+  // The columns next to a reused RDD belong to the first iteration, not the current one, so they stay hidden.
   const extendsFocus = (column: LineageColumn) =>
     isNeighbor(column) &&
     !reused.some((other) => Math.abs(merged.indexOf(other) - merged.indexOf(column)) === 1 && shown.has(other))

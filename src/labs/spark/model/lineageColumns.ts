@@ -1,3 +1,4 @@
+import { group } from 'd3-array'
 import type { Rdd } from '../../../protocols/spark/program/types.ts'
 
 /** A column of the figure: one RDD, and the unnamed RDDs that are merged into it. */
@@ -19,15 +20,18 @@ export const formatRddTitle = ({ name, id }: Rdd): string => name ?? `RDD ${id}`
  * Orders the RDDs from left to right, stage by stage. Within a stage, each RDD follows its ancestors as closely as
  * possible, so most arrows connect neighbors.
  *
- * @param canMerge whether an RDD may share the column of its child. Only unnamed RDDs with one narrow child do.
+ * @param canMerge whether an RDD may share the column of its child. It is asked only about unnamed RDDs that have
+ *   exactly one child, with a narrow dependency.
  */
 export function buildLineageColumns(rdds: readonly Rdd[], canMerge: (rdd: Rdd) => boolean): LineageColumn[] {
-  const uses = new Map<number, number>()
-  for (const { parent } of rdds.flatMap((rdd) => rdd.dependencies)) uses.set(parent, (uses.get(parent) ?? 0) + 1)
+  const uses = group(
+    rdds.flatMap((rdd) => rdd.dependencies),
+    ({ parent }) => parent,
+  )
   const chainOf = (rdd: Rdd): Rdd[] => {
     const [only, second] = rdd.dependencies
     const parent = only?.kind === 'narrow' && second === undefined ? rdds[only.parent] : undefined
-    const isMerged = parent?.name === null && !parent.isCached && uses.get(parent.id) === 1 && canMerge(parent)
+    const isMerged = parent?.name === null && !parent.isCached && uses.get(parent.id)?.length === 1 && canMerge(parent)
     return isMerged ? [...chainOf(parent), rdd] : [rdd]
   }
   const columns = new Map<number, LineageColumn>()

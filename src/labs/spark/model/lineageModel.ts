@@ -1,3 +1,4 @@
+import { range, rollup } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import {
   type RddPartitionStatus,
@@ -30,7 +31,7 @@ export interface LineageOutline {
 
 export interface LineageModel extends SparkDataStatus {
   readonly driver: SparkDriverState
-  /** By RDD id. */
+  /** The stage whose header appears above each RDD, by RDD id. */
   readonly stageOfRdd: ReadonlyMap<number, SparkStage>
   /** The cached partitions that a running task reads, by `rddBlockId`. */
   readonly cacheReads: ReadonlySet<string>
@@ -40,19 +41,18 @@ export interface LineageModel extends SparkDataStatus {
   readonly results: readonly { readonly call: string; readonly value: string }[]
 }
 
-/** @param world the last recorded state of the run. */
+/** Builds the outline from `world`, the last recorded state of the run. */
 export function buildLineageOutline(world: World<SparkState>): LineageOutline {
   const { rdds, jobs } = sparkDriverOf(world)
   const data = sparkDataStatusOf(world)
   const recordTexts = rdds.map((rdd) =>
     listPartitionStatuses(data, rdd).flatMap((status) => status?.records?.sample.map(formatRecordForFigure) ?? []),
   )
-  const shuffleBlockTexts = new Map<number | null, string[]>()
-  for (const { task, blocks } of data.shuffleFiles.values())
-    shuffleBlockTexts.set(task.shuffle, [
-      ...(shuffleBlockTexts.get(task.shuffle) ?? []),
-      ...blocks.map(formatShuffleBlock),
-    ])
+  const shuffleBlockTexts = rollup(
+    data.shuffleFiles.values(),
+    (files) => files.flatMap(({ blocks }) => blocks.map(formatShuffleBlock)),
+    ({ task }) => task.shuffle,
+  )
   return {
     rdds,
     actionRdds: new Set(jobs.map(({ action }) => action.rdd)),
@@ -100,7 +100,10 @@ function listResults(driver: SparkDriverState): LineageModel['results'] {
   })
 }
 
-/** During a job, the focus is on the latest task. Otherwise it is on the newest RDD, or on the last action. */
+/**
+ * Chooses the partition to keep in view: that of the latest task during a job, and otherwise one of the newest RDD or
+ * of the last action's RDD.
+ */
 function findFocus({ activeJob, jobs, tasks, definedRdds, status }: SparkDriverState): LineageModel['focus'] {
   const task = Object.values(tasks).at(-1)?.task
   if (activeJob && task && task.stage >= activeJob.firstStage)
@@ -111,7 +114,7 @@ function findFocus({ activeJob, jobs, tasks, definedRdds, status }: SparkDriverS
 
 /** Returns the status of each partition of an RDD. It is undefined for a partition that no task has started. */
 export function listPartitionStatuses(data: SparkDataStatus, rdd: Rdd): (RddPartitionStatus | undefined)[] {
-  return Array.from({ length: rdd.partitions }, (_, partition) => data.partitions.get(rddBlockId(rdd.id, partition)))
+  return range(rdd.partitions).map((partition) => data.partitions.get(rddBlockId(rdd.id, partition)))
 }
 
 export function isPartitionRecomputed(partition: RddPartitionStatus | undefined): boolean {

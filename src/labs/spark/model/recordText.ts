@@ -1,8 +1,9 @@
+import { groups } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkRecord } from '../../../protocols/spark/program/types.ts'
 import type { RecordSample } from '../../../protocols/spark/state.ts'
 
-/** No box has space for more items of a list. */
+/** A list is truncated after this many items, because no box has space for more. */
 const MAX_LIST_ITEMS = 40
 
 function formatValue(value: SparkRecord): string {
@@ -21,7 +22,7 @@ export function formatRecordForFigure(record: SparkRecord): string {
   return Array.isArray(record) && record.length === 2 ? `(${record.map(formatValue).join(', ')})` : formatValue(record)
 }
 
-/** `collect` and `take` return a list of records. The other actions return one value. */
+/** Formats the result of an action. `isList` is true for `collect` and `take`, which return a list of records. */
 export function formatActionValue(value: SparkRecord, isList: boolean): string {
   return isList && Array.isArray(value) ? formatList(value, formatRecordForFigure) : formatRecordForFigure(value)
 }
@@ -29,9 +30,9 @@ export function formatActionValue(value: SparkRecord, isList: boolean): string {
 /** Writes a block of a shuffle file on one line. Equal records are counted, as in "3 × (frog, 1)". */
 export function formatShuffleBlock({ count, sample }: RecordSample): string {
   if (count > sample.length) return formatCount(count, 'record')
-  const counts = new Map<string, number>()
-  for (const text of sample.map(formatRecordForFigure)) counts.set(text, (counts.get(text) ?? 0) + 1)
-  return [...counts].map(([text, times]) => (times > 1 ? `${times} × ${text}` : text)).join(', ')
+  return groups(sample, formatRecordForFigure)
+    .map(([text, { length }]) => (length > 1 ? `${length} × ${text}` : text))
+    .join(', ')
 }
 
 /** Fits a partition into `maxLines` lines: its first records, and a line that counts the others. */

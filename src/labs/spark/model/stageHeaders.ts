@@ -4,7 +4,7 @@ import type { SparkDriverState, SparkStage } from '../../../protocols/spark/stat
 
 /**
  * Chooses the stage whose header appears above each RDD, by RDD id. Several stages can compute the same RDD. A running
- * stage then comes first, followed by the latest stage that has started or was skipped.
+ * stage is then preferred, and otherwise the latest stage that has started or was skipped.
  */
 export function assignRddsToStages({ rdds, stages }: SparkDriverState): Map<number, SparkStage> {
   const assigned = new Map<number, SparkStage>()
@@ -19,7 +19,8 @@ export function assignRddsToStages({ rdds, stages }: SparkDriverState): Map<numb
       const readsCache = rdd.isCached && earlier !== undefined
       if (readsCache && isInSameJob && id !== stage.rdd) return
       assigned.set(id, stage)
-      // A later job takes over the whole narrow chain. Otherwise the cache would look like a stage boundary.
+      // Only a stage of a later job also takes the cached RDD's ancestors. If it did not, the cached RDD would look
+      // like a stage boundary.
       if (readsCache && isInSameJob) return
       for (const { kind, parent } of rdd.dependencies) if (kind === 'narrow') visit(parent)
     }

@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
@@ -33,7 +34,7 @@ export function SparkStatePane() {
   const selected = useSelectedNode() ?? SPARK_DRIVER
   const isChosen = useView((view) => view.selected === selected)
   if (frame === undefined) return null
-  // When the driver receives a message, the executor that sent it has more to show.
+  // When the driver receives a message, show the executor that sent it, because its state is more informative.
   const node = selected === SPARK_DRIVER && !isChosen ? (frame.last?.from ?? selected) : selected
   const state = frame.state(node)
   const driver = sparkDriverOf(frame)
@@ -51,7 +52,7 @@ export function SparkStatePane() {
         {state?.role === 'executor' ? (
           <ExecutorFields frame={frame} node={node} executor={state} />
         ) : (
-          <DriverFields driver={driver} />
+          <DriverFields {...driver} />
         )}
       </NodeInspector>
       {driver.warnings && (
@@ -67,15 +68,17 @@ export function SparkStatePane() {
   )
 }
 
-interface ItemListProps {
+interface ListFieldProps {
+  readonly title: string
+  readonly name: string
   readonly items: readonly { readonly text: string; readonly isNew?: boolean }[]
   readonly total?: number
 }
 
-function ItemList({ items, total = items.length }: ItemListProps) {
+function ListField({ items, total = items.length, ...field }: ListFieldProps) {
   const shown = items.slice(-MAX_LISTED_ITEMS)
   return (
-    <>
+    <InspectorField {...field} wraps>
       {shown.map(({ text, isNew }, i) => (
         <span key={i} className={`${styles.data} ${isNew ? styles.added : ''}`}>
           {isNew ? `+ ${text}` : text}
@@ -84,19 +87,17 @@ function ItemList({ items, total = items.length }: ItemListProps) {
       {total === 0 && <span className={styles.muted}>none</span>}
       {total > shown.length && (
         <span className={styles.muted}>and {(total - shown.length).toLocaleString('en')} more</span>
-      )}
-    </>
+      )}{' '}
+    </InspectorField>
   )
 }
 
-function DriverFields({ driver }: { driver: SparkDriverState }) {
+function DriverFields({ stages }: SparkDriverState) {
   const listStages = (wanted: string) =>
-    driver.stages.filter(({ status }) => status === wanted).map(({ id }) => ({ text: `stage ${id}` }))
+    stages.filter(({ status }) => status === wanted).map(({ id }) => ({ text: `stage ${id}` }))
   return (
     <>
-      <InspectorField title="Running" name="stages" wraps>
-        <ItemList items={listStages('running')} />
-      </InspectorField>
+      <ListField title="Running" name="stages" items={listStages('running')} />
       <InspectorField title="Waiting" name="stages">
         {formatCountWithSeparators(listStages('waiting').length, 'stage')}
       </InspectorField>
@@ -114,7 +115,8 @@ function ExecutorFields({
   executor: SparkExecutorState
 }) {
   const before = frame.last?.node === node ? frame.last.before : undefined
-  // The executor drops its inputs when a task ends, but they explain the output of that step.
+  // The executor drops a task's inputs when the task ends. In that step, show them from the previous state, because
+  // they explain the task's output.
   const running =
     executor.running ?? (before?.role === 'executor' && frame.status(node) === 'up' ? before.running : null)
   // A partition in the executor's own cache needs no fetch.
@@ -125,7 +127,7 @@ function ExecutorFields({
   const cached = sparkDriverOf(frame)
     .rdds.filter(({ isCached }) => isCached)
     .flatMap(({ id, name, operation, partitions }) =>
-      Array.from({ length: partitions }, (_, i) => ({ id: rddBlockId(id, i), text: `${name ?? operation}[${i}]` })),
+      range(partitions).map((i) => ({ id: rddBlockId(id, i), text: `${name ?? operation}[${i}]` })),
     )
     .filter(({ id }) => id in executor.cache)
     .map(({ id, text }) => ({ text, isNew: before?.role === 'executor' && !(id in before.cache) }))
@@ -134,12 +136,8 @@ function ExecutorFields({
     .map((record) => ({ text: shorten(formatRecordForFigure(record), MAX_RECORD_CHARACTERS) }))
   return (
     <>
-      <InspectorField title="Fetched records" name="running" wraps>
-        <ItemList items={records} total={fetched.length} />
-      </InspectorField>
-      <InspectorField title="Cached partitions" name="cache" wraps>
-        <ItemList items={cached} />
-      </InspectorField>
+      <ListField title="Fetched records" name="running" items={records} total={fetched.length} />
+      <ListField title="Cached partitions" name="cache" items={cached} />
     </>
   )
 }

@@ -15,7 +15,10 @@ const KIND_BY_LESSON: Readonly<Record<string, ByteComparisonKind>> = {
 const serializeWork = ({ config }: SparkScenario): string =>
   JSON.stringify([withoutCacheCalls(config.program), config.input])
 
-/** Returns the comparison that fits a scenario: none, unless it has the program and the input of a lesson. */
+/**
+ * Returns the comparison to show for a scenario. Undefined unless the scenario has the program and the input of a
+ * lesson.
+ */
 export function findByteComparisonKind(scenario: SparkScenario): ByteComparisonKind | undefined {
   return Object.entries(KIND_BY_LESSON).find(([name]) => {
     const lesson = getCachedBuiltInScenario<SparkConfig>(name)

@@ -1,3 +1,4 @@
+import { groups, sum } from 'd3-array'
 import { simulate } from '../../../engine/run/simulation.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
@@ -7,7 +8,7 @@ import type { ByteComparisonKind } from './comparedRuns.ts'
 
 interface MeasuredRun {
   readonly label: string
-  /** Undefined for MapReduce. */
+  /** The Spark program of the run. Undefined for the MapReduce run. */
   readonly program?: string
   readonly inputBytes: number
   readonly shuffleBytes: number
@@ -46,12 +47,13 @@ export function toMapReducePageRank(
 ): Scenario {
   const lines = input && 'files' in input ? input.files.flatMap(({ text }) => text.trim().split('\n')) : []
   const links = lines.map((line) => line.split(' ').map(Number))
-  const text = [...new Set(links.map(([page]) => page))]
-    .map((page) => `${page}\t[1,[${links.flatMap(([from, to]) => (from === page ? [to] : [])).join(',')}]]\n`)
+  const text = groups(links, ([from]) => from)
+    .map(([page, outgoing]) => `${page}\t[1,[${outgoing.map(([, to]) => to).join(',')}]]\n`)
     .join('')
   const { config } = chain
   const repeat = Number(/i < (\d+)/.exec(program)?.[1])
-  // Each block of a shuffle file has a fixed overhead, so both engines must divide their data into as many parts.
+  // Each block of a shuffle file has a fixed overhead, so a fair comparison needs as many reducers as Spark has
+  // partitions.
   const reducers = sparkExecutorNames({ executors }).length
   return { ...chain, config: { ...config, input: { text }, reducers, job: { ...config.job, repeat } } }
 }
@@ -66,8 +68,8 @@ async function comparePageRank(): Promise<ByteComparison> {
   const jobs = runScenario(toMapReducePageRank(chain, lesson.config)).jobs as ChainedJobResult[]
   const mapReduce = {
     label: 'MapReduce',
-    inputBytes: jobs.reduce((sum, job) => sum + job.hdfs_read_bytes, 0),
-    shuffleBytes: jobs.reduce((sum, job) => sum + job.counters.REDUCE_SHUFFLE_BYTES, 0),
+    inputBytes: sum(jobs, (job) => job.hdfs_read_bytes),
+    shuffleBytes: sum(jobs, (job) => job.counters.REDUCE_SHUFFLE_BYTES),
   }
   return {
     title: `Bytes read in ${jobs.length} iterations`,

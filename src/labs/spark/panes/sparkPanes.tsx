@@ -14,7 +14,10 @@ import { findByteComparisonKind } from './comparedRuns.ts'
 import styles from './panes.module.css'
 import { SparkStatePane } from './SparkStatePane.tsx'
 
-/** A step that runs no line, such as a fetch, still belongs to the lines of the executor's task. */
+/**
+ * Returns the program lines to highlight. For a step that runs no line, such as a fetch, these are the lines of the
+ * executor's current task.
+ */
 function findCurrentLines(frame: Frame<SparkState>): Pick<Step<unknown>, 'node' | 'notes'> | undefined {
   const step = frame.last
   const task = step?.after?.role === 'executor' ? step.after.running?.task : undefined
@@ -26,7 +29,7 @@ function findCurrentLines(frame: Frame<SparkState>): Pick<Step<unknown>, 'node' 
   }
 }
 
-/** Shows the program in every step, also if none of its lines runs. */
+/** Shows the program at every step, even if the step runs none of its lines. */
 function ProgramPane() {
   const run = useSparkRun()
   const toneOf = useNodeChipStyle()

@@ -1,17 +1,16 @@
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import { machineCellRect, type WholeStackLayout } from '../layout/stackLayout.ts'
-import type { WholeStackViewModel } from '../model/stackViewModel.ts'
+import { machineCellRect } from '../layout/stackLayout.ts'
 import styles from './figure.module.css'
-import type { MachineCellProps } from './LayerCells.tsx'
+import type { MachineCellProps, StackFigureProps } from './LayerCells.tsx'
 
 /**
  * Returns the ellipse of a Chord node. It is at the bottom of its cell, so that the arrows between other nodes can pass
  * above it.
  */
 function ellipseIn(cell: PixelRect) {
-  const ry = Math.max(8, Math.min(18, cell.height / 2 - 5, cell.width / 2 - 5))
+  const ry = clamp(Math.min(cell.height, cell.width) / 2 - 5, 8, 18)
   return { cx: rectCenter(cell).x, cy: cell.y + cell.height - ry, rx: Math.max(14, ry), ry }
 }
 
@@ -32,24 +31,16 @@ export function ChordNodeCell({ cell, machine: { name, isUp, ring, before }, pic
 }
 
 /** Draws each live node's successor pointer. The last pointer passes above all other nodes to close the ring. */
-export function ChordSuccessorArrows({
-  picture: { machines },
-  plan,
-}: {
-  picture: WholeStackViewModel
-  plan: WholeStackLayout
-}) {
+export function ChordSuccessorArrows({ picture: { machines }, plan }: StackFigureProps) {
   const top = plan.rows.chord.y
   return machines.map(({ name, isUp, ring, before }, i) => {
     const k = machines.findIndex((machine) => ringIdOfMachineOrWord(machine.name) === ring.successor)
     const next = machines[k]
     if (!isUp || next === undefined) return null
-    const [a, b] = [
-      ellipseIn(machineCellRect(plan, 'chord', name)),
-      ellipseIn(machineCellRect(plan, 'chord', next.name)),
-    ]
+    const cell = machineCellRect(plan, 'chord', name)
+    const [a, b] = [ellipseIn(cell), ellipseIn(machineCellRect(plan, 'chord', next.name))]
     const [start, end] = [a.cx + a.rx, b.cx - b.rx - 1]
-    const out = clamp(machineCellRect(plan, 'chord', name).width / 2 - a.rx, 2, 26)
+    const out = clamp(cell.width / 2 - a.rx, 2, 26)
     const over = k > i ? a.cy - a.ry - 4 : top
     const detour =
       k === i + 1

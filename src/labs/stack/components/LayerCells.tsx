@@ -1,6 +1,8 @@
+import type { Address } from '../../../engine/kernel/role.ts'
 import { HADOOP_FRAMEWORK_NAME } from '../../../protocols/stack/addresses.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import type { WholeStackLayout } from '../layout/stackLayout.ts'
 import { layOutCellTiles, type MaxItemsPerMachine } from '../layout/tiles.ts'
 import { taskOfAttemptId } from '../model/machineContents.ts'
 import type { MachineViewModel, WholeStackViewModel } from '../model/stackViewModel.ts'
@@ -8,11 +10,19 @@ import { roundedSumBy } from '../model/statusText.ts'
 import styles from './figure.module.css'
 import { type ItemTileStyle, StackTile } from './StackTile.tsx'
 
-export interface MachineCellProps {
+/** The props that all parts of the stack figure share. */
+export interface StackFigureProps {
   readonly picture: WholeStackViewModel
+  readonly plan: WholeStackLayout
+  readonly extent: MaxItemsPerMachine
+  /** The node that the user has selected. */
+  readonly chosen?: Address | undefined
+}
+
+/** The props of the cell that shows one layer on one machine. */
+export interface MachineCellProps extends StackFigureProps {
   readonly machine: MachineViewModel
   readonly cell: PixelRect
-  readonly extent: MaxItemsPerMachine
 }
 
 export const taskTileRects = ({ cell, extent, machine }: MachineCellProps): PixelRect[] =>
@@ -62,25 +72,18 @@ export function MesosResourcesCell(props: MachineCellProps) {
       <g key={kind}>
         <rect className={isUp ? styles.bar : styles.lostBar} {...bar} rx={3} />
         {isUp &&
-          mesosTasks.map(({ framework, task, [kind]: amount }, k) => (
-            <StackTile
-              key={`${framework} ${task}`}
-              box={part(used(k), amount)}
-              round={3}
-              tone={
-                framework !== HADOOP_FRAMEWORK_NAME
-                  ? 'other'
-                  : isCurrentTask(props, taskOfAttemptId(task))
-                    ? 'lit'
-                    : 'running'
-              }
-              wordings={[
-                framework === HADOOP_FRAMEWORK_NAME
-                  ? taskOfAttemptId(task)
-                  : truncateTextToWidth(framework, width - 2, 13),
-              ]}
-            />
-          ))}
+          mesosTasks.map(({ framework, task, [kind]: amount }, k) => {
+            const hadoopTask = framework === HADOOP_FRAMEWORK_NAME && taskOfAttemptId(task)
+            return (
+              <StackTile
+                key={`${framework} ${task}`}
+                box={part(used(k), amount)}
+                round={3}
+                tone={hadoopTask ? (isCurrentTask(props, hadoopTask) ? 'lit' : 'running') : 'other'}
+                wordings={[hadoopTask || truncateTextToWidth(framework, width - 2, 13)]}
+              />
+            )
+          })}
         {isUp && onOffer > 0 && (
           <StackTile
             box={part(used(mesosTasks.length), onOffer)}
@@ -131,8 +134,8 @@ export function WordCountsCell({ cell, machine, picture: { request } }: MachineC
     return inherited.words.includes(word) ? 'again' : 'held'
   }
   const others = [...words.keys()].filter((item) => item !== word)
-  const lists = [3, 2, 1, 0].map((maxCount) =>
-    maxCount === 0 ? '…' : others.slice(0, maxCount).join(', ') + (others.length > maxCount ? ' …' : ''),
+  const lists = [3, 2, 1].map(
+    (maxCount) => others.slice(0, maxCount).join(', ') + (others.length > maxCount ? ' …' : ''),
   )
   return (
     <>
@@ -154,7 +157,7 @@ export function WordCountsCell({ cell, machine, picture: { request } }: MachineC
       )}
       {cell.height >= 33 && (
         <text x={rectCenter(cell).x} y={box.y - (cell.height > 50 ? 9 : 4)} textAnchor="middle">
-          {lists.find((list) => estimateTextWidth(list, 13) <= cell.width)}
+          {[...lists, '…'].find((list) => estimateTextWidth(list, 13) <= cell.width)}
         </text>
       )}
     </>

@@ -1,12 +1,10 @@
-import type { Address } from '../../../engine/kernel/role.ts'
 import { WHOLE_STACK_LAYERS, type WholeStackLayer } from '../../../protocols/stack/layers.ts'
-import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { machineCellRect, type WholeStackLayout } from '../layout/stackLayout.ts'
-import type { MaxItemsPerMachine } from '../layout/tiles.ts'
 import { nodeOfLayerOnMachine } from '../model/layerNodes.ts'
-import type { WholeStackViewModel } from '../model/stackViewModel.ts'
 import { ChordNodeCell, ChordSuccessorArrows } from './ChordRow.tsx'
 import styles from './figure.module.css'
+import type { StackFigureProps } from './LayerCells.tsx'
 import {
   blockTileRects,
   HdfsBlocksCell,
@@ -45,15 +43,9 @@ const CELLS = {
   quorum: WordCountsCell,
 } as const
 
-interface Props {
-  readonly picture: WholeStackViewModel
-  readonly plan: WholeStackLayout
-  readonly extent: MaxItemsPerMachine
-  readonly chosen?: Address | undefined
-}
-
 /** Draws each machine as a column, with one cell for each layer. */
-export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
+export function StackMachineColumns(props: StackFigureProps) {
+  const { picture, plan, chosen } = props
   const { machines, active } = picture
   return (
     <>
@@ -86,7 +78,7 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
           />
         ))}
       {active.layer && <ActiveLayerBand layer={active.layer} plan={plan} />}
-      <BlockReadArrow picture={picture} plan={plan} extent={extent} />
+      <BlockReadArrow {...props} />
       {machines.flatMap((machine) =>
         WHOLE_STACK_LAYERS.map((layer) => {
           const Cell = CELLS[layer]
@@ -102,31 +94,28 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
               <rect
                 className={node === chosen ? styles.halo : undefined}
                 fill="transparent"
-                x={cell.x - 3}
-                y={cell.y - 3}
-                width={cell.width + 6}
-                height={cell.height + 6}
+                {...padRect(cell, 3)}
                 rx={6}
               />
-              <Cell picture={picture} machine={machine} cell={cell} extent={extent} />
+              <Cell {...props} machine={machine} cell={cell} />
             </g>
           )
         }),
       )}
-      <ChordSuccessorArrows picture={picture} plan={plan} />
+      <ChordSuccessorArrows {...props} />
     </>
   )
 }
 
 /** Draws an arrow from a block, through the machine's Mesos resources, to the map task that reads the block. */
-function BlockReadArrow({ picture, plan, extent }: Props) {
-  const { currentTask, machines } = picture
+function BlockReadArrow(props: StackFigureProps) {
+  const { plan } = props
+  const { currentTask, machines } = props.picture
   const machine = machines.find(({ name }) => name === currentTask?.machine)
   if (!machine?.isUp || currentTask?.block === undefined || plan.masterPlacement !== 'beside') return null
   const inRow = (layer: WholeStackLayer) => ({
-    picture,
+    ...props,
     machine,
-    extent,
     cell: machineCellRect(plan, layer, machine.name),
   })
   const block = blockTileRects(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]

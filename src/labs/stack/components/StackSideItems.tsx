@@ -1,4 +1,3 @@
-import type { Address } from '../../../engine/kernel/role.ts'
 import { WHOLE_STACK_LAYERS, type WholeStackLayer } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
@@ -7,9 +6,9 @@ import { GAP_BESIDE_MACHINE_COLUMNS, type WholeStackLayout } from '../layout/sta
 import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import type { KeyValueStoreRequest } from '../model/currentActivity.ts'
 import { MASTER_NODE_BY_LAYER } from '../model/layerNodes.ts'
-import type { WholeStackViewModel } from '../model/stackViewModel.ts'
 import { formatKeyValueStoreCall, formatKeyValueStoreResult } from '../model/statusText.ts'
 import styles from './figure.module.css'
+import type { StackFigureProps } from './LayerCells.tsx'
 
 const LAYER_PURPOSES: Readonly<Record<WholeStackLayer, string>> = {
   mapreduce: 'runs the job',
@@ -19,17 +18,11 @@ const LAYER_PURPOSES: Readonly<Record<WholeStackLayer, string>> = {
   quorum: 'stores the counts',
 }
 
-interface StackSideItemsProps {
-  picture: WholeStackViewModel
-  plan: WholeStackLayout
-  chosen: Address | undefined
-}
-
 /**
  * Draws the items beside the machines: masters, clients, each layer's crash detection status, and the store's current
  * request.
  */
-export function StackSideItems({ picture, plan, chosen }: StackSideItemsProps) {
+export function StackSideItems({ picture, plan, chosen }: StackFigureProps) {
   const { frame, active, request } = picture
   const effects = getCrashEffectsOnLayers(picture)
   const isBeside = plan.masterPlacement === 'beside'
@@ -66,7 +59,7 @@ export function StackSideItems({ picture, plan, chosen }: StackSideItemsProps) {
                 }
               >
                 <rect {...box} rx={6} />
-                <text x={rectCenter(box).x} y={box.y + box.height / 2 + 4.5}>
+                <text x={rectCenter(box).x} y={rectCenter(box).y + 4.5}>
                   {truncateTextToWidth(String(node), box.width - 6, 13)}
                 </text>
               </g>

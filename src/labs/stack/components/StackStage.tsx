@@ -2,10 +2,10 @@ import { ZoomIn } from 'lucide-react'
 import { use, useMemo } from 'react'
 import { WHOLE_STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
+import type { FigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
@@ -47,10 +47,12 @@ export function StackStage() {
   const capacity = useMemo(() => findMaxItemsPerMachine(recording?.steps.slice(0, length) ?? []), [recording, length])
   const stage = useStage(STACK_VIEW_OPTIONS)
   const { chosen, toggles } = stage
-  const { zoom, origin: corner, width, height, transform } = useFigureSpace(stage, SIZING)
+  const space = useFigureSpace(stage, SIZING)
+  const { zoom, origin, width, height, transform } = space
   if (model === undefined) return null
   const { config, frame, machines } = model
   const layout = layOutWholeStack(config, width, height)
+  const figure = { picture: model, plan: layout, extent: capacity, chosen }
   return (
     <StageFigure
       label={`${machines.length} machines as columns, five layers as rows`}
@@ -60,30 +62,31 @@ export function StackStage() {
       menuOf={(node) => stackNodeActions(node, model)}
       staticShapes={
         <g className={styles.figure} transform={transform} data-key-object>
-          <StackMachineColumns picture={model} plan={layout} extent={capacity} chosen={chosen} />
-          <StackSideItems picture={model} plan={layout} chosen={chosen} />
+          <StackMachineColumns {...figure} />
+          <StackSideItems {...figure} />
         </g>
       }
-      messages={scaleMessages(layOutWholeStackMessages(model, layout, toggles.upkeep), zoom, corner)}
+      messages={scaleMessages(layOutWholeStackMessages(model, layout, toggles.upkeep), zoom, origin)}
       zoom={zoom * MESSAGE_LABEL_SCALE}
       tableView={<StackTables model={model} />}
       actions={<StackActions model={model} />}
     >
-      {!toggles.table && <StackLayerTitles plan={layout} corner={corner} zoom={zoom} />}
+      {!toggles.table && <StackLayerTitles plan={layout} space={space} />}
     </StageFigure>
   )
 }
 
-interface StackLayerTitlesProps {
-  plan: WholeStackLayout
-  corner: Point
-  zoom: number
-}
-
 /**
- * Shows the names of the layers. Each name opens that layer in its own lab, except in embedded and side-by-side runs.
+ * Shows the names of the layers. Clicking a name opens that layer in its own lab, except in embedded and side-by-side
+ * runs.
  */
-function StackLayerTitles({ plan: { rows, masterPlacement }, corner, zoom }: StackLayerTitlesProps) {
+function StackLayerTitles({
+  plan: { rows, masterPlacement },
+  space: { origin: corner, zoom },
+}: {
+  plan: WholeStackLayout
+  space: FigureSpace
+}) {
   const isClickable = use(ComparedRunNameContext) === undefined && !isEmbedded
   return WHOLE_STACK_LAYERS.map((layer) => {
     const { head, height } = rows[layer]

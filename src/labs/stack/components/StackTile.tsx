@@ -25,7 +25,8 @@ interface StackTileProps {
 
 /**
  * Draws one item, such as a task or a block, as a small box. The label is the first text in `wordings` that fits.
- * `round` is the corner radius. Without it, one corner is cut off, which is the symbol for an HDFS block.
+ * `round` is the corner radius. If `round` is omitted, one corner is cut off instead, which is the symbol for an HDFS
+ * block.
  */
 export function StackTile({ box, tone, round, wordings }: StackTileProps) {
   const { x, y, width, height } = box

@@ -1,6 +1,6 @@
 import type { SubprotocolEnvelope } from '../../../engine/compose/protocolPart.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { isRoutineStep, type MessageRecord } from '../../../engine/record/step.ts'
+import { isRoutineStep } from '../../../engine/record/step.ts'
 import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
 import { interpolatePoints, type Point, rectAround, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
@@ -55,28 +55,11 @@ function connectorPath(
       { x: edge, y: row.street },
       { x: edge, y: messageY },
     ]
-  const [x, y] = [edge + (isMaster ? -GAP_BESIDE_MACHINE_COLUMNS / 2 : 4), nodeBox.y + nodeBox.height / 2]
+  const [x, y] = [edge + (isMaster ? -GAP_BESIDE_MACHINE_COLUMNS / 2 : 4), rectCenter(nodeBox).y]
   return [
     { x: isMaster ? nodeBox.x + nodeBox.width : nodeBox.x, y },
     { x, y },
     { x, y: messageY },
-  ]
-}
-
-/**
- * Returns the first and the last part of a message's path: from the sender to a horizontal line, and from that line to
- * the receiver. The line runs below the sender's row or the receiver's row, whichever is higher.
- */
-function connectorPathsOf(
-  model: WholeStackViewModel,
-  layout: WholeStackLayout,
-  { from, to, message }: MessageRecord,
-): [Point[], Point[]] {
-  const [a, b] = [layout.rows[layerOfNode(from, message)], layout.rows[layerOfNode(to, message)]]
-  const messageY = Math.min(a.street, b.street)
-  return [
-    connectorPath(model, layout, from, a, messageY, -10),
-    connectorPath(model, layout, to, b, messageY, 10).reverse(),
   ]
 }
 
@@ -98,7 +81,12 @@ export function layOutWholeStackMessages(
     const arrival = frame.recording.step(record.endStep)
     const small = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
     if (small && !showsHeartbeats) return []
-    const [out, into] = connectorPathsOf(model, layout, record)
+    // The message travels along a horizontal line below the sender's row or the receiver's row, whichever is higher.
+    const rowOf = (node: Address) => layout.rows[layerOfNode(node, record.message)]
+    const { from, to } = record
+    const messageY = Math.min(rowOf(from).street, rowOf(to).street)
+    const out = connectorPath(model, layout, from, rowOf(from), messageY, -10)
+    const into = connectorPath(model, layout, to, rowOf(to), messageY, 10).reverse()
     const [start, end] = [out.at(-1), into[0]] as [Point, Point]
     if (polylineLength([...out, ...into]) < 0.01) return []
     const isFirstLabel = !small && labelCount++ === 0

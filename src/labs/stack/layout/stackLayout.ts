@@ -81,8 +81,7 @@ export function layOutWholeStack(config: WholeStackConfig, width: number, availa
   }
 }
 
-const nodeBoxWidth = (node: Address) =>
-  Math.min(SPACES.beside.right - GAP_BESIDE_MACHINE_COLUMNS, estimateTextWidth(String(node), 13) + 14)
+const MAX_NODE_BOX_WIDTH = SPACES.beside.right - GAP_BESIDE_MACHINE_COLUMNS
 
 function nodeBoxesBeside(
   { layer, head, street, height }: Omit<LayerRowLayout, 'nodeBoxes'>,
@@ -90,13 +89,12 @@ function nodeBoxesBeside(
   width: number,
 ): StackNodeBox[] {
   const master = MASTER_NODE_BY_LAYER[layer]
-  const wide = SPACES.beside.right - GAP_BESIDE_MACHINE_COLUMNS
-  const first = { y: street - NODE_BOX_HEIGHT / 2, width: wide, height: NODE_BOX_HEIGHT }
+  const first = { y: street - NODE_BOX_HEIGHT / 2, width: MAX_NODE_BOX_WIDTH, height: NODE_BOX_HEIGHT }
   return [
     ...(master ? [{ ...first, node: master, x: 0, y: Math.min(first.y, head + 48) }] : []),
     ...clients
       .slice(0, 1 + Math.floor(height / (NODE_BOX_HEIGHT + 2)))
-      .map((node, i) => ({ ...first, node, x: width - wide, y: first.y - i * (NODE_BOX_HEIGHT + 3) })),
+      .map((node, i) => ({ ...first, node, x: width - first.width, y: first.y - i * (NODE_BOX_HEIGHT + 3) })),
   ]
 }
 
@@ -109,8 +107,9 @@ function nodeBoxesAbove(
   return [MASTER_NODE_BY_LAYER[layer] ?? [], clients]
     .flat()
     .map((node) => {
-      x -= nodeBoxWidth(node) + 4
-      return { node, x, y: head + 1, width: nodeBoxWidth(node), height: NODE_BOX_HEIGHT - 2 }
+      const boxWidth = Math.min(MAX_NODE_BOX_WIDTH, estimateTextWidth(String(node), 13) + 14)
+      x -= boxWidth + 4
+      return { node, x, y: head + 1, width: boxWidth, height: NODE_BOX_HEIGHT - 2 }
     })
     .filter((box) => box.x > SPACES.none.left + 16)
 }

@@ -1,6 +1,8 @@
 import type { Step } from '../../../engine/record/step.ts'
+import { integersBetween } from '../../../engine/text/collections.ts'
 import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /**
  * The largest number of tasks and blocks on any one machine during the run. Cells reserve space for them from the
@@ -13,9 +15,9 @@ export interface MaxItemsPerMachine {
 
 export function findMaxItemsPerMachine(steps: readonly Step<unknown>[]): MaxItemsPerMachine {
   const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as MapReduceWorkerState) : []))
-  const maxCount = (held: (w: MapReduceWorkerState) => object) =>
-    workers.reduce((count, w) => Math.max(count, Object.keys(held(w)).length), 2)
-  return { tasks: maxCount((w) => ({ ...w.maps, ...w.reduces })), blocks: maxCount((w) => w.blocks) }
+  const maxCount = (itemsOf: (worker: MapReduceWorkerState) => object) =>
+    workers.reduce((count, worker) => Math.max(count, Object.keys(itemsOf(worker)).length), 2)
+  return { tasks: maxCount(({ maps, reduces }) => ({ ...maps, ...reduces })), blocks: maxCount(({ blocks }) => blocks) }
 }
 
 const GAP = 2
@@ -25,12 +27,12 @@ const GAP = 2
  * ratio.
  */
 export function layOutCellTiles(cell: PixelRect, count: number, aspect: number): PixelRect[] {
-  const grids = Array.from({ length: count }, (_, i) => ({
-    across: i + 1,
-    width: (cell.width + GAP) / (i + 1) - GAP,
-    height: Math.min(36, (cell.height + GAP) / Math.ceil(count / (i + 1)) - GAP),
+  const grids = integersBetween(1, count).map((across) => ({
+    across,
+    width: (cell.width + GAP) / across - GAP,
+    height: Math.min(36, (cell.height + GAP) / Math.ceil(count / across) - GAP),
   }))
-  const sizeOf = ({ width, height }: (typeof grids)[number]) => Math.min(width / aspect, height)
+  const sizeOf = ({ width, height }: ElementSize) => Math.min(width / aspect, height)
   const { across, width, height } = grids.reduce((best, one) => (sizeOf(one) >= sizeOf(best) ? one : best))
   return grids.map((_, i) => ({
     x: cell.x + (i % across) * (width + GAP),

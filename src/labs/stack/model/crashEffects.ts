@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
@@ -13,11 +14,10 @@ import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from '../../../protocols/stack/properties.ts'
 import { stepIfReached } from './outages.ts'
 import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewModel.ts'
-import { roundedSumBy } from './statusText.ts'
 
 type Failure = NonNullable<WholeStackViewModel['failure']>
 
-/** The effect of a crash on one layer up to the current step. It reveals nothing about later steps. */
+/** The effect of a crash on one layer up to the current step. It uses no information from later steps. */
 export interface CrashEffectOnLayer {
   readonly layer: WholeStackLayer
   readonly detectionStep: Step<unknown> | undefined
@@ -112,7 +112,7 @@ function losses(
   { lost, world }: Failure,
 ): Record<WholeStackLayer, string | false> {
   const job = mapReduceLayerOf(world)
-  const copies = roundedSumBy(
+  const copies = sum(
     job.workers.filter(({ name, isUp }) => isUp || name === lost.name),
     ({ state }) => Object.keys(state.blocks).length,
   )
@@ -139,11 +139,11 @@ function repairs({ frame, config }: WholeStackViewModel, failure: Failure): Reco
   const hasRemovedMachine = (layer: WholeStackLayer) =>
     !stepIfReached(recoveryStep, frame.cursor) && stepIfReached(detectionSteps.get(layer), frame.cursor) !== undefined
   const copied = (layer: WholeStackLayer, kind: 'blocks' | 'words') => {
-    // Count the new replicas only up to the step at which the layer recovered. Replicas that are copied later repair a
-    // different crash.
+    // Count the new replicas only up to the step at which the layer recovered, because later copies repair a different
+    // crash.
     const end = findRecoveryStep(frame, layer, crashStep.index + 1)
     const { machines } = buildWholeStackViewModel(end ? new Frame(frame.recording, end.index) : frame, config, failure)
-    const count = roundedSumBy(machines, ({ inherited }) => inherited[kind].length)
+    const count = sum(machines, ({ inherited }) => inherited[kind].length)
     return count > 0 && `${count} re-replicated`
   }
   return {

@@ -1,12 +1,14 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { HdfsMessage, HdfsTimer } from '../../../protocols/hdfs/messages.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import type { SubprotocolName } from '../../../protocols/stack/addresses.ts'
 import {
   HADOOP_FRAMEWORK_NAME,
   MAPREDUCE_SUBPROTOCOL,
   MESOS_SUBPROTOCOL,
   QUORUM_SUBPROTOCOL,
   STORE_CLIENT_ADDRESS,
+  SUBPROTOCOLS_BY_NAME,
 } from '../../../protocols/stack/addresses.ts'
 import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
 import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
@@ -40,10 +42,12 @@ export function clientsOfLayer(layer: WholeStackLayer, { parts }: WholeStackConf
 export const machineHostingNode = (node: Address | null | undefined, config: WholeStackConfig): string | undefined =>
   machineNamesInConfig(config).find((name) => nodesOnMachine(name).some((item) => item === node))
 
+export const subprotocolOfLayer = (layer: WholeStackLayer): SubprotocolName => (layer === 'hdfs' ? 'mapreduce' : layer)
+
 export function nodeOfLayerOnMachine(layer: WholeStackLayer, machine: string): Address {
-  if (layer === 'chord') return ringIdOfMachineOrWord(machine)
-  const subprotocols = { mapreduce: MAPREDUCE_SUBPROTOCOL, mesos: MESOS_SUBPROTOCOL, quorum: QUORUM_SUBPROTOCOL }
-  return subprotocols[layer === 'hdfs' ? 'mapreduce' : layer].toGlobal(machine)
+  return layer === 'chord'
+    ? ringIdOfMachineOrWord(machine)
+    : SUBPROTOCOLS_BY_NAME[subprotocolOfLayer(layer)].toGlobal(machine)
 }
 
 const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([

@@ -16,8 +16,8 @@ interface StackTaskAttempt {
 }
 
 /**
- * Everything that the five layers keep on one machine. For a crashed machine, this is its content at the time of the
- * crash.
+ * Everything that the five layers keep on one machine. For a crashed machine, it is the data that the machine had when
+ * it crashed.
  */
 export interface MachineContents {
   readonly name: string
@@ -39,15 +39,15 @@ export function machineContentsOf(world: World<unknown>, name: string): MachineC
   const { maps, reduces, blocks } = world.state(MAPREDUCE_SUBPROTOCOL.toGlobal(name)) as MapReduceWorkerState
   const { lacking = [] } = world.state(NAMENODE) as NamenodeState
   const { agents } = world.state(MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState
-  const isAlive = isMachineUp(world, name)
+  const isUp = isMachineUp(world, name)
   return {
     name,
-    isUp: isAlive,
+    isUp,
     tasks: Object.values({ ...maps, ...reduces }).map(({ id, attempt, phase }) => {
       // A finished map task is lost when its machine crashes, because its output is on the local disk. A finished
       // reduce task stays done, because its output is in HDFS.
-      const isDone = phase === 'done' && (isAlive || id in reduces)
-      const isLost = !isAlive || phase === 'failed' || phase === 'killed'
+      const isDone = phase === 'done' && (isUp || id in reduces)
+      const isLost = !isUp || phase === 'failed' || phase === 'killed'
       return {
         id,
         task: taskOfAttemptId(id),

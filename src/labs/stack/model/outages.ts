@@ -6,6 +6,7 @@ import {
   WHOLE_STACK_LAYERS,
   type WholeStackLayer,
 } from '../../../protocols/stack/layers.ts'
+import { createRecordingScanner } from '../../mapreduce/recordingScans.ts'
 import { layerOfNode, MASTER_NODE_BY_LAYER } from './layerNodes.ts'
 
 /** A period during which a machine is down. */
@@ -21,23 +22,21 @@ export interface MachineOutage {
   readonly detectionSteps: Map<WholeStackLayer, Step<unknown>>
 }
 
-const known = new WeakMap<Recording<unknown>, { read: number; readonly outages: MachineOutage[] }>()
-
-/** Returns the outages of a recording, in order. Each step is scanned only once, even as the recording grows. */
-export function machineOutagesOf(recording: Recording<unknown>): readonly MachineOutage[] {
-  const found = known.get(recording) ?? { read: 0, outages: [] }
-  known.set(recording, found)
-  while (found.read < recording.length) {
-    const step = recording.step(++found.read) as Step<unknown>
+const scanOutages = createRecordingScanner<unknown, MachineOutage[]>(
+  () => [],
+  (step, outages, recording) => {
     const machine = String(MAPREDUCE_SUBPROTOCOL.toLocal(step.node ?? ''))
     if (step.kind === 'crash' && isMachineName(machine))
-      found.outages.push({ machine, crashStep: step, recoveryStep: undefined, detectionSteps: new Map() })
-    for (const outage of found.outages.filter(({ recoveryStep }) => recoveryStep === undefined))
+      outages.push({ machine, crashStep: step, recoveryStep: undefined, detectionSteps: new Map() })
+    for (const outage of outages.filter(({ recoveryStep }) => recoveryStep === undefined))
       if (step.kind === 'recover' && machine === outage.machine) outage.recoveryStep = step
       else updateDetection(outage, step, recording)
-  }
-  return found.outages
-}
+  },
+)
+
+/** Returns the outages of a recording, in order. */
+export const machineOutagesOf = (recording: Recording<unknown>): readonly MachineOutage[] =>
+  scanOutages(recording, recording.length)
 
 function updateDetection(
   { machine, crashStep, detectionSteps }: MachineOutage,

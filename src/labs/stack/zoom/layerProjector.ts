@@ -7,22 +7,21 @@ import type { AnyProtocol } from '../../../narration/registry.ts'
 import { NARRATED_LAYERS } from '../../../narration/stack/layers.ts'
 import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
 import { HDFS_LISTING } from '../../../protocols/mapreduce/listing.ts'
+import { cacheByIdentity } from '../../../protocols/mapreduce/reduction/cacheByIdentity.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
-import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME, type SubprotocolName } from '../../../protocols/stack/addresses.ts'
+import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME } from '../../../protocols/stack/addresses.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
 import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
 import { pseudocodeForSubprotocol } from '../../../protocols/stack/listing.ts'
 import { scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
 import type { BranchTree } from '../../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { layerOfNode } from '../model/layerNodes.ts'
+import { layerOfNode, subprotocolOfLayer } from '../model/layerNodes.ts'
 import type { WholeStackScenario } from '../typedRun.ts'
 
-export const subprotocolOfLayer = (layer: WholeStackLayer): SubprotocolName => (layer === 'hdfs' ? 'mapreduce' : layer)
-
 /**
- * Whether a message or timer belongs to HDFS. The MapReduce protocol simulates both MapReduce and HDFS, so its events
- * must be separated.
+ * Whether a message or timer belongs to HDFS. The MapReduce protocol simulates both layers, so the HDFS view must pick
+ * out its own events.
  */
 const isHdfsInput = (input: unknown): boolean =>
   layerOfNode(MAPREDUCE_CLIENT, input) === 'hdfs' || Object(input).kind === 'datanodeTick'
@@ -47,19 +46,19 @@ export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRu
     },
     progress: { ...narratedWholeStackProtocol.progress, stuck: () => [] },
   }
-  const projectionOf = memoizeByIdentity(
+  const projectionOf = cacheByIdentity(
     (full: Recording<unknown>) => new SubprotocolProjection(full, share, narratedWholeStackProtocol),
   )
   const recordingOf = (full: Recording<unknown>) => projectionOf(full).recording()
-  const frameOf = memoizeByIdentity(({ recording, cursor, revealsFuture }: Frame<unknown>) =>
+  const frameOf = cacheByIdentity(({ recording, cursor, revealsFuture }: Frame<unknown>) =>
     recordingOf(recording as Recording<unknown>).frame(cursor, revealsFuture),
   )
-  const scenarioOf = memoizeByIdentity((full: Scenario) => layerScenario(full, layer))
-  const treeOf = memoizeByIdentity((full: BranchTree) => full.mapScenarios(scenarioOf))
-  const listingOf = memoizeByIdentity((full: Scenario) => [
+  const scenarioOf = cacheByIdentity((full: Scenario) => layerScenario(full, layer))
+  const treeOf = cacheByIdentity((full: BranchTree) => full.mapScenarios(scenarioOf))
+  const listingOf = cacheByIdentity((full: Scenario) => [
     ...new Set([...pseudocodeForSubprotocol(full, name), ...(name === 'mapreduce' ? HDFS_LISTING : [])]),
   ])
-  return memoizeByIdentity((full: LoadedRun) => ({
+  return cacheByIdentity((full: LoadedRun) => ({
     ...full,
     protocol,
     scenario: scenarioOf(full.scenario),
@@ -72,8 +71,8 @@ export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRu
 
 /**
  * Describes an event in which a node receives a request from another layer. Returns undefined for other events.
- * Commands to the MapReduce client are excluded: its `submit` comes from the user, although a request between layers
- * has the same name.
+ * Commands to the MapReduce client are excluded, because they come from the user, even though `submit` is also the name
+ * of a request between layers.
  */
 function describeHandover({ kind, node, input }: StepEvent): string | undefined {
   const label =
@@ -96,13 +95,4 @@ function layerScenario(full: Scenario, layer: WholeStackLayer): Scenario {
   // The quorum figure draws a client as a writer if the scenario has a put for it. Add a dummy put, so that the store's
   // client is drawn from the first step.
   return layer === 'quorum' ? { ...own, actions: [{ do: 'put', client: STORE_CLIENT_ADDRESS }] } : own
-}
-
-function memoizeByIdentity<Key extends object, Value>(make: (key: Key) => Value): (key: Key) => Value {
-  const made = new WeakMap<Key, Value>()
-  return (key) => {
-    const value = made.get(key) ?? make(key)
-    made.set(key, value)
-    return value
-  }
 }

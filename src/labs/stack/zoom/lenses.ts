@@ -10,8 +10,8 @@ import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
 import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from '../../../protocols/stack/properties.ts'
 import type { ProtocolLayerView } from '../../../store/layerLens.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
-import { createLayerRunExtractor, subprotocolOfLayer } from './layerProjector.ts'
+import { STACK_LAYER_TITLES, subprotocolOfLayer } from '../model/layerNodes.ts'
+import { createLayerRunExtractor } from './layerProjector.ts'
 
 /**
  * The sidebar panes to show when a layer is opened in its own lab, and optionally a second invariant to list. The
@@ -50,8 +50,6 @@ export const SINGLE_LAYER_VIEWS: readonly ProtocolLayerView[] = WHOLE_STACK_LAYE
 function actionsAt(address: Address, { frame }: LoadedRun): ReturnType<ProtocolLayerView['actionsAt']> {
   const node = machineNamesInWorld(frame).find((machine) => nodesOnMachine(machine).includes(address))
   if (node === undefined) return []
-  const steps = nodesOnMachine(node).length
-  return isMachineUp(frame, node)
-    ? [{ label: `Crash machine ${node}`, action: { do: 'crash', node }, steps }]
-    : [{ label: `Recover machine ${node}`, action: { do: 'recover', node }, steps }]
+  const [label, verb] = isMachineUp(frame, node) ? ['Crash', 'crash'] : ['Recover', 'recover']
+  return [{ label: `${label} machine ${node}`, action: { do: verb, node }, steps: nodesOnMachine(node).length }]
 }
