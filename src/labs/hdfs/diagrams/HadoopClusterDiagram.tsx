@@ -28,7 +28,6 @@ export function HadoopClusterDiagram({ frame, hdfs, area }: HdfsDiagramProps) {
         const boxAt = (i: number) => columnOfRect(workerArea, machines.length, 26, i)
         return (
           <>
-            {' '}
             {[NAMENODE_MACHINE, JOB_MACHINE].map(({ x, title, daemon }) => (
               <g key={title}>
                 <DiagramBox box={{ x, y: 0, ...COORDINATOR_SIZE }} look="group" />
@@ -45,7 +44,7 @@ export function HadoopClusterDiagram({ frame, hdfs, area }: HdfsDiagramProps) {
             ))}
             {machines.map((machine, i) => (
               <MachineBox key={machine.name} machine={machine} box={boxAt(i)} />
-            ))}{' '}
+            ))}
             {machines.map(({ name }, i) => (
               <CoordinatorArrows key={name} box={boxAt(i)} />
             ))}

@@ -21,7 +21,7 @@ export function JobPhaseHeadings({ layout, titles }: JobFigureAtStep) {
             </text>
           </g>
         )
-      })}{' '}
+      })}
     </g>
   )
 }

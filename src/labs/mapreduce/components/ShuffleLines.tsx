@@ -20,7 +20,7 @@ export function ShuffleLines({ marks, zoom }: { marks: readonly ShuffleLineShape
           />
           <circle cx={dot.x} cy={dot.y} r={3.5 * zoom} />
         </g>
-      ))}{' '}
+      ))}
     </g>
   )
 }

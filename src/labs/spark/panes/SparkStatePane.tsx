@@ -87,7 +87,7 @@ function ListField({ items, total = items.length, ...field }: ListFieldProps) {
       {total === 0 && <span className={styles.muted}>none</span>}
       {total > shown.length && (
         <span className={styles.muted}>and {(total - shown.length).toLocaleString('en')} more</span>
-      )}{' '}
+      )}
     </InspectorField>
   )
 }
