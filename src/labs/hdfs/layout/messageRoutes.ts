@@ -10,7 +10,7 @@ import type { HdfsLayout } from './hdfsLayout.ts'
  * The two ends of a message's path. Every message passes through the corridor, the horizontal gap between the namenode
  * and the racks. `from` leads from the sender to the corridor, and `to` from the corridor to the receiver.
  */
-export interface HdfsMessageWaypoints {
+interface HdfsMessageWaypoints {
   readonly from: readonly Point[]
   readonly to: readonly Point[]
 }

@@ -49,14 +49,14 @@ export function findJobMessagePath({ from, to, message }: SentMessage, viewModel
   })
   switch (message.kind) {
     case 'assignMap':
-      return toAttempt(master, `m${message.task}.${message.attempt}`)
+      return { from: master, to: { at: 'map', index: message.task } }
     case 'assignReduce':
       return toAttempt(master, `r${message.task}.${message.attempt}`)
     case 'outputs':
     case 'kill':
       return toAttempt(master, message.attempt)
     case 'mapDone':
-      return fromAttempt(`m${message.task}.${message.attempt}`, master)
+      return { from: { at: 'map', index: message.task }, to: master }
     case 'reduceDone':
       return fromAttempt(`r${message.task}.${message.attempt}`, master)
     case 'attemptFailed':

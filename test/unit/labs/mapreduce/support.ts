@@ -55,7 +55,7 @@ export function jobViewModelAt({ recording, config }: RecordedJob, cursor: numbe
   return buildJobViewModel(frame, config)
 }
 
-/** Returns the layout of a frame on a stage of the given size. */
+/** Returns the layout of a frame on a stage of the given size, with the headings of a job without a combiner. */
 export function jobLayoutAt(
   { recording, config }: RecordedJob,
   cursor: number,
@@ -65,7 +65,7 @@ export function jobLayoutAt(
   const frame = recording.frame(cursor) as Frame<unknown>
   const layout = layOutJob(size, 1, countJobTasks(recording.frame(cursor), config), part)
   const picture = buildJobViewModel(frame, config, layout.scale === 'boxes')
-  return layOutJobFigureAtStep(frame, picture, layout, undefined)
+  return layOutJobFigureAtStep(frame, { ...picture, shape: { ...picture.shape, combiner: false } }, layout, undefined)
 }
 
 /** Returns the first step that matches. Throws if there is none. */
