@@ -116,8 +116,11 @@ const isText = (node: Node) => node.type === 'TemplateLiteral' || literalOf(node
 /** Returns the name of a field of an object literal if the field gives a protocol narration, or holds a sentence. */
 function narrationFieldIn(node: Node): string | undefined {
   if (node.type !== 'ObjectExpression') return undefined
+  // A call is skipped, because the schema of a challenge has a field `says` with a description.
   const isNarration = ({ key, value }: Node) =>
-    /^(narration|says|sends|milestone)$/.test(nameOf(key) ?? '') && [...nodesIn(value)].some(isText)
+    /^(narration|says|sends|milestone)$/.test(nameOf(key) ?? '') &&
+    (value as Node).type !== 'CallExpression' &&
+    [...nodesIn(value)].some(isText)
   return nameOf((node.properties as Node[]).find(isNarration)?.key)
 }
 

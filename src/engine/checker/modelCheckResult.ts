@@ -1,6 +1,13 @@
 import type { Address } from '../kernel/role.ts'
 import type { LivenessLimitKind } from './modelCheckSpec.ts'
-import type { ModelCheckTransition } from './successorGenerator.ts'
+import type { ScenarioAction } from '../scenario/scenario.ts'
+
+/** One transition of a model checker trace, in decoded form. */
+export type ModelCheckTransition<M, T> =
+  | { readonly do: 'deliver' | 'drop' | 'duplicate'; readonly from: Address; readonly to: Address; readonly message: M }
+  | { readonly do: 'fire'; readonly node: Address; readonly timer: T }
+  | { readonly do: 'act'; readonly action: ScenarioAction }
+  | { readonly do: 'start' }
 
 /**
  * Why a search ended without a verdict. `states`, `depth` and `memory` name the limit that it reached. `settling` means
@@ -29,7 +36,9 @@ export interface ModelCheckResult {
    * timer events than the search allows.
    */
   readonly waitsForTimers?: true
-  /** Set if a fully asynchronous search finished, but in some run a timer was still set after the last allowed timeout. */
+  /**
+   * Set if a fully asynchronous search finished, but in some run a timer was still set after the last allowed timeout.
+   */
   readonly reachedTimeoutLimit?: true
   readonly limit?: ModelCheckLimitKind
   /** A liveness property is false in some state, but the search has found no state in which it stays false. */

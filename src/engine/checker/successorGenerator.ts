@@ -1,5 +1,5 @@
 import type { KernelInstruction } from '../kernel/instruction.ts'
-import type { Address } from '../kernel/role.ts'
+import type { ModelCheckTransition } from './modelCheckResult.ts'
 import type { Protocol } from '../run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { ModelCheckActionExecutor } from './actionExecutor.ts'
@@ -11,12 +11,7 @@ import type { TimerHandlerInput } from './nodeTransitions.ts'
 import { consumeFaultBudget, isSameVector, type StateVector, type TransitionKind } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 
-/** One transition of a model checker trace, in decoded form. */
-export type ModelCheckTransition<M, T> =
-  | { readonly do: 'deliver' | 'drop' | 'duplicate'; readonly from: Address; readonly to: Address; readonly message: M }
-  | { readonly do: 'fire'; readonly node: Address; readonly timer: T }
-  | { readonly do: 'act'; readonly action: ScenarioAction }
-  | { readonly do: 'start' }
+
 
 /** An action is abandoned if it has not finished after this many inputs. */
 const MAX_INPUTS_PER_ACTION = 5_000

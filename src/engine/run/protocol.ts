@@ -1,6 +1,6 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../checker/modelCheckSpec.ts'
 import type { MilestoneRule, PropertySuite } from '../checker/property.ts'
-import type { ModelCheckTransition } from '../checker/successorGenerator.ts'
+import type { ModelCheckTransition } from '../checker/modelCheckResult.ts'
 import type { Fact } from '../kernel/fact.ts'
 import type { KernelInstruction } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'

@@ -1,4 +1,4 @@
-import type { ModelCheckTransition } from '../../engine/checker/successorGenerator.ts'
+import type { ModelCheckTransition } from '../../engine/checker/modelCheckResult.ts'
 
 /** Describes a transition of the model checker without running its handler, because the user's code may throw. */
 export function describeCustomTransition<M>(
