@@ -1,3 +1,4 @@
+import { validatePartitionGroups } from './validatePartitionGroups.ts'
 import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 import {
   type DocumentPath,
@@ -9,6 +10,30 @@ import {
 /** Returns an error if `count` exceeds `limit`: "expected at most 8 reducers, got 9". */
 export function validateAtMost(path: string, limit: number, noun: string, count: number): ValidationError[] {
   return count > limit ? [validationError(path, `at most ${limit} ${noun}`, count)] : []
+}
+
+/**
+ * Returns an error unless `name` is one of the `known` names. The error suggests a known name with similar spelling.
+ */
+export function validateKnownName(
+  path: string | DocumentPath,
+  name: unknown,
+  known: readonly unknown[],
+  expected = `one of ${known.join(', ')}`,
+): ValidationError[] {
+  return known.includes(name) ? [] : [validationError(path, expected, name, known)]
+}
+
+/** Checks that an action names only nodes that exist, in its field `node` or in the groups of a network partition. */
+export function validateNodesOfAction(
+  { node, groups }: ScenarioAction,
+  path: DocumentPath,
+  nodes: readonly unknown[],
+  expected = `one of ${nodes.join(', ')}`,
+): ValidationError[] {
+  if (groups === undefined) return node === undefined ? [] : validateKnownName([...path, 'node'], node, nodes, expected)
+  const known = new Set(nodes)
+  return validatePartitionGroups(groups as unknown[][], [...path, 'groups'], (name) => (known.has(name) ? undefined : expected), nodes)
 }
 
 /** Returns an error for each item that repeats an earlier item. */

@@ -1,3 +1,5 @@
+import { nonEmptyListSchema } from './configSchemas.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
 import * as v from 'valibot'
 import { type ByteString, encodeUtf8 } from '../engine/input/utf8.ts'
 import { strictObjectSchema, withDescription } from '../engine/scenario/schemaHelpers.ts'
@@ -36,18 +38,19 @@ export function createTextInputSchemas(
     withDescription(
       'Several input files.',
       strictObjectSchema({
-        files: v.pipe(
-          v.array(strictObjectSchema({ name: fileName, text })),
-          v.minLength(1, 'at least one file'),
-          v.maxLength(limits.files, `at most ${limits.files} files`),
-          v.description('The input files, in order.'),
-        ),
+        files: nonEmptyListSchema('The input files, in order.', strictObjectSchema({ name: fileName, text }), 'file', limits.files),
       }),
     ),
   ] as const
 }
 
-/** `texts` holds the contents of the scenario's external files, by path. */
+/** Returns the paths of the built-in texts that must be loaded before a scenario with this config can run. */
+export function builtInTextPathsOf({ config }: Scenario): string[] {
+  const { input } = config as { input?: TextInput }
+  return input !== undefined && 'file' in input ? [input.file] : []
+}
+
+/** Returns the name and the bytes of each input file. `texts` holds the contents of the built-in texts, by path. */
 export function textInputFiles(
   input: TextInput,
   texts: Readonly<Record<string, string>> = {},

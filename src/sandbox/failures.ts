@@ -13,7 +13,17 @@ export interface SandboxWorkBudget {
   remaining: number
 }
 
-type ErrorFactory = (failure: SandboxFailure) => UserCodeError
+export type SandboxErrorFactory = (failure: SandboxFailure) => UserCodeError
+
+/** Returns the result of `work`, or the `UserCodeError` that it throws. */
+export function catchUserCodeError<T>(work: () => T): T | UserCodeError {
+  try {
+    return work()
+  } catch (error) {
+    if (error instanceof UserCodeError) return error
+    throw error
+  }
+}
 
 const LIMIT_FAILURES = {
   work: { problem: 'The code does too much computation', advice: 'Look for an infinite loop.' },
@@ -58,7 +68,7 @@ export function toUserCodeError(
 export function runWithinSandboxLimits<T>(
   interpreter: SandboxInterpreter,
   budget: SandboxWorkBudget,
-  toError: ErrorFactory,
+  toError: SandboxErrorFactory,
   work: () => T,
 ): T {
   interpreter.addFuel(budget.remaining)
@@ -74,7 +84,7 @@ export function runWithinSandboxLimits<T>(
 }
 
 /** Parses the JSON that a setup script returned, and throws if it reports a failure. */
-export function parseSandboxReply(json: string, toError: ErrorFactory): unknown {
+export function parseSandboxReply(json: string, toError: SandboxErrorFactory): unknown {
   const reply = JSON.parse(json) as { failure?: SandboxFailure }
   if (reply.failure !== undefined) throw toError(reply.failure)
   return reply

@@ -1,6 +1,6 @@
 import variant from '@jitl/quickjs-wasmfile-release-sync'
 import loadModule from '@jitl/quickjs-wasmfile-release-sync/emscripten-module'
-import { newQuickJSWASMModuleFromVariant, type QuickJSContext } from 'quickjs-emscripten-core'
+import { newQuickJSWASMModuleFromVariant, type QuickJSContext, type QuickJSHandle } from 'quickjs-emscripten-core'
 import { readQuickJsBinary } from './interpreterFile.ts'
 import { addWasmUsageCounters, type WasmUsageCounters } from './metering.ts'
 
@@ -26,6 +26,9 @@ export interface SandboxSnapshot {
   readonly heap: Uint8Array
 }
 
+/** Runs one operation of a setup script and returns its reply as JSON. `value` is a value inside the interpreter. */
+export type SandboxEntryPoint = (operation: string, json: string, value?: QuickJSHandle) => string
+
 /** QuickJS with hard limits on work, memory and recursion. */
 export interface SandboxInterpreter {
   /**
@@ -42,6 +45,8 @@ export interface SandboxInterpreter {
   resetAndErase(memoryBytes: number, snapshot?: SandboxSnapshot): void
   /** Copies the memory. The value handles that exist now are valid again after each reset to this snapshot. */
   takeSnapshot(): SandboxSnapshot
+  /** Makes the function that a setup script has returned callable from outside the sandbox. */
+  wrapEntryPoint(entryPoint: QuickJSHandle): SandboxEntryPoint
   addFuel(amount: number): void
   /** Returns the remaining fuel: the units of work that the code may still do. */
   fuel(): number
@@ -58,18 +63,18 @@ export interface SandboxInterpreter {
 export async function loadInterpreter(prelude: string): Promise<SandboxInterpreter> {
   const compiled = await WebAssembly.compile(addWasmUsageCounters(await readQuickJsBinary()))
   const memory = new WebAssembly.Memory({ initial: INITIAL_PAGES, maximum: MAX_PAGES })
-  let exports: WebAssembly.Exports = {}
+  let meters!: WasmUsageCounters
   const module = await loadModule({
     wasmMemory: memory,
     async instantiateWasm(imports, onSuccess) {
       const instance = await WebAssembly.instantiate(compiled, imports)
-      exports = instance.exports
-      refill(metersOf(exports), INITIAL_PAGES)
+      meters = instance.exports as unknown as WasmUsageCounters
+      refill(meters, INITIAL_PAGES)
       onSuccess(instance)
-      return exports
+      return instance.exports
     },
   })
-  const meters = metersOf(exports)
+  
   const engine = await newQuickJSWASMModuleFromVariant({
     ...variant,
     importModuleLoader: async () => async () => module,
@@ -139,6 +144,10 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
       module.HEAPU8.fill(0, stackPointer + snapshot.heap.length, meters.pages.value * PAGE_BYTES)
     },
     takeSnapshot,
+    wrapEntryPoint: (entryPoint) => (operation, json, value = context.undefined) => {
+      const values = [context.newString(operation), context.newString(json), value]
+      return context.getString(context.unwrapResult(context.callFunction(entryPoint, context.undefined, values)))
+    },
     addFuel(amount) {
       meters.fuel.value += BigInt(amount)
     },
@@ -162,7 +171,7 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
   }
 }
 
-const metersOf = (exports: WebAssembly.Exports) => exports as unknown as WasmUsageCounters
+
 
 function refill(meters: WasmUsageCounters, pages: number): void {
   meters.fuel.value = RESERVE.fuel

@@ -17,6 +17,11 @@ export const SANDBOX_STEPS_PER_INTERRUPT = 10_000
  * defines one unit of work.
  */
 export const SANDBOX_WORK_LIMIT = { base: 400_000_000, perCharacter: 3000 } as const satisfies Limit
+/**
+ * Restoring a snapshot costs one unit of work for this many bytes, like copying inside the interpreter (metering.ts).
+ */
+export const SNAPSHOT_BYTES_PER_WORK_UNIT = 16
+
 /** Resetting the interpreter takes about as long as this many units of work (see metering.ts). */
 export const WORK_UNITS_PER_SANDBOX_RESET = 200_000
 /**

@@ -1,13 +1,7 @@
+import { nodesInSentence } from '../nodesInSentence.ts'
+import { explanation } from '../explanation.ts'
 import type { StepEvent } from '../../engine/kernel/observer.ts'
-import {
-  type Address,
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  type StepExplanation,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address, changedValueInSentence, messageInSentence, type Sentence, type StepExplanation, say } from '../../engine/kernel/role.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import { nodeNounPhrase } from '../../engine/record/narrate.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
@@ -45,11 +39,9 @@ export const customSentences: FactSentences<CustomFact> = {
   crashed({ before, after }, self) {
     const lost = changedFields(before, after).map((field) => [changedValueInSentence(field)])
     const crashes = say`${nodeNounPhrase(self, true)} crashes`
-    if (lost.length === 0) return { says: say`${crashes} and stops responding` }
+    if (lost.length === 0) return explanation`${crashes} and stops responding`
     const fields = joinSentences(limitItems(lost, (count) => formatCount(count, 'other field')))
-    return {
-      says: say`${crashes}. It loses ${lost.length === 1 ? 'the value' : 'the values'} of ${fields}, because only durable fields survive a crash`,
-    }
+    return explanation`${crashes}. It loses ${lost.length === 1 ? 'the value' : 'the values'} of ${fields}, because only durable fields survive a crash`
   },
 }
 
@@ -62,7 +54,7 @@ function explainLine(line: number, effects: readonly ProtocolEffect[]): StepExpl
     .filter((effect) => effect.line === line)
     .flatMap((effect) => {
       if (effect.kind === 'send') return `sends ${formatCustomMessageLabel({ body: effect.message })}`
-      return effect.kind === 'choose' ? `chooses ${formatValue(effect.options[effect.index] as ProtocolJson)}` : []
+      return effect.kind === 'choose' ? `chooses ${formatChoice(effect)}` : []
     })
   const value = shortenWithEllipsis([...new Set(texts)].join(', '), MAX_VALUE_CHARACTERS)
   return { line: customSourceLineId(line), ...(value && { value }) }
@@ -76,13 +68,8 @@ export function describeCustomEvent({ kind, node, input }: StepEvent): string | 
 }
 
 function generateNarration({ input, before, after, effects }: CustomHandlerRun, node: Address): StepExplanation {
-  const choices = effects.flatMap((effect) =>
-    effect.kind === 'choose' ? [formatValue(effect.options[effect.index] as ProtocolJson)] : [],
-  )
-  const chosen = limitItems(
-    choices.map((text) => [text]),
-    (count) => formatCount(count, 'other value'),
-  )
+  const choices = effects.flatMap((effect) => (effect.kind === 'choose' ? [[formatChoice(effect)]] : []))
+  const chosen = limitItems(choices, (count) => formatCount(count, 'other value'))
   const decisions = [
     ...(chosen.length > 0 ? [say`chooses ${joinSentences(chosen)}`] : []),
     ...limitItems(describeChanges(before, after), (count) => `changes ${formatCount(count, 'other field')}`),
@@ -90,7 +77,7 @@ function generateNarration({ input, before, after, effects }: CustomHandlerRun, 
   const actions = [...describeSends(effects), ...describeTimers(effects)]
   const subject = nodeNounPhrase(node, true)
   if (decisions.length + actions.length === 0)
-    return { says: say`${subject} ${describeInput(input)}. Its state does not change` }
+    return explanation`${subject} ${describeInput(input)}. Its state does not change`
   return {
     says: say`${subject} ${joinSentences([describeInput(input), ...decisions])}`,
     ...(actions.length > 0 && { sends: joinSentences(actions) }),
@@ -121,7 +108,7 @@ function describeChanges(before: CustomNodeState, after: CustomNodeState, prefix
       return describeChanges(old as CustomNodeState, value as CustomNodeState, `${path}.`)
     if (Array.isArray(old) && Array.isArray(value) && isSameData(old, value.slice(0, -1)))
       return [say`appends ${changedValueInSentence(formatValue(value.at(-1)))} to ${path}`]
-    return [say`sets ${path} to ${changedValueInSentence(formatValue(value as ProtocolJson))}`]
+    return [say`sets ${path} to ${changedValueInSentence(formatValue(value))}`]
   })
 }
 
@@ -149,7 +136,7 @@ function describeSends(effects: readonly ProtocolEffect[]): readonly Sentence[] 
 function describeReceivers(nodes: readonly string[]): Sentence {
   if (nodes.length === 1) return nodeNounPhrase(nodes[0] as string)
   if (nodes.length > MAX_NAMED_ITEMS) return [formatCount(nodes.length, 'node')]
-  return say`nodes ${joinSentences(nodes.map((node) => [nodeInSentence(node)]))}`
+  return say`nodes ${nodesInSentence(nodes)}`
 }
 
 /** Only the last call for each timer counts, because it replaces the earlier calls. */
@@ -170,7 +157,9 @@ function quoteMessage(body: ProtocolJson): Sentence {
   return say`${label} (${shortenWithEllipsis(fields.join(', '), MAX_MESSAGE_FIELD_CHARACTERS)})`
 }
 
-const formatValue = (value: ProtocolJson): string =>
+const formatChoice = ({ options, index }: ProtocolEffect & { kind: 'choose' }): string => formatValue(options[index])
+
+const formatValue = (value: ProtocolJson | undefined): string =>
   shortenWithEllipsis(formatProtocolValue(value), MAX_VALUE_CHARACTERS)
 
 function limitItems(items: readonly Sentence[], describeRest: (count: number) => string): readonly Sentence[] {

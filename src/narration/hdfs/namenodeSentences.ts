@@ -1,3 +1,4 @@
+import { explanation } from '../explanation.ts'
 import {
   type Address,
   changedValueInSentence,
@@ -113,12 +114,8 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     },
   ],
 
-  maintenanceStarted: () => ({
-    says: say`The ${namenode} ${changedValueInSentence('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
-  }),
-  datanodeHeartbeatReceived: ({ datanode }) => ({
-    says: say`The ${namenode} receives a heartbeat from datanode ${nodeInSentence(datanode)}`,
-  }),
+  maintenanceStarted: () => explanation`The ${namenode} ${changedValueInSentence('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
+  datanodeHeartbeatReceived: ({ datanode }) => explanation`The ${namenode} receives a heartbeat from datanode ${nodeInSentence(datanode)}`,
   datanodeMarkedAlive: ({ datanode }) => ({
     line: 'watch.back',
     value: datanode,
@@ -130,10 +127,8 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     outcome: true,
     says: say`The ${namenode} ${changedValueInSentence(`marks ${formatTruncatedList(datanodes)} dead`)} after missed heartbeats`,
   }),
-  datanodesChecked: () => ({ says: say`The ${namenode} checks the heartbeats and detects no new failure` }),
-  datanodeChecksPaused: () => ({
-    says: say`The ${namenode} receives no heartbeats at all, so it stops checking the datanodes for now`,
-  }),
+  datanodesChecked: () => explanation`The ${namenode} checks the heartbeats and detects no new failure`,
+  datanodeChecksPaused: () => explanation`The ${namenode} receives no heartbeats at all, so it stops checking the datanodes for now`,
   replicasRejected({ datanode, garbage, stale, surplus }) {
     const holder = nodeInSentence(datanode)
     const garbageNote = {
@@ -151,9 +146,7 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
       return {
         line: 'report.surplus',
         value: block,
-        ...(block === sameReason[0] && {
-          says: say`The ${namenode} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${holder}, ${DELETION_REASONS[reason]}`,
-        }),
+        ...(block === sameReason[0] && explanation`The ${namenode} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${holder}, ${DELETION_REASONS[reason]}`),
       }
     })
     const replicas = garbage.length + stale.length + surplus.length === 1 ? 'that replica' : 'those replicas'
@@ -165,7 +158,7 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     ]
   },
 
-  replicasMissing: () => ({ says: say`The ${namenode} finds that replicas are missing` }),
+  replicasMissing: () => explanation`The ${namenode} finds that replicas are missing`,
   reReplicationStarted({ transfers }) {
     // The other transfers appear in the list of under-replicated blocks.
     const { block, from, to, live, wanted } = transfers[0] as ReplicaTransfer
@@ -184,9 +177,7 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     value: formatTruncatedList(blocks),
     sends: say`revokes the lease on ${formatTruncatedList(blocks)}, so that no append is missed during re-replication`,
   }),
-  outdatedCopyIgnored: ({ block, datanode }) => ({
-    says: say`The ${namenode} ignores the new replica on ${nodeInSentence(datanode)}, because a record was appended to ${block} during the transfer`,
-  }),
+  outdatedCopyIgnored: ({ block, datanode }) => explanation`The ${namenode} ignores the new replica on ${nodeInSentence(datanode)}, because a record was appended to ${block} during the transfer`,
   replicaRecorded: ({ block, datanode, live, wanted }) => ({
     line: 'received.note',
     value: live === undefined ? 'complete' : `${live} of ${wanted}`,
@@ -241,9 +232,7 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     outcome: true,
     says: say`Datanode ${datanode} missed a record, so ${changedValueInSentence(`its replica of ${block} is stale`)}`,
   }),
-  leaseRefused: ({ block, datanode }) => ({
-    says: say`The ${namenode} refuses to grant ${nodeInSentence(datanode)} the lease on ${block}`,
-  }),
+  leaseRefused: ({ block, datanode }) => explanation`The ${namenode} refuses to grant ${nodeInSentence(datanode)} the lease on ${block}`,
   leaseGranted: ({ block, primary, secondaries }) => ({
     line: 'lease.grant',
     value: primary,
@@ -259,13 +248,11 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     says: say`The ${namenode} ${changedValueInSentence(`gets the lease on ${block} back`)}, so it can now re-replicate the block`,
   }),
 
-  balancerAlreadyRunning: () => ({ says: say`The ${namenode} ignores the request, because it is already rebalancing` }),
+  balancerAlreadyRunning: () => explanation`The ${namenode} ignores the request, because it is already rebalancing`,
   balancerRoundPlanned: ({ round, moveCount }) => ({
     line: 'balance.pair',
     value: `round ${round}`,
-    ...(round === 1 && {
-      says: say`The ${namenode} ${changedValueInSentence('starts rebalancing')}, with ${formatCount(moveCount, 'block')} to move in the first round`,
-    }),
+    ...(round === 1 && explanation`The ${namenode} ${changedValueInSentence('starts rebalancing')}, with ${formatCount(moveCount, 'block')} to move in the first round`),
   }),
   blockMoveStarted: ({ block, from, to, sourceUse, targetUse }) => ({
     line: 'balance.copy',

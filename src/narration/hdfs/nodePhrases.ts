@@ -12,6 +12,4 @@ export const nodeAsSentenceSubject = (address: Address): Sentence =>
 export const nodeAsSentenceObject = (address: Address): Sentence =>
   isRoleName(address) ? say`the ${nodeInSentence(address)}` : [nodeInSentence(address)]
 
-/** Several nodes inside a sentence: "w1, w2 and w3". */
-export const nodesInSentence = (names: readonly string[]): Sentence =>
-  names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), nodeInSentence(name)])
+

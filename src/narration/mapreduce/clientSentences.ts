@@ -1,3 +1,4 @@
+import { explanation } from '../explanation.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { JobClientFact } from '../../protocols/mapreduce/facts.ts'
@@ -14,14 +15,14 @@ export const jobClientSentences: FactSentences<JobClientFact> = {
     value: formatCount(fileCount, 'file'),
     says: say`The ${client} starts to ${changedValueInSentence('write the input to HDFS')}`,
   }),
-  inputFileWritten: ({ file }) => ({ says: say`The ${client} has ${changedValueInSentence(`written file ${file}`)}` }),
-  inputWritten: () => ({ says: say`The ${client} has ${changedValueInSentence('written all the input')} to HDFS` }),
+  inputFileWritten: ({ file }) => explanation`The ${client} has ${changedValueInSentence(`written file ${file}`)}`,
+  inputWritten: () => explanation`The ${client} has ${changedValueInSentence('written all the input')} to HDFS`,
   jobSubmitted: ({ chain }) => ({
     line: 'submit.job',
     value: 'job',
     sends: say`submits ${formatJobInChain(chain)} to the ${nodeInSentence(MAPREDUCE_MASTER)}`,
   }),
-  alreadySubmitted: () => ({ says: say`The ${client} has already submitted its job` }),
+  alreadySubmitted: () => explanation`The ${client} has already submitted its job`,
   submissionConfirmed: () => ({
     line: 'submit.wait',
     says: say`The ${client} learns that the master has accepted the job, and waits for the job to finish`,
@@ -38,12 +39,8 @@ export const jobClientSentences: FactSentences<JobClientFact> = {
       ? say`The ${client} learns that ${changedValueInSentence('the job has failed')}: ${formatJobFailure(why)}`
       : say`The ${client} learns that ${changedValueInSentence(isChain ? 'the last job is done' : 'the job is done')}. The output files are in HDFS`,
   }),
-  jobOutcomeUnknown: () => ({ says: say`The ${client} does not know whether its job has succeeded` }),
-  jobAbortedByClient: ({ why }) => ({
-    says: say`The ${client} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`,
-  }),
-  jobResubmitted: ({ chain }) => ({
-    says: say`The ${client} ${changedValueInSentence(`runs ${chain ? formatJobInChain(chain) : 'the failed job'} again`)}`,
-  }),
-  nothingToResubmit: () => ({ says: say`The ${client} has no failed job to run again` }),
+  jobOutcomeUnknown: () => explanation`The ${client} does not know whether its job has succeeded`,
+  jobAbortedByClient: ({ why }) => explanation`The ${client} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`,
+  jobResubmitted: ({ chain }) => explanation`The ${client} ${changedValueInSentence(`runs ${chain ? formatJobInChain(chain) : 'the failed job'} again`)}`,
+  nothingToResubmit: () => explanation`The ${client} has no failed job to run again`,
 }

@@ -1,3 +1,5 @@
+import { nodesInSentence } from '../nodesInSentence.ts'
+import { explanation } from '../explanation.ts'
 import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { hadoopTaskCounters } from '../../protocols/mapreduce/counters.ts'
@@ -12,7 +14,6 @@ import {
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../protocols/mapreduce/text/taskNames.ts'
-import { nodesInSentence } from '../hdfs/nodePhrases.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { formatJobInChain, formatMapReduceTasks } from './jobPhrases.ts'
 
@@ -64,26 +65,20 @@ export const jobMasterSentences: FactSentences<JobMasterFact> = {
   jobEnded: ({ why, chain }) => ({
     line: 'done.end',
     value: why ? 'failed' : 'done',
-    ...(why && { says: say`The ${master} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}` }),
+    ...(why && explanation`The ${master} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`),
     sends: say`tells the ${client} that ${formatJobInChain(chain)} ${why ? 'has failed' : 'is done'}`,
   }),
   jobEndResent: () => ({ sends: say`tells the ${client} again that the job has ended` }),
   jobClosed({ hasReducers, isWordCount, reports }) {
     if (!hasReducers)
-      return { says: say`The ${master} has finished the job. It had no reducers, so no data was shuffled` }
+      return explanation`The ${master} has finished the job. It had no reducers, so no data was shuffled`
     const { REDUCE_OUTPUT_RECORDS, SHUFFLED_BYTES } = hadoopTaskCounters([], reports)
     // A user's reducer may write several rows with the same key.
     const output = formatCount(REDUCE_OUTPUT_RECORDS, isWordCount ? 'key' : 'row')
-    return {
-      says: say`The ${master} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${output}`,
-    }
+    return explanation`The ${master} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${output}`
   },
-  chainedJobClosed: ({ chain, read, written }) => ({
-    says: say`The ${master} has finished ${formatJobInChain(chain)}, which read ${formatCount(read, 'byte')} from HDFS and wrote ${formatCount(written, 'byte')} to HDFS`,
-  }),
-  failedJobClosed: ({ why }) => ({
-    says: say`The ${master} has ended the job, which failed: ${formatJobFailure(why)}`,
-  }),
+  chainedJobClosed: ({ chain, read, written }) => explanation`The ${master} has finished ${formatJobInChain(chain)}, which read ${formatCount(read, 'byte')} from HDFS and wrote ${formatCount(written, 'byte')} to HDFS`,
+  failedJobClosed: ({ why }) => explanation`The ${master} has ended the job, which failed: ${formatJobFailure(why)}`,
 
   attemptAssigned: ({ task, worker, locality, backup }) => [
     ...(locality ? [{ line: 'schedule.near', value: `${task}: ${worker}, ${LOCALITY_LABELS[locality]}` }] : []),
@@ -119,9 +114,7 @@ export const jobMasterSentences: FactSentences<JobMasterFact> = {
         : say`The ${master} records that ${changedValueInSentence(`reducer ${task} is done`)}`,
     },
   ],
-  reducerCopyRecorded: ({ task, isShuffleComplete }) => ({
-    says: say`The ${master} learns that reducer ${task} has fetched all its input${isShuffleComplete ? ', which ends the shuffle' : ''}`,
-  }),
+  reducerCopyRecorded: ({ task, isShuffleComplete }) => explanation`The ${master} learns that reducer ${task} has fetched all its input${isShuffleComplete ? ', which ends the shuffle' : ''}`,
   reducersNotified: ({ reducers }) => ({
     line: 'done.tell',
     value: reducers.join(', '),
@@ -140,9 +133,7 @@ export const jobMasterSentences: FactSentences<JobMasterFact> = {
     value: attempt,
     says: say`The ${master} learns that ${changedValueInSentence(`an attempt at ${formatMapReduceTask(attempt)} has failed`)}: ${formatJobFailure(why)}`,
   }),
-  fetchFailureReceived: ({ map, worker }) => ({
-    says: say`The ${master} learns that the output of map task ${map} cannot be fetched from worker ${nodeInSentence(worker)}`,
-  }),
+  fetchFailureReceived: ({ map, worker }) => explanation`The ${master} learns that the output of map task ${map} cannot be fetched from worker ${nodeInSentence(worker)}`,
   unfetchableMapRequeued: ({ map }) => ({
     line: 'tick.rerun',
     value: `m${map}`,
@@ -168,10 +159,10 @@ export const jobMasterSentences: FactSentences<JobMasterFact> = {
       sends: say`pings ${formatCount(count, 'worker')}`,
     },
   ],
-  pingsStopped: () => ({ says: say`The ${master} stops pinging the workers, because the job is over` }),
+  pingsStopped: () => explanation`The ${master} stops pinging the workers, because the job is over`,
   workerHeartbeatReceived: ({ worker, hasLostAssignments }) => ({
     line: 'tick.ping',
-    ...(!hasLostAssignments && { says: say`The ${master} receives a heartbeat from worker ${nodeInSentence(worker)}` }),
+    ...(!hasLostAssignments && explanation`The ${master} receives a heartbeat from worker ${nodeInSentence(worker)}`),
   }),
   workerRegistered: ({ worker }) => ({
     line: 'tick.ping',

@@ -1,3 +1,4 @@
+import { explanation } from '../explanation.ts'
 import { type Address, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
@@ -32,7 +33,7 @@ export function findStuckMapReduceWork(world: World<MapReduceState>, { actions, 
   const isOver = client.phase === 'idle' || client.phase === 'done'
   if (isOver && !isReading) {
     const mismatch = findCombinerOutputMismatch(cluster)
-    return mismatch === undefined ? describeUnavailableBlocks(cluster) : [{ says: say`${mismatch.change}` }]
+    return mismatch === undefined ? describeUnavailableBlocks(cluster) : [explanation`${mismatch.change}`]
   }
   if (isDown(MAPREDUCE_CLIENT)) return [waitsForClient]
   if (client.phase === 'failed') return [failedJob(formatJobFailure(client.why as JobFailure), world)]
@@ -52,7 +53,7 @@ export function findUserFunctionFailure(end: World<MapReduceState>): StuckWork |
   if (job?.phase !== 'failed' || job.why === null) return undefined
   const { kind } = rootCauseOfFailure(job.why)
   if (kind !== 'functionThrew' && kind !== 'functionStopped' && kind !== 'chainLimit') return undefined
-  return { says: say`The job has failed: ${formatJobFailure(job.why)}` }
+  return explanation`The job has failed: ${formatJobFailure(job.why)}`
 }
 
 /** Describes a job that never started, because the client was down when it should have submitted the job. */

@@ -1,3 +1,4 @@
+import { explanation } from '../explanation.ts'
 import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { SparkDriverFact } from '../../protocols/spark/facts.ts'
@@ -68,16 +69,14 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
       : cached === undefined
         ? ''
         : `${tasks.length > 1 ? ' on the executors that' : ', which'} cached ${formatRddName(lineage[cached.rdd] as Rdd)} earlier`
-    return { says: say`${THE_DRIVER} launches ${launched}${reason}` }
+    return explanation`${THE_DRIVER} launches ${launched}${reason}`
   },
   taskSucceeded({ task: { executor, stage, shuffle }, missingTasks }) {
     if (missingTasks > 0)
-      return {
-        says: say`${executorInSentence(executor)} ${shuffle === null ? 'returns its result' : 'reports its shuffle file'} to the driver. Stage ${stage} still needs ${formatCount(missingTasks, 'task')}`,
-      }
+      return explanation`${executorInSentence(executor)} ${shuffle === null ? 'returns its result' : 'reports its shuffle file'} to the driver. Stage ${stage} still needs ${formatCount(missingTasks, 'task')}`
     return shuffle === null
       ? []
-      : { says: say`${changedValueInSentence(`Stage ${stage} ends`)}, because all its shuffle files are written` }
+      : explanation`${changedValueInSentence(`Stage ${stage} ends`)}, because all its shuffle files are written`
   },
   jobEnded: ({ job, needsAnotherJob }) => ({
     line: sparkProgramLineId(job.action.line),
@@ -93,18 +92,10 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
     says: [actionCount > 0 ? 'The program ends' : 'The program ends without an action, so no task ever runs'],
   }),
 
-  taskResent: ({ task }) => ({
-    says: say`${THE_DRIVER} has no result of ${formatSparkTask(task)} yet. A message may be lost, so it sends the task to executor ${nodeInSentence(task.executor)} again`,
-  }),
-  taskStillRunning: ({ task }) => ({
-    says: say`${executorInSentence(task.executor)} is alive, so the driver keeps waiting`,
-  }),
-  fetchFailureReported: ({ task, source }) => ({
-    says: say`${executorInSentence(task.executor)} reports that it could not fetch its input from executor ${nodeInSentence(source)}`,
-  }),
-  executorTimedOut: ({ executor }) => ({
-    says: say`${executorInSentence(executor)} does not reply, so the driver marks it lost`,
-  }),
+  taskResent: ({ task }) => explanation`${THE_DRIVER} has no result of ${formatSparkTask(task)} yet. A message may be lost, so it sends the task to executor ${nodeInSentence(task.executor)} again`,
+  taskStillRunning: ({ task }) => explanation`${executorInSentence(task.executor)} is alive, so the driver keeps waiting`,
+  fetchFailureReported: ({ task, source }) => explanation`${executorInSentence(task.executor)} reports that it could not fetch its input from executor ${nodeInSentence(source)}`,
+  executorTimedOut: ({ executor }) => explanation`${executorInSentence(executor)} does not reply, so the driver marks it lost`,
   executorLost({ executor, cachedPartitions, shuffleFiles }) {
     const lost = formatStoredData(cachedPartitions, shuffleFiles)
     return {
@@ -114,20 +105,12 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
           : say`${THE_DRIVER} marks the data on executor ${nodeInSentence(executor)} as missing: ${errorInSentence(lost)}`,
     }
   },
-  lostExecutorsProbed: ({ count }) => ({
-    says: say`${THE_DRIVER} ${count > 0 ? 'asks each lost executor to restart' : 'needs no executor to restart'}`,
-  }),
-  executorRegistered: ({ executor }) => ({
-    says: say`${executorInSentence(executor)} has restarted without its data, and can run tasks again`,
-  }),
-  jobAborted: ({ task, failures }) => ({
-    says: say`${THE_DRIVER} ${errorInSentence('aborts the job')}, because ${formatSparkTask(task)} failed ${failures} times`,
-  }),
-  driverIgnoredMessage: () => ({ says: say`${THE_DRIVER} ignores a duplicated or outdated message` }),
-  driverCrashed: () => ({ says: say`${THE_DRIVER} crashes. Only the driver knows the lineage, so the program fails` }),
-  driverRecovered: () => ({
-    says: say`${THE_DRIVER} restarts. It can run the program again, but only from the beginning`,
-  }),
+  lostExecutorsProbed: ({ count }) => explanation`${THE_DRIVER} ${count > 0 ? 'asks each lost executor to restart' : 'needs no executor to restart'}`,
+  executorRegistered: ({ executor }) => explanation`${executorInSentence(executor)} has restarted without its data, and can run tasks again`,
+  jobAborted: ({ task, failures }) => explanation`${THE_DRIVER} ${errorInSentence('aborts the job')}, because ${formatSparkTask(task)} failed ${failures} times`,
+  driverIgnoredMessage: () => explanation`${THE_DRIVER} ignores a duplicated or outdated message`,
+  driverCrashed: () => explanation`${THE_DRIVER} crashes. Only the driver knows the lineage, so the program fails`,
+  driverRecovered: () => explanation`${THE_DRIVER} restarts. It can run the program again, but only from the beginning`,
 }
 
 function describeNewRdds(rdds: readonly Rdd[]): string {

@@ -1,3 +1,5 @@
+import { sumOfField } from '../../protocols/collections.ts'
+import { explanation } from '../explanation.ts'
 import {
   changedValueInSentence,
   errorInSentence,
@@ -26,7 +28,9 @@ function lookUpIn(lineage: readonly Rdd[]) {
   return { rddOf, nameOf: (item: RddPartition) => formatRddPartition(rddOf(item), item.partition) }
 }
 
-/** Returns the last partition that a task computes again because it was lost, and the last because it was not cached. */
+/**
+ * Returns the last partition that a task computes again because it was lost, and the last because it was not cached.
+ */
 export function findRecomputedPartitions({ computes }: SparkTask) {
   const cached = computes.findLast(({ isCached }) => isCached)
   return {
@@ -69,9 +73,7 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
           ? say`${executorInSentence(self)} has no records for the task of executor ${nodeInSentence(reader)}, so it sends an empty block`
           : say`${executorInSentence(self)} sends ${formatCount(records, 'record')} to executor ${nodeInSentence(reader)}, from ${block === null ? 'its cache' : `the shuffle block for partition ${block}`}`,
   }),
-  blocksReceived: ({ from, records, isComplete }, self) => ({
-    says: say`${executorInSentence(self)} receives ${formatCount(records, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'The task has all its input now, so it starts to compute' : 'The task waits for the rest of its input'}`,
-  }),
+  blocksReceived: ({ from, records, isComplete }, self) => explanation`${executorInSentence(self)} receives ${formatCount(records, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'The task has all its input now, so it starts to compute' : 'The task waits for the rest of its input'}`,
   taskComputed({ report: { task, written }, lineage }, self) {
     const { rddOf, nameOf } = lookUpIn(lineage)
     const { computes } = task
@@ -87,35 +89,23 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
     else if (computes.length === 0) work = say`computes no partition, because ${nameOf(task)} is cached`
     else if (computes.length > 1) work = say`${work} in one pass through ${computes.length} RDDs`
     const records = formatCount(
-      written.reduce((sum, { count }) => sum + count, 0),
+      sumOfField(written, 'count'),
       'record',
     )
     const output =
       task.shuffle === null ? 'sends the task’s result to the driver' : `writes ${records} to a shuffle file`
     return [
       ...[...computes, lost ?? task].map((item) => ({ line: sparkProgramLineId(rddOf(item).line) })),
-      { says: say`${executorInSentence(self)} ${work}. It ${output}` },
+      explanation`${executorInSentence(self)} ${work}. It ${output}`,
     ]
   },
 
-  outdatedTaskRefused: (_, self) => ({
-    says: say`${executorInSentence(self)} refuses a task that was planned before its restart, and registers again`,
-  }),
-  duplicateTaskAnswered: ({ task, isRunning }, self) => ({
-    says: say`${executorInSentence(self)} already has ${formatSparkTask(task)}, so it replies ${isRunning ? 'that the task is still running' : 'with the same outcome again'}`,
-  }),
-  fetchRetried: ({ source }, self) => ({
-    says: say`${executorInSentence(self)} has no reply from executor ${nodeInSentence(source)}, so it sends its fetch request again`,
-  }),
-  fetchFailed: ({ task, source, cause }, self) => ({
-    says: say`${executorInSentence(source)} ${cause === 'timeout' ? 'does not reply' : 'has lost the data'}, so ${errorInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(self)}`,
-  }),
-  restartRequested: (_, self) => ({
-    says: say`${executorInSentence(self)} learns that the driver marked it lost, so it registers as a new, empty executor`,
-  }),
-  executorIgnoredMessage: (_, self) => ({
-    says: say`${executorInSentence(self)} ignores a duplicated or outdated message`,
-  }),
+  outdatedTaskRefused: (_, self) => explanation`${executorInSentence(self)} refuses a task that was planned before its restart, and registers again`,
+  duplicateTaskAnswered: ({ task, isRunning }, self) => explanation`${executorInSentence(self)} already has ${formatSparkTask(task)}, so it replies ${isRunning ? 'that the task is still running' : 'with the same outcome again'}`,
+  fetchRetried: ({ source }, self) => explanation`${executorInSentence(self)} has no reply from executor ${nodeInSentence(source)}, so it sends its fetch request again`,
+  fetchFailed: ({ task, source, cause }, self) => explanation`${executorInSentence(source)} ${cause === 'timeout' ? 'does not reply' : 'has lost the data'}, so ${errorInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(self)}`,
+  restartRequested: (_, self) => explanation`${executorInSentence(self)} learns that the driver marked it lost, so it registers as a new, empty executor`,
+  executorIgnoredMessage: (_, self) => explanation`${executorInSentence(self)} ignores a duplicated or outdated message`,
   executorCrashed({ cachedPartitions, shuffleFiles }, self) {
     const data = formatStoredData(cachedPartitions, shuffleFiles)
     return {
@@ -125,7 +115,5 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
           : say`${executorInSentence(self)} crashes and loses ${errorInSentence(data)}. The driver does not know this yet`,
     }
   },
-  executorRecovered: (_, self) => ({
-    says: say`${executorInSentence(self)} restarts with no cache and no shuffle files, and registers with the driver`,
-  }),
+  executorRecovered: (_, self) => explanation`${executorInSentence(self)} restarts with no cache and no shuffle files, and registers with the driver`,
 }

@@ -1,3 +1,4 @@
+import { nodesInSentence } from '../nodesInSentence.ts'
 import {
   type Address,
   changedValueInSentence,
@@ -8,13 +9,7 @@ import {
 } from '../../engine/kernel/role.ts'
 import type { ThreadsFact } from '../../protocols/threads/facts.ts'
 
-/** Lists thread names as "A, B and C". */
-export function formatThreadList(names: readonly string[]): Sentence {
-  return names.flatMap((name, i) => [
-    ...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']),
-    nodeInSentence(name),
-  ])
-}
+
 
 /** Describes a thread's access to shared memory. The sentence omits its subject, the thread's name. */
 export function describeMemoryAccess(
@@ -23,7 +18,7 @@ export function describeMemoryAccess(
 ): Sentence {
   const { before, value, waits, holder, woken } = answer
   const lock = lockNoun === undefined ? `lock ${on}` : on
-  const others = formatThreadList(woken)
+  const others = nodesInSentence(woken)
   switch (op) {
     case 'read':
       return say`reads ${changedValueInSentence(String(value))} from the shared variable “${on}”`

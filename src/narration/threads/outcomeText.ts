@@ -1,4 +1,4 @@
-import { formatCount } from '../../engine/text/plural.ts'
+import { encodeThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
 import type { ThreadsOutcome, ThreadsOutcomeWithoutCount } from '../../protocols/threads/releasedCodes.ts'
 
 export const THREADS_OUTCOME_TEXTS: Readonly<Record<ThreadsOutcomeWithoutCount, string>> = {
@@ -25,13 +25,6 @@ export const THREADS_OUTCOME_TEXTS: Readonly<Record<ThreadsOutcomeWithoutCount, 
   eachJobOnce: 'every job is done once',
 }
 
-export function formatThreadsOutcome(outcome: ThreadsOutcome): string {
-  switch (outcome.kind) {
-    case 'counter':
-      return `counter is ${outcome.count}`
-    case 'haircuts':
-      return formatCount(outcome.count, 'haircut')
-    default:
-      return THREADS_OUTCOME_TEXTS[outcome.kind]
-  }
-}
+/** The code of an outcome with a count, such as "3 haircuts", also serves as its text. */
+export const formatThreadsOutcome = (outcome: ThreadsOutcome): string =>
+  'count' in outcome ? encodeThreadsOutcome(outcome) : THREADS_OUTCOME_TEXTS[outcome.kind]

@@ -1,9 +1,10 @@
+import { nodesInSentence } from '../nodesInSentence.ts'
+import { explanation } from '../explanation.ts'
 import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { type ThreadStatus, ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
-import { formatThreadList } from './memoryAccessText.ts'
 
 /** Describes the object or message that a thread is waiting for: "fork 2 (held by P2)". */
 export function describeWhatThreadWaitsFor({ memory }: ThreadsSnapshot, { waitsAt }: ThreadStatus): string {
@@ -17,7 +18,7 @@ export function findStuckThreads(world: World<ThreadsNodeState>): StuckWork[] {
   const snapshot = new ThreadsSnapshot(world)
   const { deadlocked, deadlockCycle, blockedByKilled, killed, ready } = snapshot
   if (deadlockCycle.length > 1)
-    return [{ says: say`Deadlock: threads ${formatThreadList(deadlockCycle)} wait for each other in a cycle` }]
+    return [explanation`Deadlock: threads ${nodesInSentence(deadlockCycle)} wait for each other in a cycle`]
   const describeWaits = (names: readonly string[]) =>
     snapshot.threads
       .filter(({ name }) => names.includes(name))
@@ -25,13 +26,13 @@ export function findStuckThreads(world: World<ThreadsNodeState>): StuckWork[] {
         (thread, i): Sentence =>
           say`${i === 0 ? '' : ', '}${nodeInSentence(thread.name)} ${i === 0 ? 'waits ' : ''}for ${describeWhatThreadWaitsFor(snapshot, thread)}`,
       )
-  if (deadlocked.length > 0) return [{ says: say`Deadlock: ${describeWaits(deadlocked)}` }]
+  if (deadlocked.length > 0) return [explanation`Deadlock: ${describeWaits(deadlocked)}`]
   if (blockedByKilled.length > 0) {
     const subject =
-      killed.length === 1 ? say`Thread ${formatThreadList(killed)} was` : say`Threads ${formatThreadList(killed)} were`
-    return [{ says: say`${subject} killed, and no other thread can continue: ${describeWaits(blockedByKilled)}` }]
+      killed.length === 1 ? say`Thread ${nodesInSentence(killed)} was` : say`Threads ${nodesInSentence(killed)} were`
+    return [explanation`${subject} killed, and no other thread can continue: ${describeWaits(blockedByKilled)}`]
   }
   return ready.length > 0 && snapshot.memory.scheduler === 'chance' && snapshot.memory.gaveWay.length > 0
-    ? [{ says: say`The run stops here, but threads ${formatThreadList(ready)} could keep retrying forever` }]
+    ? [explanation`The run stops here, but threads ${nodesInSentence(ready)} could keep retrying forever`]
     : []
 }

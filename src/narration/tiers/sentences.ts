@@ -1,3 +1,4 @@
+import { explanation } from '../explanation.ts'
 import {
   type Address,
   changedValueInSentence,
@@ -82,19 +83,13 @@ export const tiersSentences: FactSentences<TiersFact> = {
     line: message.kind === 'part' || message.kind === 'row' ? 'answer.reply' : 'update.reply',
     says: say`${webServer(self)} ignores ${quote(message)} from ${nodeInSentence(from)}, because it is no longer waiting for this reply`,
   }),
-  hedgeDue: ({ after_ms, missing }, self) => ({
-    says: say`After ${after_ms} ms, web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}, so it makes a hedged request`,
-  }),
-  timedOut: ({ missing }, self) => ({
-    says: say`${errorInSentence('Timeout')}: web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}`,
-  }),
+  hedgeDue: ({ after_ms, missing }, self) => explanation`After ${after_ms} ms, web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}, so it makes a hedged request`,
+  timedOut: ({ missing }, self) => explanation`${errorInSentence('Timeout')}: web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}`,
   responseSent: ({ message }) => ({
     line: message.kind === 'page' ? 'answer.reply' : 'update.reply',
     sends: say`sends ${quote(message)} back to the user`,
   }),
-  webServerRecovered: (_, self) => ({
-    says: say`${webServer(self)} recovers. Any requests that it was handling are lost`,
-  }),
+  webServerRecovered: (_, self) => explanation`${webServer(self)} recovers. Any requests that it was handling are lost`,
 
   cacheHit: ({ key }, self) => ({
     line: 'ask.if',
@@ -124,9 +119,7 @@ export const tiersSentences: FactSentences<TiersFact> = {
         ? say`${replica(self)} recovers from its crash with ${changedValueInSentence('an empty cache')}`
         : say`${replica(self)} is cleared, so ${changedValueInSentence('its cache is now empty')}`,
   }),
-  stalled: (_, self) => ({
-    says: say`${replica(self)} is busy with other work, so ${changedValueInSentence('its next reply will be slow')}`,
-  }),
+  stalled: (_, self) => explanation`${replica(self)} is busy with other work, so ${changedValueInSentence('its next reply will be slow')}`,
   replicaReplied: ({ message, web, isStalled }) => ({
     line: message.kind === 'part' ? 'ask.return' : 'put.return',
     sends: say`sends ${quote(message)} to web server ${nodeInSentence(web)}${isStalled ? ', but this reply will be slow' : ''}`,
@@ -153,7 +146,7 @@ export const tiersSentences: FactSentences<TiersFact> = {
     line: 'rebuild.publish',
     says: say`The ${INDEX} ${changedValueInSentence('switches to its new version')}, which the background job has built`,
   }),
-  indexRecovered: () => ({ says: say`The ${INDEX} recovers with an empty queue` }),
+  indexRecovered: () => explanation`The ${INDEX} recovers with an empty queue`,
   rowRead: ({ row, key, seeks }) => ({
     line: 'db.read',
     says: say`${DATABASE} reads ${keyInSentence(key)} from disk${seeks > 1 ? ' with two seeks, because the index is out of date' : ''}`,
@@ -182,7 +175,5 @@ export const tiersSentences: FactSentences<TiersFact> = {
     says: say`The ${nodeInSentence(self)} node finishes the background job`,
     sends: say`sends the rebuilt index to the ${INDEX} node in a ${messageInSentence('publish')} message`,
   }),
-  backgroundJobsRecovered: (_, self) => ({
-    says: say`The ${nodeInSentence(self)} node recovers. Any job that was running is lost`,
-  }),
+  backgroundJobsRecovered: (_, self) => explanation`The ${nodeInSentence(self)} node recovers. Any job that was running is lost`,
 }

@@ -1,17 +1,13 @@
+import { validateNodesOfAction } from '../formatChecks.ts'
+import { validateKnownName } from '../formatChecks.ts'
 import * as v from 'valibot'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, scenarioSchema, textSchema } from '../../engine/scenario/schema.ts'
 import { isObject, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
-import {
-  type DocumentPath,
-  type IsValidAtPath,
-  type ValidationError,
-  validationError,
-} from '../../engine/scenario/validationError.ts'
+import { type DocumentPath, type IsValidAtPath, type ValidationError } from '../../engine/scenario/validationError.ts'
 import { actionsAcceptedBySchema } from '../formatChecks.ts'
-import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { PROTOCOL_LIMITS } from './runtime/limits.ts'
 import { loadProtocolModule, validateProtocolInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
@@ -61,12 +57,7 @@ export const customScenarioFormat: ScenarioFormat = {
 
 function validateAction(module: ProtocolModule, action: ScenarioAction, path: DocumentPath): ValidationError[] {
   const { nodes, commands } = module
-  if (action.do === 'partition') {
-    const expected = (node: string) => (nodes.includes(node) ? undefined : `one of ${nodes.join(', ')}`)
-    return validatePartitionGroups(action.groups as string[][], [...path, 'groups'], expected, nodes)
-  }
-  if (action.node === undefined) return []
-  if (action.do !== 'command') return validateName([...path, 'node'], action.node, nodes, 'nodes')
+  if (action.do !== 'command') return validateNodesOfAction(action, path, nodes)
   const command = commands.find(({ name }) => name === action.name)
   return command === undefined
     ? validateName([...path, 'name'], action.name, commands.map(nameOf), 'commands')
@@ -89,7 +80,5 @@ function validateExpectedInvariants(
 const nameOf = ({ name }: { readonly name: string }): string => name
 
 function validateName(path: DocumentPath, name: unknown, known: readonly string[], noun: string): ValidationError[] {
-  if (known.includes(name as string)) return []
-  const expected = known.length > 0 ? `one of ${known.join(', ')}` : `one of the protocol’s ${noun} (it has none)`
-  return [validationError(path, expected, name, known)]
+  return validateKnownName(path, name, known, known.length > 0 ? undefined : `one of the protocol’s ${noun} (it has none)`)
 }

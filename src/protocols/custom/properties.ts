@@ -1,10 +1,10 @@
+import { cacheByIdentity } from '../collections.ts'
 import { createPropertySuite, type PropertySuite, VERDICT_HOLDS } from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { checkProtocolInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
 
-const suites = new WeakMap<ProtocolModule, PropertySuite<CustomNodeState>>()
 
 type InvariantCheck = ReturnType<typeof checkProtocolInvariants> & { readonly statesJson: string }
 /** Callers ask for the invariants one by one, but a single call of the sandbox evaluates all of them. */
@@ -20,14 +20,8 @@ export function checkCustomInvariants(module: ProtocolModule, world: World<Custo
 }
 
 /** Returns the invariants of a user's module. The same module gives the same object, so views can memoize on it. */
-export function customPropertySuite(module: ProtocolModule): PropertySuite<CustomNodeState> {
-  const suite = suites.get(module) ?? createSuite(module)
-  suites.set(module, suite)
-  return suite
-}
-
-function createSuite(module: ProtocolModule): PropertySuite<CustomNodeState> {
-  return createPropertySuite(
+export const customPropertySuite = cacheByIdentity((module: ProtocolModule): PropertySuite<CustomNodeState> =>
+  createPropertySuite(
     (world: World<CustomNodeState>) => checkCustomInvariants(module, world).results,
     module.invariants.map(({ name, lines }, i) => ({
       name,
@@ -36,5 +30,4 @@ function createSuite(module: ProtocolModule): PropertySuite<CustomNodeState> {
       kind: 'always',
       check: (results) => (results[i] ? VERDICT_HOLDS : { holds: false }),
     })),
-  )
-}
+  ))

@@ -1,3 +1,4 @@
+import { findHandlerLines } from './runtime/protocolSandbox.ts'
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { isSameData } from '../../engine/record/difference.ts'
@@ -36,7 +37,7 @@ export function createCustomRole(
     ctx.noteDetail?.({
       kind: 'handlerRan',
       input,
-      sourceLine: linesOfHandler(module, input)?.from,
+      sourceLine: findHandlerLines(module, input)?.from,
       before,
       after,
       effects,
@@ -70,8 +71,7 @@ const snapshotOf = (state: CustomNodeState): CustomNodeState =>
     ]),
   )
 
-const linesOfHandler = ({ commands, handlers }: ProtocolModule, input: ProtocolHandlerInput) =>
-  input.handler === 'command' ? commands.find(({ name }) => name === input.name)?.lines : handlers[input.handler]
+
 
 function applyEffect(effect: ProtocolEffect, ctx: Context): void {
   if (effect.kind === 'send') ctx.send(effect.to, wrapCustomMessage(effect.message))

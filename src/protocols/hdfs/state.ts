@@ -189,6 +189,9 @@ interface TrackedDatanode {
   heard: number
 }
 
+/** The blocks on a node's disk, by id. The client has no disk, so its record is empty. */
+export type DatanodeDisk = Readonly<Record<BlockId, StoredBlock>>
+
 /** A block on a datanode's disk. */
 export interface StoredBlock {
   readonly file: string
@@ -279,10 +282,25 @@ export interface HdfsClientState {
   appends?: Record<string, RecordAppendProgress>
 }
 
-/** The client-side state of a record append, which has at-least-once semantics (GFS, section 3.3). */
-export interface RecordAppendProgress {
-  readonly writer: string
+export type HdfsOperationProgress = FileReadProgress | FileWriteProgress | RecordAppendProgress
+
+/** The fields that the client-side states of a read, a write and an append have in common. */
+interface FileOperationProgress {
   readonly file: string
+  /** The position in the file of the block that the operation has reached. An append uses the file's last block. */
+  index: number
+  /** The id of that block, or null until the namenode has named a block. */
+  block: BlockId | null
+  /** The number of failed tries of the current request. */
+  tries: number
+  timer: TimerId | null
+  /** The reason why the operation failed, or null. */
+  why: HdfsFailure | null
+}
+
+/** The client-side state of a record append, which has at-least-once semantics (GFS, section 3.3). */
+export interface RecordAppendProgress extends FileOperationProgress {
+  readonly writer: string
   /** The id of the append operation, which identifies the record. */
   readonly record: OperationId
   readonly data: string
@@ -291,9 +309,7 @@ export interface RecordAppendProgress {
    * append it. `wait`: waiting for a dead primary's lease to expire.
    */
   phase: 'locate' | 'push' | 'append' | 'wait' | 'done' | 'failed'
-  /** The target block: the file's last block, according to the namenode. */
-  block: BlockId | null
-  index: number
+  /** The version number that the namenode gave for the block. */
   stamp: number
   /** Whether the record did not fit into `block` and must go to the next block. */
   isFull: boolean
@@ -306,10 +322,6 @@ export interface RecordAppendProgress {
   offset: number | null
   /** The datanode that caused the last attempt to fail, or null. */
   failed: string | null
-  tries: number
-  timer: TimerId | null
-  /** The reason why the append failed, or null. */
-  why: HdfsFailure | null
 }
 
 interface FileDeletion {
@@ -319,34 +331,25 @@ interface FileDeletion {
 }
 
 /** The client-side state of a file that is written block by block. */
-export interface FileWriteProgress {
+export interface FileWriteProgress extends FileOperationProgress {
   readonly writer: string
-  readonly file: string
   readonly data: FileData
   /**
    * `allocate`: requesting a block. `send`: sending its data down the pipeline. `complete`: asking the namenode to
    * close the file.
    */
   phase: 'allocate' | 'send' | 'complete' | 'done' | 'failed'
-  /** Index of the block that is being written. */
-  index: number
-  block: BlockId | null
   pipeline: string[]
   /** The datanodes to avoid because they timed out. */
   excluded: string[]
   /** The blocks stored so far. */
   stored: BlockInfo[]
-  tries: number
-  timer: TimerId | null
-  /** The reason why the write failed, or null. */
-  why: HdfsFailure | null
 }
 
 /** The client-side state of a byte range that is read block by block. */
-export interface FileReadProgress {
+export interface FileReadProgress extends FileOperationProgress {
   /** The id of the map attempt or user request that performs the read. */
   readonly reader: string
-  readonly file: string
   /** The offset of the first byte to read. */
   readonly from: number
   /** The offset after the last byte to read. A map task increases it to finish its last record. */
@@ -355,16 +358,10 @@ export interface FileReadProgress {
   data: FileData
   /** `locate`: asking the namenode for a block's locations. `fetch`: asking a datanode for the block's bytes. */
   phase: 'locate' | 'fetch' | 'done' | 'failed'
-  /** The index of the block that is being read, and its id once that is known. */
-  index: number
-  block: BlockId | null
+  /** The size of the block that is being read. */
   blockBytes: number
   /** The datanodes that have the block and have not failed yet. The request goes to the first of them. */
   locations: string[]
   /** Whether the read stopped at the last acknowledged block of a file that is still being written. */
   isPartial?: true
-  tries: number
-  timer: TimerId | null
-  /** The reason why the read failed, or null. */
-  why: HdfsFailure | null
 }

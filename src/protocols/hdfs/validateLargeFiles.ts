@@ -1,7 +1,8 @@
+import { sumOverItems } from '../collections.ts'
+import { sumOfField } from '../collections.ts'
 import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { formatBinarySize } from '../../engine/text/binarySize.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../mapreduce/config.ts'
-import { sumOverItems } from '../mapreduce/data/collections.ts'
 import { jobInputFiles } from '../mapreduce/data/inputFiles.ts'
 import { MAX_BYTES_WITH_CONTENTS } from './fileData.ts'
 import { LARGE_FILE_LIMITS } from './largeFileLimits.ts'
@@ -42,7 +43,7 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
     const sizes = writes.map(({ file, bytes }) => (action?.do === 'read' && file === action.file ? bytes : 0))
     return Math.min(numberOrZero(action?.length), Math.max(...sizes))
   }
-  const transferred = [...writes.map(({ bytes }) => bytes), ...actions.map(bytesReadBy)].reduce((a, b) => a + b)
+  const transferred = sumOfField(writes, 'bytes') + sumOverItems(actions, bytesReadBy)
   const transfer_s = transferred / 1e6 / config.costs.net_mb_s
   const heartbeats = Math.round((transfer_s / config.heartbeat_s) * workerConfigsOf(config).length)
   if (heartbeats <= MAPREDUCE_LIMITS.heartbeats) return jobErrors
@@ -58,3 +59,4 @@ export function describeTooManyBlocksForPage(actions: readonly Action[], blockBy
   const [found, limit] = [blocks, LARGE_FILE_LIMITS.blocksOnPage].map((count) => count.toLocaleString('en'))
   return `The run would write ${found} blocks, but the page can show at most ${limit}. Use larger blocks, the HDFS page “Enter your own exercise”, or the command-line tool.`
 }
+

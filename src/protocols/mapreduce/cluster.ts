@@ -1,8 +1,8 @@
+import { ownEntryOf } from '../collections.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { contentsOfFileData } from '../hdfs/fileData.ts'
 import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
-import { ownEntryOf } from './data/collections.ts'
 import {
   MAPREDUCE_CLIENT,
   MAPREDUCE_MASTER,
@@ -57,6 +57,12 @@ export function readHdfsFileContent(
 
 /** Returns the blocks of a reduce task's output file, or undefined until the file is complete. */
 export function blocksOfOutputFile({ files }: NamenodeState, reduce: number): readonly BlockInfo[] | undefined {
-  const name = nameOfOutputFile(reduce)
-  return ownEntryOf(files, name)
+  return ownEntryOf(files, nameOfOutputFile(reduce))
 }
+
+/** Returns the contents of a reduce task's output file, or undefined if the file is not complete or not readable. */
+export function readOutputFile({ namenode, workers }: MapReduceCluster, reduce: number): ByteString | undefined {
+  const blocks = blocksOfOutputFile(namenode, reduce)
+  return blocks && readHdfsFileContent(blocks, workers)
+}
+

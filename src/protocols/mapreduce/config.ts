@@ -1,12 +1,10 @@
+import { selectOptionByField } from '../configSchemas.ts'
+import { nonEmptyListSchema } from '../configSchemas.ts'
+import { nodeNameSchema } from '../configSchemas.ts'
+import { countOrListSchema } from '../configSchemas.ts'
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import {
-  isObject,
-  optionalField,
-  shapeBasedUnionSchema,
-  strictObjectSchema,
-  withDescription,
-} from '../../engine/scenario/schemaHelpers.ts'
+import { optionalField, shapeBasedUnionSchema, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { MAX_BYTES_WITH_CONTENTS } from '../hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../hdfs/largeFileLimits.ts'
 import { createTextInputSchemas } from '../textInput.ts'
@@ -42,11 +40,7 @@ export const MAPREDUCE_LIMITS = {
 const isTaken = (name: string) => [MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE].includes(name) || name in {}
 
 const name = v.pipe(
-  v.string('a name'),
-  v.regex(
-    /^[A-Za-z][\w.-]{0,23}$/,
-    'a name that starts with a letter and has at most 24 letters, digits, periods, underscores or hyphens',
-  ),
+  nodeNameSchema,
   v.check((text) => !(text in {}), 'a different name (this name is reserved by JavaScript)'),
 )
 const workerName = v.pipe(
@@ -80,23 +74,17 @@ const input = shapeBasedUnionSchema(
     withDescription(
       'The input as key-value pairs instead of text.',
       strictObjectSchema({
-        pairs: v.pipe(
-          v.array(
-            v.pipe(v.array(pair), v.maxLength(MAPREDUCE_LIMITS.pairs, `at most ${MAPREDUCE_LIMITS.pairs} pairs`)),
-          ),
-          v.minLength(1, 'at least one list'),
-          v.maxLength(MAPREDUCE_LIMITS.files, `at most ${MAPREDUCE_LIMITS.files} lists`),
-          v.description('One list of pairs for each map task.'),
-        ),
+        pairs: nonEmptyListSchema(
+  'One list of pairs for each map task.',
+  v.pipe(v.array(pair), v.maxLength(MAPREDUCE_LIMITS.pairs, `at most ${MAPREDUCE_LIMITS.pairs} pairs`)),
+  'list',
+  MAPREDUCE_LIMITS.files,
+),
       }),
     ),
   ],
   '{"text"}, {"file"}, {"files"} or {"pairs"}',
-  (value) => {
-    if (!isObject(value)) return undefined
-    const index = ['text', 'file', 'files', 'pairs'].findIndex((field) => Object.hasOwn(value, field))
-    return index < 0 ? undefined : index
-  },
+  selectOptionByField(['text', 'file', 'files', 'pairs']),
 )
 
 const worker = strictObjectSchema({
@@ -111,20 +99,12 @@ const worker = strictObjectSchema({
   disk_mb: optionalField('The disk capacity in millions of bytes. Unlimited by default.', numberSchema(0.000_001, 1e8)),
 })
 
-const workers = shapeBasedUnionSchema(
+const workers = countOrListSchema(
   [
     withDescription('The number of workers. They are named w1, w2, …', integerSchema(1, MAPREDUCE_LIMITS.workers)),
-    withDescription(
-      'A list of workers, each with its own settings.',
-      v.pipe(
-        v.array(worker),
-        v.minLength(1, 'at least one worker'),
-        v.maxLength(MAPREDUCE_LIMITS.workers, `at most ${MAPREDUCE_LIMITS.workers} workers`),
-      ),
-    ),
+    nonEmptyListSchema('A list of workers, each with its own settings.', worker, 'worker', MAPREDUCE_LIMITS.workers),
   ],
   'a number of workers or a list of workers',
-  (value) => (typeof value === 'number' ? 0 : Array.isArray(value) ? 1 : undefined),
 )
 
 /** The minimum rate is one byte per second. */
@@ -265,13 +245,7 @@ export type MapReduceConfig = v.InferOutput<typeof mapReduceConfigSchema>
 export type MapReduceAction = v.InferOutput<(typeof ownActions)[number]>
 export type Partitioner = MapReduceConfig['partitioner']
 
-export interface MapReduceWorkerConfig {
-  readonly name: string
-  readonly rack: string
-  readonly slots: number
-  readonly speed: number
-  readonly disk_mb?: number
-}
+export type MapReduceWorkerConfig = Readonly<v.InferOutput<typeof worker>>
 
 /** Returns the workers of a scenario. A plain number gives `w1`, `w2`, … in one rack, each with two slots. */
 export function workerConfigsOf({ workers }: Pick<MapReduceConfig, 'workers'>): readonly MapReduceWorkerConfig[] {

@@ -1,20 +1,21 @@
-import { sumOverItems } from './data/collections.ts'
+import { sumOfField } from '../collections.ts'
 import type { MapTaskReport, ReduceTaskReport } from './state.ts'
 
 /** Returns Hadoop's record and byte counters, computed from the reports of the successful attempts. */
 export function hadoopTaskCounters(maps: readonly MapTaskReport[], reduces: readonly ReduceTaskReport[]) {
   return {
-    MAP_INPUT_RECORDS: sumOverItems(maps, ({ inputRecords }) => inputRecords),
-    MAP_OUTPUT_RECORDS: sumOverItems(maps, ({ outputRecords }) => outputRecords),
-    MAP_OUTPUT_BYTES: sumOverItems(maps, ({ outputBytes }) => outputBytes),
-    COMBINE_INPUT_RECORDS: sumOverItems(maps, ({ combineInputRecords }) => combineInputRecords),
-    COMBINE_OUTPUT_RECORDS: sumOverItems(maps, ({ combineOutputRecords }) => combineOutputRecords),
-    REDUCE_INPUT_GROUPS: sumOverItems(reduces, ({ inputGroups }) => inputGroups),
-    REDUCE_INPUT_RECORDS: sumOverItems(reduces, ({ inputRecords }) => inputRecords),
-    REDUCE_OUTPUT_RECORDS: sumOverItems(reduces, ({ outputRecords }) => outputRecords),
-    REDUCE_SHUFFLE_BYTES: sumOverItems(reduces, ({ shuffledBytes }) => shuffledBytes),
+    MAP_INPUT_RECORDS: sumOfField(maps, 'inputRecords'),
+    MAP_OUTPUT_RECORDS: sumOfField(maps, 'outputRecords'),
+    MAP_OUTPUT_BYTES: sumOfField(maps, 'outputBytes'),
+    COMBINE_INPUT_RECORDS: sumOfField(maps, 'combineInputRecords'),
+    COMBINE_OUTPUT_RECORDS: sumOfField(maps, 'combineOutputRecords'),
+    REDUCE_INPUT_GROUPS: sumOfField(reduces, 'inputGroups'),
+    REDUCE_INPUT_RECORDS: sumOfField(reduces, 'inputRecords'),
+    REDUCE_OUTPUT_RECORDS: sumOfField(reduces, 'outputRecords'),
+    REDUCE_SHUFFLE_BYTES: sumOfField(reduces, 'shuffledBytes'),
     // Not a Hadoop counter: the bytes of keys and values only. It is kept because the first version of Clusterscope
     // printed it, and scripts may rely on it.
-    SHUFFLED_BYTES: sumOverItems(reduces, ({ pairBytes }) => pairBytes),
+    SHUFFLED_BYTES: sumOfField(reduces, 'pairBytes'),
   }
 }
+

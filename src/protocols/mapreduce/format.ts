@@ -1,3 +1,8 @@
+import { validateNodesOfAction } from '../formatChecks.ts'
+import { validateKnownName } from '../formatChecks.ts'
+import { sumOverItems } from '../collections.ts'
+import { sumOfField } from '../collections.ts'
+import { builtInTextPathsOf } from '../textInput.ts'
 import * as v from 'valibot'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
@@ -9,7 +14,6 @@ import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type IsValidAtPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { actionsAcceptedBySchema, validateAtMost, validateUnique } from '../formatChecks.ts'
 import { isLargeFileWrite, JOB_ON_LARGE_FILE_REASON, validateLargeFiles } from '../hdfs/validateLargeFiles.ts'
-import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { jobsOf, userJobsOf } from './chain/jobs.ts'
 import { validateChain } from './chain/limits.ts'
 import {
@@ -19,7 +23,6 @@ import {
   mapReduceConfigSchema,
   workerConfigsOf,
 } from './config.ts'
-import { sumOverItems } from './data/collections.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { mapReduceProperties } from './properties.ts'
 import { recordedOutputLines } from './recorded/replay.ts'
@@ -53,23 +56,21 @@ export const mapReduceScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('mapreduce', mapReduceConfigSchema, mapReduceActionSchema),
   properties: mapReduceProperties.properties.map((property) => property.name),
   mutations: mapReduceMutations,
-  files(scenario: Scenario) {
-    const { input } = scenario.config as MapReduceConfig
-    return input !== undefined && 'file' in input ? [input.file] : []
-  },
+  files: builtInTextPathsOf,
   async prepare(scenario: Scenario, now) {
     if (userJobsOf(scenario.config as MapReduceConfig).length > 0) await loadSandbox(now)
   },
   userCode: mapReduceUserCodeRunner,
   check(document, isValid) {
-    const config = readConfig(document)
-    if (config !== undefined) {
+    const parsed = v.safeParse(mapReduceConfigSchema, document.config)
+    if (parsed.success) {
+      const config = parsed.output
       const sizeErrors = validateSizes(config, document)
       return [
         ...validateNames(config),
         ...(sizeErrors.length > 0 ? sizeErrors : validateRecordedJob(config)),
-        ...validateWriteSizes(config, document),
-        ...validateLargeFiles(config, Array.isArray(document.actions) ? document.actions : []),
+        ...validateWriteSizes(config, actionsOf(document)),
+        ...validateLargeFiles(config, actionsOf(document)),
         ...validateActions(document, config, isValid),
       ]
     }
@@ -81,11 +82,8 @@ export const mapReduceScenarioFormat: ScenarioFormat = {
   },
 }
 
-/** Returns the configuration with its defaults, or undefined if the schema rejects it. */
-function readConfig({ config }: Fields): MapReduceConfig | undefined {
-  const read = v.safeParse(mapReduceConfigSchema, config)
-  return read.success ? read.output : undefined
-}
+/** Returns the document's actions, including those that the schema has rejected. */
+const actionsOf = ({ actions }: Fields): readonly Fields[] => (Array.isArray(actions) ? actions : [])
 
 /** Reports duplicate worker names and file names. */
 function validateNames({ workers, input }: MapReduceConfig): ValidationError[] {
@@ -142,12 +140,8 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
 }
 
 /** Checks that users' writes with contents and appends stay within the limits. Each record may start a new block. */
-function validateWriteSizes({ block_bytes }: MapReduceConfig, { actions }: Fields): ValidationError[] {
-  const writes = Array.isArray(actions)
-    ? (actions as Fields[]).filter(
-        (action) => (action?.do === 'write' || action?.do === 'append') && !isLargeFileWrite(action),
-      )
-    : []
+function validateWriteSizes({ block_bytes }: MapReduceConfig, actions: readonly Fields[]): ValidationError[] {
+  const writes = actions.filter((action) => (action?.do === 'write' || action?.do === 'append') && !isLargeFileWrite(action))
   const sizes = writes.flatMap(({ bytes }) => (typeof bytes === 'number' ? [bytes] : []))
   const bytes = sumOverItems(sizes, (size) => size)
   const blocks = sumOverItems(sizes, (size) => Math.ceil(size / block_bytes))
@@ -165,8 +159,7 @@ const ASSUMED_TIMEOUTS = 8
  */
 function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number, document: Fields): number {
   const workers = workerConfigsOf(config)
-  const actions = Array.isArray(document.actions) ? (document.actions as Fields[]) : []
-  const factors = actions.map((action) => (typeof action?.factor === 'number' ? action.factor : 1))
+  const factors = actionsOf(document).map((action) => (typeof action?.factor === 'number' ? action.factor : 1))
   const slowest = Math.max(1, ...factors) / Math.min(...workers.map(({ speed }) => speed))
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   // The key-value pairs are at most five times as large as the input text. The worst case is a word of one letter,
@@ -176,7 +169,7 @@ function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number
   const recorded_s = recorded ? (measureRecordedJob(recorded).bytes / 1e6) * (1 / reduce_mb_s + 1 / net_mb_s) : 0
   // Each job of a chain is assumed to have as much input as the first job.
   const jobs = jobsOf(config)
-  const tasks = jobs.reduce((sum, { reducers }) => sum + maps + reducers, 0)
+  const tasks = jobs.length * maps + sumOfField(jobs, 'reducers')
   const work_s = slowest * (recorded_s + tasks * task_start_s + ((jobs.length * bytes) / 1e6) * perByte)
   const fetches_s = (2 * jobs.length * maps * typicalDelay_ms(document)) / 1000
   return ((work_s + fetches_s + ASSUMED_TIMEOUTS * config.timeout_s) / config.heartbeat_s) * workers.length
@@ -215,7 +208,7 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
     }
     const hasInput = isObject(document.config) && document.config.input !== undefined
     if (!hasInput && (action.do === 'submit' || action.do === 'resubmit')) {
-      const reason = (document.actions as Fields[]).some(isLargeFileWrite) ? ` (${JOB_ON_LARGE_FILE_REASON})` : ''
+      const reason = actionsOf(document).some(isLargeFileWrite) ? ` (${JOB_ON_LARGE_FILE_REASON})` : ''
       errors.push(validationError('config.input', `an input for the job${reason}`, undefined))
     }
     if (hasInput && (action.do === 'append' || action.do === 'rebalance')) {
@@ -228,24 +221,14 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
         validationError([...path, 'bytes'], `a record of at most ${atMost} bytes (a quarter of a block)`, action.bytes),
       )
     }
-    const client = action.client as string | undefined
-    if (client !== undefined && client !== MAPREDUCE_CLIENT && !workers.includes(client)) {
-      errors.push(
-        validationError([...path, 'client'], `${MAPREDUCE_CLIENT} or a worker`, client, [MAPREDUCE_CLIENT, ...workers]),
-      )
-    }
-    const node = action.node as string | undefined
-    if (action.do === 'slow' && !workers.includes(node ?? '')) {
-      errors.push(validationError([...path, 'node'], 'the name of a worker', node, workers))
-    } else if (node !== undefined && !nodes.includes(node)) {
-      const expected = `${MAPREDUCE_CLIENT}, ${MAPREDUCE_MASTER}, ${NAMENODE} or a worker`
-      errors.push(validationError([...path, 'node'], expected, node, nodes))
-    }
-    if (action.do === 'partition') {
-      const groups = action.groups as readonly (readonly string[])[]
-      const expected = (name: string) => (nodes.includes(name) ? undefined : 'the name of a node in the cluster')
-      errors.push(...validatePartitionGroups(groups, [...path, 'groups'], expected, nodes))
-    }
-    return errors
+    if (action.client !== undefined)
+      errors.push(...validateKnownName([...path, 'client'], action.client, [MAPREDUCE_CLIENT, ...workers], `${MAPREDUCE_CLIENT} or a worker`))
+    if (action.do === 'slow') return [...errors, ...validateNodesOfAction(action, path, workers, 'the name of a worker')]
+    const expected =
+      action.do === 'partition'
+        ? 'the name of a node in the cluster'
+        : `${MAPREDUCE_CLIENT}, ${MAPREDUCE_MASTER}, ${NAMENODE} or a worker`
+    return [...errors, ...validateNodesOfAction(action, path, nodes, expected)]
   })
 }
+

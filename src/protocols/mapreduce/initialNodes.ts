@@ -1,3 +1,4 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
 import { jobsOf } from './chain/jobs.ts'
@@ -22,7 +23,7 @@ import {
  */
 export function mapReduceInitialNodes(
   config: MapReduceConfig,
-  texts: Readonly<Record<string, string>> | undefined,
+  texts: Scenario['files'],
 ): [Address, MapReduceState][] {
   const workers = workerConfigsOf(config)
   return [
@@ -35,7 +36,7 @@ export function mapReduceInitialNodes(
 
 function clientState(
   config: MapReduceConfig,
-  texts: Readonly<Record<string, string>> | undefined,
+  texts: Scenario['files'],
 ): MapReduceClientState {
   const jobs = jobsOf(config)
   const [{ functions }] = jobs
@@ -44,8 +45,8 @@ function clientState(
     role: 'client',
     input: jobInputFiles(config, texts),
     map: inputModeOfMapFunction(config),
-    ...(functions === undefined ? {} : { own: functions }),
-    ...(jobs.length > 1 ? { chain: { jobs: jobs, partitioner: config.partitioner, job: 1 } } : {}),
+    ...(functions && { own: functions }),
+    ...(jobs.length > 1 && { chain: { jobs, partitioner: config.partitioner, job: 1 } }),
     ...(recorded && { recordedOutput: recordedOutputLines(recorded).map((_, i) => recordedOutputFile(recorded, i)) }),
     phase: 'idle',
     written: 0,

@@ -1,3 +1,4 @@
+import { nonEmptyListSchema } from '../configSchemas.ts'
 import * as v from 'valibot'
 import { integerSchema } from '../../engine/scenario/schema.ts'
 import {
@@ -75,13 +76,11 @@ export const jobSchema = shapeBasedUnionSchema(
       'Your own functions, in JavaScript. They run in a sandbox without a clock, random numbers or network access.',
       userJob,
     ),
-    withDescription(
+    nonEmptyListSchema(
       'A chain of jobs. The map function of each later job receives the lines `key<TAB>value` of the previous job’s output files.',
-      v.pipe(
-        v.array(userJob),
-        v.minLength(1, 'at least one job'),
-        v.maxLength(JOB_LIMITS.chainedJobs, `at most ${JOB_LIMITS.chainedJobs} jobs`),
-      ),
+      userJob,
+      'job',
+      JOB_LIMITS.chainedJobs,
     ),
     withDescription(
       'A job that `clusterscope streaming --scenario` has recorded. The simulation replays it and runs no command.',

@@ -1,3 +1,5 @@
+import type { UnionByKind } from '../unionByKind.ts'
+import type { NoFields } from '../../engine/kernel/fact.ts'
 import { type HdfsMessage, type HdfsTimer, hdfsMessageLabel } from '../hdfs/messages.ts'
 import type {
   ChainTag,
@@ -22,29 +24,28 @@ export type JobMessage = UntaggedJobMessage & { readonly chain?: ChainTag }
 
 export type JobMessageOf<Kind extends JobMessage['kind']> = Extract<JobMessage, { kind: Kind }>
 
-type UntaggedJobMessage =
+type UntaggedJobMessage = UnionByKind<{
   /** Client to master: submits the job. This is step (1) in figure 1 of the MapReduce paper. */
-  | { readonly kind: 'submit'; readonly run: number; readonly files: readonly string[] }
-  | { readonly kind: 'submitted'; readonly run: number }
+  submit: { run: number; files: readonly string[] }
+  submitted: { run: number }
   /** Master to namenode: requests the block locations of the input. Answered by `blocks`. */
-  | { readonly kind: 'listBlocks'; readonly files: readonly string[] }
+  listBlocks: { files: readonly string[] }
   /** `files` is null if one of the files does not exist. */
-  | { readonly kind: 'blocks'; readonly files: readonly FileBlockLocations[] | null }
+  blocks: { files: readonly FileBlockLocations[] | null }
   /**
    * Master to worker: checks that the worker is alive, every `heartbeat_s` (MapReduce paper, section 3.3). Lists the
    * task attempts that should be running on the worker.
    */
-  | { readonly kind: 'ping'; readonly attempts: readonly TaskAttemptId[] }
+  ping: { attempts: readonly TaskAttemptId[] }
   /**
    * The worker's reply to a ping. `unknown` lists the attempts from the ping whose assignment the worker never
    * received. `versions` gives, for each reducer on the worker, the number of the last `outputs` message that it has
    * processed.
    */
-  | {
-      readonly kind: 'pong'
-      readonly epoch: number
-      readonly unknown: readonly TaskAttemptId[]
-      readonly versions: readonly {
+  pong: {
+epoch: number
+      unknown: readonly TaskAttemptId[]
+      versions: readonly {
         readonly attempt: TaskAttemptId
         readonly version: number
         /** Whether the reducer has fetched all its input. */
@@ -52,86 +53,83 @@ type UntaggedJobMessage =
       }[]
     }
   /** Worker to master: sent after the worker has recovered, or if it has received no pings. */
-  | { readonly kind: 'register'; readonly epoch: number }
+  register: { epoch: number }
   /**
    * `forget`: the master had marked the worker dead, so the worker must discard its tasks. `pings`: a job is running,
    * so the worker should expect pings.
    */
-  | { readonly kind: 'registered'; readonly epoch: number; readonly forget: boolean; readonly pings: boolean }
+  registered: { epoch: number; forget: boolean; pings: boolean }
   /** Master to worker: assigns a task. This is step (2) in figure 1 of the MapReduce paper. */
-  | { readonly kind: 'assignMap'; readonly task: number; readonly attempt: number; readonly split: InputSplit }
-  | {
-      readonly kind: 'assignReduce'
-      readonly task: number
-      readonly attempt: number
-      readonly version: number
+  assignMap: { task: number; attempt: number; split: InputSplit }
+  assignReduce: {
+task: number
+      attempt: number
+      version: number
       /** One location per map task, or null if that task has no output yet. */
-      readonly sources: readonly (MapOutputLocation | null)[]
+      sources: readonly (MapOutputLocation | null)[]
     }
   /** Master to reducer: map outputs that have become available or were lost. `version` numbers these updates. */
-  | {
-      readonly kind: 'outputs'
-      readonly attempt: TaskAttemptId
-      readonly version: number
+  outputs: {
+attempt: TaskAttemptId
+      version: number
       /** Whether `sources` lists all outputs instead of only the changes. */
-      readonly complete: boolean
-      readonly sources: readonly MapOutputLocation[]
+      complete: boolean
+      sources: readonly MapOutputLocation[]
     }
-  | { readonly kind: 'mapDone'; readonly task: number; readonly attempt: number; readonly report: MapTaskReport }
-  | { readonly kind: 'reduceDone'; readonly task: number; readonly attempt: number; readonly report: ReduceTaskReport }
-  | { readonly kind: 'attemptFailed'; readonly attempt: TaskAttemptId; readonly why: JobFailure }
+  mapDone: { task: number; attempt: number; report: MapTaskReport }
+  reduceDone: { task: number; attempt: number; report: ReduceTaskReport }
+  attemptFailed: { attempt: TaskAttemptId; why: JobFailure }
   /** Master to worker: stop an attempt that is no longer needed. */
-  | { readonly kind: 'kill'; readonly attempt: TaskAttemptId }
+  kill: { attempt: TaskAttemptId }
   /**
    * Reducer to the worker that ran a map task: requests the reducer's partition of the map output. Answered by `piece`.
    */
-  | {
-      readonly kind: 'fetch'
-      readonly map: number
-      readonly attempt: number
-      readonly partition: number
+  fetch: {
+map: number
+      attempt: number
+      partition: number
       /** The reduce attempt that sends the request. */
-      readonly reducer: TaskAttemptId
+      reducer: TaskAttemptId
     }
   /** `piece` is null when the worker has no such output. */
-  | {
-      readonly kind: 'piece'
-      readonly map: number
-      readonly attempt: number
-      readonly reducer: TaskAttemptId
-      readonly piece: MapOutputPartition | null
+  piece: { map: number
+      attempt: number
+      reducer: TaskAttemptId
+      piece: MapOutputPartition | null
     }
   /**
    * Reducer to master: a map output could not be fetched. `gone`: the worker replied that it does not have the output.
    */
-  | {
-      readonly kind: 'fetchFailed'
-      readonly map: number
-      readonly attempt: number
-      readonly reducer: TaskAttemptId
-      readonly gone: boolean
+  fetchFailed: { map: number
+      attempt: number
+      reducer: TaskAttemptId
+      gone: boolean
     }
   /** Reducer to master: the reducer has fetched all its input. */
-  | { readonly kind: 'copied'; readonly attempt: TaskAttemptId }
+  copied: { attempt: TaskAttemptId }
   /** Master to client: the job is over. Answered by `noted`. */
-  | { readonly kind: 'jobEnded'; readonly run: number; readonly why: JobFailure | null }
-  | { readonly kind: 'noted' }
+  jobEnded: { run: number; why: JobFailure | null }
+  noted: NoFields
+}>
 
 export type MapReduceMessage = JobMessage | HdfsMessage
 
-export type MapReduceTimer =
-  /** The master's periodic timer. */
-  | { readonly kind: 'tick' }
+export type MapReduceTimer = JobTimer | HdfsTimer
+
+type JobTimer = UnionByKind<{
+  /** The master's periodic timer, at which it pings the workers. */
+  tick: NoFields
   /** A request about the job, sent by the client or the master, has timed out. */
-  | { readonly kind: 'noAnswer' }
+  noAnswer: NoFields
   /** A map task has emitted its pairs. The timer `worked` fires immediately afterward. */
-  | { readonly kind: 'mapped'; readonly attempt: TaskAttemptId }
+  mapped: { attempt: TaskAttemptId }
   /** A task's computation time has elapsed. */
-  | { readonly kind: 'worked'; readonly attempt: TaskAttemptId }
-  | { readonly kind: 'noPiece'; readonly attempt: TaskAttemptId }
+  worked: { attempt: TaskAttemptId }
+  /** A reducer's request for a partition of a map output has timed out. */
+  noPiece: { attempt: TaskAttemptId }
   /** A worker has received no message from the master for too long. */
-  | { readonly kind: 'silence' }
-  | HdfsTimer
+  silence: NoFields
+}>
 
 /** A command that a scenario action gives to a node. */
 export type MapReduceCommand =

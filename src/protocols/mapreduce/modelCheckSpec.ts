@@ -1,3 +1,4 @@
+import { mapRecordValues } from '../collections.ts'
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { createHdfsReduction } from '../hdfs/model-check/reduction.ts'
@@ -6,15 +7,7 @@ import type { MapReduceConfig } from './config.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
 import { mapReduceJobReduction } from './reduction/jobReduction.ts'
 import { type MapReduceSettings, mapReduceSettingsOf } from './settings.ts'
-import type {
-  MapAttempt,
-  MapReduceMasterState,
-  MapReduceState,
-  MapReduceTask,
-  MapReduceWorkerState,
-  ReduceAttempt,
-  TrackedWorker,
-} from './state.ts'
+import type { MapAttempt, MapReduceMasterState, MapReduceState, MapReduceTask, MapReduceWorkerState, ReduceAttempt } from './state.ts'
 
 const TIMINGS: Partial<Record<MapReduceTimer['kind'], TimerCategory>> = {
   mapped: 'never',
@@ -79,10 +72,10 @@ function canonicalMaster(m: MapReduceMasterState, { patience, speculative }: Map
   const { job } = m
   if (job === null) return m
   const isOver = job.phase === 'done' || job.phase === 'failed'
-  const workers = Object.entries(m.workers).map(([name, w]): [string, TrackedWorker] => [
-    name,
-    { ...w, heard: w.alive && !isOver ? Math.max(w.heard - job.tick, -patience - 1) : 0 },
-  ])
+  const workers = mapRecordValues(m.workers, (w) => ({
+    ...w,
+    heard: w.alive && !isOver ? Math.max(w.heard - job.tick, -patience - 1) : 0,
+  }))
   const withoutPast = <T extends MapReduceTask>(task: T): T => ({
     ...task,
     attempts: isOver
@@ -93,7 +86,7 @@ function canonicalMaster(m: MapReduceMasterState, { patience, speculative }: Map
   return {
     ...m,
     ...(m.finishedJobs === undefined ? {} : { finishedJobs: [] }),
-    workers: Object.fromEntries(workers),
+    workers,
     job: {
       ...job,
       ...ticks,
@@ -109,23 +102,19 @@ function canonicalMaster(m: MapReduceMasterState, { patience, speculative }: Map
 const NO_TICKS = { sum: 0, count: 0 }
 
 function canonicalNamenode(n: NamenodeState, { patience }: MapReduceSettings): NamenodeState {
-  const datanodes = Object.entries(n.datanodes).map(([name, d]) => [
-    name,
-    { ...d, heard: Math.max(d.heard - n.tick, -patience - 1) },
-  ])
-  return { ...n, tick: 0, datanodes: Object.fromEntries(datanodes) }
+  const datanodes = mapRecordValues(n.datanodes, (d) => ({ ...d, heard: Math.max(d.heard - n.tick, -patience - 1) }))
+  return { ...n, tick: 0, datanodes }
 }
 
 /** Drops the data that attempts no longer need in their current phase. */
 function canonicalWorker(w: MapReduceWorkerState): MapReduceWorkerState {
-  const each = <T>(attempts: Readonly<Record<string, T>>, canonicalize: (a: T) => T) =>
-    Object.fromEntries(Object.entries(attempts).map(([id, a]) => [id, canonicalize(a)]))
+  
   return {
     ...w,
     watchdog: null,
     registrations: 0,
-    maps: each(w.maps, canonicalMapAttempt),
-    reduces: each(w.reduces, canonicalReduceAttempt),
+    maps: mapRecordValues(w.maps, canonicalMapAttempt),
+    reduces: mapRecordValues(w.reduces, canonicalReduceAttempt),
   }
 }
 

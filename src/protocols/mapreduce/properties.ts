@@ -1,3 +1,8 @@
+import { sumOverItems } from '../collections.ts'
+import { sumOfField } from '../collections.ts'
+import { mapWholeFiles } from './chain/directRun.ts'
+import { getOrCompute } from '../collections.ts'
+import type { JobWithInput } from './chain/directRun.ts'
 import {
   createPropertySuite,
   type IncrementalChecker,
@@ -9,7 +14,6 @@ import {
   VERDICT_NOT_APPLICABLE,
   verdictFromOffenders,
 } from '../../engine/checker/property.ts'
-import { readRecordsOfSplit } from '../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import {
@@ -24,12 +28,11 @@ import {
 import type { BlockInfo } from '../hdfs/state.ts'
 import { lastJobWithInput } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
-import { sumOverItems } from './data/collections.ts'
 import { countOutputLines, findUnexpectedPairs, type OutputLineCounts } from './data/compareOutput.ts'
 import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
 import { formatOutputFile } from './data/outputFile.ts'
 import { parsePairs } from './data/pairs.ts'
-import { executeMapTask, executeReduceTask } from './data/taskExecution.ts'
+import { executeReduceTask } from './data/taskExecution.ts'
 import { checkRecordedOutput, RECORDED_OUTPUT_PROPERTY } from './recorded/recordedOutput.ts'
 import {
   type KeyValuePair,
@@ -41,7 +44,6 @@ import {
   type UserJobFunctions,
   type ValueOfPair,
 } from './state.ts'
-import { checkMapOutputSize } from './user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from './user-functions/sandbox.ts'
 import { callsGlobalEmit } from './user-functions/sourceChecks.ts'
 
@@ -72,32 +74,17 @@ const sequentialResults = new WeakMap<MapReduceClientState['input'], SequentialR
 export function sequentialJobResult(
   client: Pick<MapReduceClientState, 'input' | 'map' | 'own' | 'chain'>,
 ): SequentialResult {
-  const known = sequentialResults.get(client.input)
-  if (known !== undefined) return known
-  const job = lastJobWithInput(client)
-  const result =
-    job === undefined
-      ? FAILED_RUN
-      : job.own === undefined
-        ? countWords(job.input, job.map)
-        : runSequentially(job.own, job.input, job.map)
-  sequentialResults.set(client.input, result)
-  return result
+  return getOrCompute(sequentialResults, client.input, () => {
+    const job = lastJobWithInput(client)
+    if (job === undefined) return FAILED_RUN
+    return job.own === undefined ? countWords(job) : runSequentially(job.own, job)
+  })
 }
 
-function runSequentially(
-  own: UserJobFunctions,
-  input: MapReduceClientState['input'],
-  map: MapInputMode,
-): SequentialResult {
+function runSequentially(own: UserJobFunctions, { input, map }: JobWithInput): SequentialResult {
   const shape = { map, own, combiner: false, partitioner: 'hash', reducers: 1 } as const
-  const unsplit = { shape, fileCount: input.length, splitBytes: Number.MAX_SAFE_INTEGER }
   const done = catchUserFunctionError(() => {
-    const pieces = input.flatMap(({ name, data }) => {
-      const whole = { offset: 0, length: data.length, fileBytes: data.length }
-      return checkMapOutputSize(executeMapTask(readRecordsOfSplit(whole, data, map), shape, name), whole, unsplit)
-        .output
-    })
+    const pieces = mapWholeFiles(input, shape).flat()
     return executeReduceTask(pieces, pieces.length, own)
   })
   if (done instanceof UserFunctionError) return FAILED_RUN
@@ -119,7 +106,7 @@ function runSequentially(
 
 /** The sum of the values that are numbers. */
 function sumOf(pairs: readonly KeyValuePair[]): number {
-  return pairs.reduce((sum, [, value]) => (typeof value === 'number' ? sum + value : sum), 0)
+  return sumOverItems(pairs, ([, value]) => (typeof value === 'number' ? value : 0))
 }
 
 /**
@@ -130,7 +117,7 @@ function hasExpectedSum({ sum, words, wrong, expected }: OutputCheck): boolean {
   return sum === expected.sum || (wrong.length === 0 && words === expected.lineCount)
 }
 
-function countWords(input: MapReduceClientState['input'], map: MapInputMode): SequentialResult {
+function countWords({ input, map }: JobWithInput): SequentialResult {
   const counts = new Map<string, number>()
   let sum = 0
   for (const { data } of input) {
@@ -172,17 +159,10 @@ function checkOutputFile(
   cluster: MapReduceCluster,
   expected: SequentialResult,
 ): OutputFileCheck {
-  const known = outputFileChecks.get(blocks)
-  if (known !== undefined) return known
-  const pairs = parsePairs(readHdfsFileContent(blocks, cluster.workers) ?? '')
-  const part = {
-    words: pairs.length,
-    sum: sumOf(pairs),
-    wrong: wrongPairs(pairs, expected),
-    ...(expected.lines && { pairs }),
-  }
-  outputFileChecks.set(blocks, part)
-  return part
+  return getOrCompute(outputFileChecks, blocks, () => {
+    const pairs = parsePairs(readHdfsFileContent(blocks, cluster.workers) ?? '')
+    return { words: pairs.length, sum: sumOf(pairs), wrong: wrongPairs(pairs, expected), ...(expected.lines && { pairs }) }
+  })
 }
 
 function wrongPairs(pairs: readonly KeyValuePair[], { counts, lines }: SequentialResult): string[] {
@@ -216,14 +196,11 @@ function wrongPairsOfAllFiles(files: readonly OutputFileCheck[], expected: Seque
 }
 
 /** All output files, compared with the sequential result. */
-interface OutputCheck {
+interface OutputCheck extends Omit<OutputFileCheck, 'pairs'> {
   readonly expected: SequentialResult
   /** The number of complete output files, and the number expected (0 before a job exists). */
   readonly files: number
   readonly reducers: number
-  readonly words: number
-  readonly sum: number
-  readonly wrong: readonly string[]
 }
 
 /**
@@ -241,8 +218,8 @@ function checkOutput(cluster: MapReduceCluster): OutputCheck {
     expected,
     files: found.length,
     reducers: reduces.length,
-    words: sumOverItems(found, ({ words }) => words),
-    sum: found.reduce((total, { sum }) => total + sum, 0),
+    words: sumOfField(found, 'words'),
+    sum: sumOfField(found, 'sum'),
     wrong:
       found.length === reduces.length ? wrongPairsOfAllFiles(found, expected) : found.flatMap(({ wrong }) => wrong),
   }
@@ -284,7 +261,7 @@ function whenComplete({ files, reducers, wrong, expected }: OutputCheck, holds: 
   if (reducers === 0) return NO_JOB
   if (files === reducers && expected.hasFailed) return NO_SEQUENTIAL_RESULT
   if (files === reducers && holds) return VERDICT_HOLDS
-  return { holds: false, ...(wrong.length > 0 ? { where: wrong } : {}) }
+  return { holds: false, ...(wrong.length > 0 && { where: wrong }) }
 }
 
 function checkTotal(output: OutputCheck): PropertyVerdict {
@@ -376,3 +353,4 @@ function createIncrementalChecker(world: World<MapReduceState>): IncrementalChec
 
 /** The safety and liveness properties of MapReduce and HDFS. */
 export const mapReduceProperties = createPropertySuite(survey, PROPERTIES, createIncrementalChecker)
+

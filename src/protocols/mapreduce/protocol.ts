@@ -1,3 +1,4 @@
+import { sumOverItems } from '../collections.ts'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
@@ -60,7 +61,7 @@ const PARTITIONERS = {
 function describeMapReduceParameters({ config, files }: Scenario): Record<string, string> {
   const job = config as MapReduceConfig
   const bytes = job.split_bytes ?? job.block_bytes
-  const mappers = jobInputFiles(job, files).reduce((sum, { data }) => sum + countInputSplits(data.length, bytes), 0)
+  const mappers = sumOverItems(jobInputFiles(job, files), ({ data }) => countInputSplits(data.length, bytes))
   return {
     functions: job.job === 'wordcount' ? 'built-in functions' : 'custom functions',
     jobs: formatCount(jobsOf(job).length, 'job'),
@@ -103,8 +104,9 @@ export const mapReduceProtocol: MapReduceProtocol = {
     return job === 'wordcount' ? MAPREDUCE_LISTING : USER_JOB_LISTING
   },
   behavior: (scenario) => {
-    const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
-    const jobs = settings.chain && settingsOfEachJob(scenario.config as MapReduceConfig, codeVariantOf(scenario))
+    const [config, code] = [scenario.config as MapReduceConfig, codeVariantOf(scenario)]
+    const settings = mapReduceSettingsOf(config, code)
+    const jobs = settings.chain && settingsOfEachJob(config, code)
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
     const roles: Readonly<Record<string, AnyRole>> = {
       [MAPREDUCE_CLIENT]: mapReduceClientRole(settings) as unknown as AnyRole,
@@ -135,16 +137,15 @@ export const mapReduceProtocol: MapReduceProtocol = {
         return [createCommandInstruction(own.node, { do: 'slow', factor: own.factor })]
       case 'read': {
         // A user action comes directly from the UI, so fields with defaults may be missing.
-        const { file, length } = own
-        const offset: number | undefined = own.offset
-        return [userInstruction(own.client, { do: 'read', file, offset: offset ?? 0, length })]
+        const { file, offset = 0, length } = own
+        return [userInstruction(own.client, { do: 'read', file, offset, length })]
       }
       case 'write':
-        return [userInstruction(own.client, { do: 'write', file: own.file, bytes: own.bytes })]
+      case 'append':
+        return [userInstruction(own.client, { do: own.do, file: own.file, bytes: own.bytes })]
       case 'delete':
         return [userInstruction(own.client, { do: 'delete', file: own.file })]
-      case 'append':
-        return [userInstruction(own.client, { do: 'append', file: own.file, bytes: own.bytes })]
+      
       case 'rebalance':
         return [createCommandInstruction(NAMENODE, { do: 'rebalance' })]
     }

@@ -1,25 +1,17 @@
+import { splitOutputLines } from './recorded/replay.ts'
+import { readOutputFile } from './cluster.ts'
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import { findOperationById, type UserOperation, type World } from '../../engine/kernel/world.ts'
 import { hdfsWriteResultOf } from '../hdfs/checks/writeOutcomes.ts'
 import { hdfsBytesOfJob, inputFileNames, outputFileNames } from './chain/files.ts'
 import { chainProgressOf } from './chain/progress.ts'
-import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
+import { type MapReduceCluster, mapReduceClusterOf } from './cluster.ts'
 import { hadoopTaskCounters } from './counters.ts'
 import { decodePairValue } from './data/byteStrings.ts'
 import { keyAsText } from './data/keys.ts'
 import { findReportOfReduceTask, parseOutputFile } from './data/outputFile.ts'
 import { parseKeysWithValues } from './data/pairs.ts'
-import { readRecordedJobOutput } from './recorded/recordedOutput.ts'
-import {
-  formatAttemptId,
-  type MapReduceJob,
-  type MapReduceState,
-  type MapReduceTask,
-  type MapReduceTaskKind,
-  type TaskAttemptId,
-  type TrackedTaskAttempt,
-  type ValueOfPair,
-} from './state.ts'
+import { formatAttemptId, type MapReduceJob, type MapReduceState, type MapReduceTask, type TrackedTaskAttempt, type ValueOfPair } from './state.ts'
 import { formatJobFailure } from './text/failures.ts'
 import { findCombinerOutputMismatch } from './user-functions/combinerMismatch.ts'
 
@@ -37,7 +29,7 @@ export function mapReduceResult(world: World<MapReduceState>): Record<string, un
     output: readJobOutput(world),
     grouped: job === null ? {} : grouped(job, cluster),
     counters: hadoopJobCounters(job),
-    attempts: job === null ? [] : attempts(job, world),
+    attempts: attemptsOf(job, world),
     blocks: Object.entries(cluster.namenode.files).flatMap(([file, blocks]) =>
       blocks.map(({ bytes, replicas }, index) => ({ file, index, bytes, replicas: [...replicas] })),
     ),
@@ -75,7 +67,7 @@ function chainedJobs(cluster: MapReduceCluster, world: World<MapReduceState>) {
       hdfs_read_bytes: read,
       hdfs_written_bytes: written,
       counters: hadoopJobCounters(record ?? null),
-      attempts: record === undefined ? [] : attempts(record, world),
+      attempts: attemptsOf(record, world),
       makespan_us: record === undefined ? null : timeBetween(record, record, world),
     }
   })
@@ -108,12 +100,12 @@ export function readJobOutput(
   world: World<MapReduceState>,
 ): { reducer: number; pairs: (readonly [string, ValueOfPair])[] }[] {
   const cluster = mapReduceClusterOf(world)
-  if (cluster.client.recordedOutput !== undefined) return readRecordedJobOutput(cluster)
-  const { master, namenode, workers } = cluster
-  return (master.job?.reduces ?? []).flatMap((_, reducer) => {
-    const blocks = blocksOfOutputFile(namenode, reducer)
-    const content = blocks && readHdfsFileContent(blocks, workers)
+  const { recordedOutput } = cluster.client
+  return (recordedOutput ?? cluster.master.job?.reduces ?? []).flatMap((_, reducer) => {
+    const content = readOutputFile(cluster, reducer)
     if (content === undefined) return []
+    // The values of a recorded job are always text.
+    if (recordedOutput) return [{ reducer, pairs: splitOutputLines(decodeUtf8(content)) }]
     const pairs = parseOutputFile(content, findReportOfReduceTask(world, reducer)?.stringLines)
     return [{ reducer, pairs: pairs.map(([key, value]) => [decodeUtf8(key), decodePairValue(value)] as const) }]
   })
@@ -156,21 +148,18 @@ function countAttemptsInState(tasks: readonly MapReduceTask[], ...states: Tracke
   return tasks.flatMap(({ attempts }) => attempts.filter(({ state }) => states.includes(state))).length
 }
 
-function attempts({ maps, reduces }: MapReduceJob, world: World<MapReduceState>) {
-  const all = (tasks: readonly MapReduceTask[], kind: MapReduceTaskKind) =>
-    tasks.flatMap(({ id, attempts }, task) =>
-      attempts.map((record) => attempt(id, formatAttemptId(kind, task, record.attempt), record, world)),
-    )
-  return [...all(maps, 'map'), ...all(reduces, 'reduce')]
+function attemptsOf(job: MapReduceJob | null | undefined, world: World<MapReduceState>) {
+  const tasks = job ? [...job.maps, ...job.reduces] : []
+  return tasks.flatMap(({ id, attempts }) => attempts.map((record) => describeAttempt(id, record, world)))
 }
 
-function attempt(task: string, id: TaskAttemptId, record: TrackedTaskAttempt, world: World<MapReduceState>) {
+function describeAttempt(task: string, record: TrackedTaskAttempt, world: World<MapReduceState>) {
   const { attempt, worker, state, locality, backup, operation, why } = record
   const times = findOperationById(world.operations, operation)
   return {
     task,
     attempt,
-    id,
+    id: `${task}.${attempt}`,
     node: worker,
     state,
     started_us: times?.invoked_us ?? null,

@@ -1,3 +1,4 @@
+import { withoutUndefinedFields } from '../collections.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import type { MessageDelaySource } from '../../engine/network/transit.ts'
@@ -96,14 +97,13 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
   return {
     shape: {
       map: job === 1 ? inputModeOfMapFunction(config) : 'words',
-      ...(functions === undefined ? {} : { own: functions }),
-      ...(recorded === undefined ? {} : { recorded }),
+      ...withoutUndefinedFields({ own: functions, recorded }),
       combiner: config.combiner && !skipCombiner,
       ...(code.formOf('map.combine') === 'average' ? { averages: true } : {}),
       partitioner: config.partitioner,
       reducers,
     },
-    ...(jobs.length > 1 ? { chain: { job, jobCount: jobs.length } } : {}),
+    ...(jobs.length > 1 && { chain: { job, jobCount: jobs.length } }),
     fileCount: jobs[job - 2]?.reducers ?? countInputFiles(config),
     blockBytes: config.block_bytes,
     splitBytes: config.split_bytes ?? config.block_bytes,
@@ -116,7 +116,8 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
     mapTime: (bytes, speed) => work_us(bytes / read_mb_s + bytes / map_mb_s, speed),
     reduceTime: (bytes, speed) => work_us(bytes / reduce_mb_s, speed),
     transit(message, network, from, to) {
-      if (!hdfsAlone) return network.delay() + transfer_us(fileDataBytesInMessage(message))
+      const dataBytes = fileDataBytesInMessage(message)
+      if (!hdfsAlone) return network.delay() + transfer_us(dataBytes)
       // A path between racks has twice as many links as a path within a rack (Hadoop's NetworkTopology).
       const delay_us = network.delay() + (crossesRacks(from, to) ? network.delay() : 0)
       // A datanode forwards each packet while it receives the next, so each further hop adds only the time for one
@@ -125,8 +126,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
         (message.kind === 'write' || message.kind === 'push') &&
         message.at > (message.route[0] === message.route[1] ? 2 : 1)
       const bytes = isForwarded
-        ? Math.min(PACKET_BYTES, fileDataBytesInMessage(message))
-        : fileDataBytesInMessage(message)
+        ? Math.min(PACKET_BYTES, dataBytes) : dataBytes
       // The balancer is throttled to leave bandwidth for other traffic.
       const isMove = message.kind === 'replica' && message.moves === true
       return delay_us + (isMove ? blockMoveTime(bytes) : transfer_us(bytes))

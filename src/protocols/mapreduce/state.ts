@@ -29,7 +29,10 @@ export type MapReduceTaskKind = 'map' | 'reduce'
 /** Where a map task's input is stored relative to its worker: on the same node, in the same rack, or elsewhere. */
 export type DataLocality = 'node' | 'rack' | 'remote'
 
-/** A number, a string, or a list or object as JSON. A string that looks like a number or JSON begins with `STRING_TYPE_PREFIX`. */
+/**
+ * A number, a string, or a list or object as JSON. A string that looks like a number or JSON begins with
+ * `STRING_TYPE_PREFIX`.
+ */
 export type ValueOfPair = number | ByteString
 
 export type KeyValuePair = readonly [key: ByteString, value: ValueOfPair]
@@ -79,7 +82,9 @@ export interface ChainPosition {
   readonly jobCount: number
 }
 
-/** Identifies one submission of a job in a chain. `run` increases with every submission, `job` is the job's position. */
+/**
+ * Identifies one submission of a job in a chain. `run` increases with every submission, `job` is the job's position.
+ */
 export interface ChainTag {
   readonly run: number
   readonly job: number
@@ -107,7 +112,10 @@ export interface MapReduceClientState extends HdfsClientState {
   write: FileWriteProgress | null
   /** Users' HDFS reads, keyed by `read 1`, `read 2`, … */
   reads: Record<string, FileReadProgress>
-  /** The run number of the job, starting at 1. It increases when a failed job is resubmitted, and with each job of a chain. */
+  /**
+   * The run number of the job, starting at 1. It increases when a failed job is resubmitted, and with each job of a
+   * chain.
+   */
   run: number
   /** The number of job submissions that timed out. */
   tries: number
@@ -133,7 +141,9 @@ export interface MapReduceMasterState {
 /** The master's record of a worker. */
 export interface TrackedWorker {
   readonly rack: string
-  /** How many tasks of each kind the worker can run at once. For example, 2 allows two map tasks and two reduce tasks. */
+  /**
+   * How many tasks of each kind the worker can run at once. For example, 2 allows two map tasks and two reduce tasks.
+   */
   readonly slots: number
   /** False after the worker has been silent for `timeout_s`, until it registers again. */
   alive: boolean
@@ -294,7 +304,9 @@ export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendSta
    * start when a repair is needed.
    */
   reportsBlocks?: true
-  /** The number of heartbeats that the datanode still sends without a block report. Absent without a very large file. */
+  /**
+   * The number of heartbeats that the datanode still sends without a block report. Absent without a very large file.
+   */
   heartbeatsUntilReport?: number
   /** The job of a chain that `maps` and `reduces` belong to. */
   chain?: ChainTag
@@ -307,11 +319,16 @@ export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendSta
   registrations: number
 }
 
-export interface MapAttempt {
+/** A worker's record of one execution of a task. */
+interface WorkerAttempt {
   readonly id: TaskAttemptId
-  /** Index of the task. */
+  /** The index of the task. */
   readonly task: number
   readonly attempt: number
+  why: JobFailure | null
+}
+
+export interface MapAttempt extends WorkerAttempt {
   readonly split: InputSplit
   /** `writing`: map has emitted its pairs, which are combined, partitioned and written next. */
   phase: 'reading' | 'mapping' | 'writing' | 'done' | 'failed' | 'killed'
@@ -324,7 +341,6 @@ export interface MapAttempt {
   write?: FileWriteProgress
   /** The timers for the attempt's two steps: `mapped` and `worked`. */
   timers: TimerId[]
-  why: JobFailure | null
 }
 
 /** The sorted pairs of one partition, as `key\tvalue\n` lines. `parsePairs` reads them. */
@@ -337,10 +353,7 @@ export interface MapOutputPartition {
   readonly data: ByteString
 }
 
-export interface ReduceAttempt {
-  readonly id: TaskAttemptId
-  readonly task: number
-  readonly attempt: number
+export interface ReduceAttempt extends WorkerAttempt {
   phase: 'copying' | 'sorting' | 'writing' | 'done' | 'failed' | 'killed'
   /** The location of each map output, indexed by map task. Null if not known yet. */
   sources: (MapOutputLocation | null)[]
@@ -359,7 +372,9 @@ export interface ReduceAttempt {
   copied: number[]
   /** The fetched partitions in order of arrival. Empty partitions are not included. */
   pieces: FetchedPartition[]
-  /** The sorted groups, as one `key\tvalue value …\n` line per key (see `parseKeysWithValues`). Null before the sort. */
+  /**
+   * The sorted groups, as one `key\tvalue value …\n` line per key (see `parseKeysWithValues`). Null before the sort.
+   */
   grouped: ByteString | null
   /**
    * The output pairs, one `key\tvalue\n` line each. String values may have `STRING_TYPE_PREFIX` here, but not in the
@@ -375,7 +390,6 @@ export interface ReduceAttempt {
   write: FileWriteProgress | null
   report: ReduceTaskReport | null
   timer: TimerId | null
-  why: JobFailure | null
 }
 
 /**
@@ -408,6 +422,16 @@ export function formatAttemptId(kind: MapReduceTaskKind, task: number, attempt: 
   return `${kind === 'map' ? 'm' : 'r'}${task}.${attempt}`
 }
 
+export const idOfTrackedAttempt = ({ id }: MapReduceTask, { attempt }: TrackedTaskAttempt): TaskAttemptId => `${id}.${attempt}`
+
+/**
+ * A message must not share objects with a node's state, so a report is copied when it is sent and when it is stored.
+ */
+export const cloneMapTaskReport = (report: MapTaskReport): MapTaskReport => ({
+  ...report,
+  partitions: report.partitions.map((partition) => ({ ...partition })),
+})
+
 /** Splits an attempt id into the task kind, the task index and the attempt number. */
 export function parseAttemptId(id: TaskAttemptId): { kind: MapReduceTaskKind; task: number; attempt: number } {
   const [task, attempt] = id.slice(1).split('.').map(Number)
@@ -426,7 +450,8 @@ export function hdfsUserIdOfAttempt(id: TaskAttemptId, tag: ChainTag | undefined
 export const attemptIdOfHdfsUser = (user: string): TaskAttemptId => user.replace(/@\d+$/, '')
 
 /**
- * Returns the name of a reduce task's output file, such as `part-r-00000`. Each job of a chain except the last writes to
+ * Returns the name of a reduce task's output file, such as `part-r-00000`. Each job of a chain except the last writes
+ * to
  * its own folder: `job1/part-r-00000`.
  */
 export function nameOfOutputFile(task: number, chain?: ChainPosition): string {

@@ -1,3 +1,10 @@
+import { validateNodesOfAction } from '../formatChecks.ts'
+import { selectOptionByField } from '../configSchemas.ts'
+import { nonEmptyListSchema } from '../configSchemas.ts'
+import { nodeNameSchema } from '../configSchemas.ts'
+import { countOrListSchema } from '../configSchemas.ts'
+import { catchUserCodeError } from '../../sandbox/failures.ts'
+import { builtInTextPathsOf } from '../textInput.ts'
 import * as v from 'valibot'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import {
@@ -7,18 +14,11 @@ import {
   scenarioSchema,
   textSchema,
 } from '../../engine/scenario/schema.ts'
-import {
-  isObject,
-  optionalField,
-  shapeBasedUnionSchema,
-  strictObjectSchema,
-  withDescription,
-} from '../../engine/scenario/schemaHelpers.ts'
+import { optionalField, shapeBasedUnionSchema, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
-import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { type ValidationError } from '../../engine/scenario/validationError.ts'
 import { actionsAcceptedBySchema, validateUnique } from '../formatChecks.ts'
 import { createTextInputSchemas } from '../textInput.ts'
-import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
 import { SPARK_PROGRAM_LIMITS } from './program/limits.ts'
 import { describePausedSparkProgram } from './program/resultCache.ts'
@@ -34,38 +34,24 @@ export const SPARK_INPUT_LIMITS = {
   nameCharacters: 255,
 } as const
 
-const nameSchema = v.pipe(
-  v.string('a name'),
-  v.regex(
-    /^[A-Za-z][\w.-]{0,23}$/,
-    'a name that starts with a letter and has at most 24 letters, digits, periods, underscores or hyphens',
-  ),
-)
+
 
 const fileNameSchema = v.pipe(
   textSchema(SPARK_INPUT_LIMITS.nameCharacters),
   v.regex(/^[^\r\n]*[^\r\n/]$/, 'a file name, such as users.txt or logs/day 1.txt'),
 )
 
-const executorsSchema = shapeBasedUnionSchema(
+const executorNameSchema = v.pipe(
+  nodeNameSchema,
+  v.check((name) => name !== SPARK_DRIVER && !(name in {}), 'a different name (this name is reserved)'),
+)
+
+const executorsSchema = countOrListSchema(
   [
     withDescription('The number of executors. They are named E1, E2, …', integerSchema(1, MAX_SPARK_EXECUTORS)),
-    withDescription(
-      'The names of the executors.',
-      v.pipe(
-        v.array(
-          v.pipe(
-            nameSchema,
-            v.check((name) => name !== SPARK_DRIVER && !(name in {}), 'a different name (this name is reserved)'),
-          ),
-        ),
-        v.minLength(1, 'at least one executor'),
-        v.maxLength(MAX_SPARK_EXECUTORS, `at most ${MAX_SPARK_EXECUTORS} executors`),
-      ),
-    ),
+    nonEmptyListSchema('The names of the executors.', executorNameSchema, 'executor', MAX_SPARK_EXECUTORS),
   ],
   'a number of executors or a list of names',
-  (value) => (typeof value === 'number' ? 0 : Array.isArray(value) ? 1 : undefined),
 )
 
 const inputSchema = shapeBasedUnionSchema(
@@ -74,10 +60,7 @@ const inputSchema = shapeBasedUnionSchema(
     SPARK_INPUT_LIMITS,
   ),
   '{"text"}, {"file"} or {"files"}',
-  (value) => {
-    const index = ['text', 'file', 'files'].findIndex((field) => isObject(value) && Object.hasOwn(value, field))
-    return index < 0 ? undefined : index
-  },
+  selectOptionByField(['text', 'file', 'files']),
 )
 
 const configSchema = strictObjectSchema({
@@ -91,45 +74,35 @@ const configSchema = strictObjectSchema({
 
 const actionSchema = v.variant('do', [
   defineActionSchema('submit', 'The driver runs the program as a new application, with an empty cache.', {}),
-  ...commonActionSchemas(nameSchema),
+  ...commonActionSchemas(nodeNameSchema),
 ])
 
 export const sparkScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('spark', configSchema, actionSchema),
   properties: sparkProperties.properties.map(({ name }) => name),
-  files({ config }) {
-    const { input } = config as unknown as SparkConfig
-    return input !== undefined && 'file' in input ? [input.file] : []
-  },
+  files: builtInTextPathsOf,
   check(document, isValidAt) {
     const parsed = v.safeParse(configSchema, document.config)
     if (!parsed.success) return []
     const nodes = [SPARK_DRIVER, ...sparkExecutorNames(parsed.output)]
     const { input } = parsed.output
     const fileNames = input !== undefined && 'files' in input ? input.files.map(({ name }) => name) : []
-    const expected = (node: unknown) => (nodes.includes(node as string) ? undefined : `one of ${nodes.join(', ')}`)
+    
     const actions = actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution'])
     return [
       ...validateUnique(nodes.slice(1), (i) => ['config', 'executors', i], 'a name that is not already used'),
       ...validateUnique(fileNames, (i) => ['config', 'input', 'files', i, 'name'], 'a name that is not already used'),
       ...validateProgram(parsed.output),
-      ...actions.flatMap(({ action: { groups, node }, path }) => {
-        if (groups !== undefined)
-          return validatePartitionGroups(groups as string[][], [...path, 'groups'], expected, nodes)
-        const expectation = node === undefined ? undefined : expected(node)
-        return expectation === undefined ? [] : validationError([...path, 'node'], expectation, node, nodes)
-      }),
+      ...actions.flatMap(({ action, path }) => validateNodesOfAction(action, path, nodes)),
     ]
   },
 }
 
-/** Finds the errors before the first action. Only a run finds later errors, and those of a slow program. */
+/**
+ * Runs the program up to its first action and reports any error. Errors in later code, and errors of a program that is
+ * too slow for this quick check, appear only when the scenario runs.
+ */
 function validateProgram(config: SparkConfig): ValidationError[] {
-  try {
-    finishesQuickly(() => describePausedSparkProgram(sparkProgramOf(config), []))
-    return []
-  } catch (error) {
-    if (error instanceof UserCodeError) return [{ path: 'config.program', text: error.message }]
-    throw error
-  }
+  const outcome = catchUserCodeError(() => finishesQuickly(() => describePausedSparkProgram(sparkProgramOf(config), [])))
+  return outcome instanceof UserCodeError ? [{ path: 'config.program', text: outcome.message }] : []
 }

@@ -1,21 +1,23 @@
+import type { UnionByKind } from '../unionByKind.ts'
+import { sumOfField } from '../collections.ts'
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { SparkFact } from './facts.ts'
 import type { SparkRecords } from './program/types.ts'
 import type { SparkTask, TaskOutcome } from './state.ts'
 
-export type SparkMessage =
-  /** The driver sends it again if the executor stays silent. */
-  | { readonly kind: 'launchTask'; readonly task: SparkTask }
-  | { readonly kind: 'stillRunning'; readonly task: SparkTask }
-  | TaskOutcome
-  /** Asks an executor for all of the task's inputs that it holds. */
-  | { readonly kind: 'fetchBlocks'; readonly task: SparkTask }
-  /** `blocks` is in the order of the sender's entries in `task.inputs`. It is null if the sender has lost them. */
-  | { readonly kind: 'blocks'; readonly task: SparkTask; readonly blocks: readonly SparkRecords[] | null }
-  | { readonly kind: 'registerExecutor'; readonly incarnation: number }
-  /** The driver sends it periodically to an executor that it has marked lost. */
-  | { readonly kind: 'restartExecutor'; readonly incarnation: number }
+export type SparkMessage = TaskOutcome | UnionByKind<{
+  /** Driver to executor: run this task. The driver sends the message again if the executor does not reply in time. */
+  launchTask: { task: SparkTask }
+  stillRunning: { task: SparkTask }
+  /** Asks another executor for those of the task's inputs that are stored on that executor. */
+  fetchBlocks: { task: SparkTask }
+  /** `blocks` is in the order of the sender's entries in `task.inputs`. It is null if the sender has lost the data. */
+  blocks: { task: SparkTask; blocks: readonly SparkRecords[] | null }
+  registerExecutor: { incarnation: number }
+  /** The driver sends this message periodically to each executor that it has marked lost. */
+  restartExecutor: { incarnation: number }
+}>
 
 export type SparkTimer =
   | { readonly kind: 'runProgram' | 'probeLostExecutors' | 'taskComputed' | 'fetchTimeout' }
@@ -38,10 +40,8 @@ export function formatSparkMessageLabel(message: SparkMessage): string {
       return 'fetch failed'
     case 'fetchBlocks':
       return 'fetch'
-    case 'blocks': {
-      const count = message.blocks?.reduce((sum, records) => sum + records.length, 0)
-      return count === undefined ? 'not found' : formatCount(count, 'record')
-    }
+    case 'blocks':
+      return message.blocks === null ? 'not found' : formatCount(sumOfField(message.blocks, 'length'), 'record')
     case 'registerExecutor':
       return 'register'
     case 'restartExecutor':

@@ -1,8 +1,9 @@
+import { sumOverItems } from '../collections.ts'
+import { catchUserCodeError } from '../../sandbox/failures.ts'
 import type { Protocol } from '../../engine/run/protocol.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import type { UserCodeRunner } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { SparkConfig } from './config.ts'
 import type { SparkCommand, SparkMessage, SparkTimer } from './messages.ts'
@@ -32,24 +33,22 @@ export function createSparkUserCodeRunner(
   getProtocol: () => Protocol<SparkState, SparkMessage, SparkTimer, SparkCommand>,
 ): UserCodeRunner {
   function fillCache(scenario: Scenario, onStep?: (driver: SparkDriverState) => void): void {
-    try {
+    // An error in the program is cached too, so the recorded run later stops at the same step.
+    catchUserCodeError(() => {
       const run = new ScenarioRun(getProtocol(), scenario)
       while (run.step()) {
         spendQuickWork(WORK_PER_STEP)
         sparkProperties.checkProperty(run.kernel, 'ResultsAreCorrect')
         onStep?.(sparkDriverOf(run.kernel))
       }
-    } catch (error) {
-      // The error is cached too, so the recorded run stops at the same step.
-      if (!(error instanceof UserCodeError)) throw error
-    }
+    })
   }
   const markComplete = (scenario: Scenario) => sparkCacheOf(programOf(scenario)).completeRuns.add(runKeyOf(scenario))
   return {
     codeName: 'the Spark program',
     isReady(scenario) {
       if (sparkCacheOf(programOf(scenario)).completeRuns.has(runKeyOf(scenario))) return true
-      const inputBytes = programOf(scenario).files.reduce((sum, { data }) => sum + data.length, 0)
+      const inputBytes = sumOverItems(programOf(scenario).files, ({ data }) => data.length)
       const isQuick = inputBytes <= MAX_QUICK_INPUT_BYTES && finishesQuickly(() => fillCache(scenario))
       if (isQuick) markComplete(scenario)
       return isQuick

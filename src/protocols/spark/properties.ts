@@ -1,3 +1,5 @@
+import { getOrCompute } from '../collections.ts'
+import { cacheByIdentity } from '../collections.ts'
 import {
   createPropertySuite,
   nothingToCheckVerdict,
@@ -19,7 +21,7 @@ interface DirectRun {
   readonly shuffleFiles: Map<string, readonly SparkRecords[]>
 }
 
-const directRuns = new WeakMap<SparkProgram, DirectRun>()
+const directRunOf = cacheByIdentity<SparkProgram, DirectRun>(() => ({ results: [], cache: new Map(), shuffleFiles: new Map() }))
 
 /** Evaluates the next action without stages, tasks or messages. */
 function evaluateNextAction(program: SparkProgram, { results, cache, shuffleFiles }: DirectRun): SparkRecord {
@@ -49,20 +51,12 @@ function evaluateNextAction(program: SparkProgram, { results, cache, shuffleFile
   return paused.mergeTaskResults(taskResults)
 }
 
-function getOrCompute<K, V>(
-  cache: { get(key: K): V | undefined; set(key: K, value: V): unknown },
-  key: K,
-  compute: () => V,
-): V {
-  const value = cache.get(key) ?? compute()
-  cache.set(key, value)
-  return value
-}
+
 
 function directResultOf(program: SparkProgram, action: number): SparkRecord | undefined {
-  const createRun = (): DirectRun => ({ results: [], cache: new Map(), shuffleFiles: new Map() })
+  
   return computeWithSparkCache(program, ['direct', action], undefined, () => {
-    const direct = getOrCompute(directRuns, program, createRun)
+    const direct = directRunOf(program)
     // After a wrong result, the program may call more actions than it does without failures.
     while (direct.results.length <= action && runSparkProgram(program, direct.results).action !== null)
       direct.results = [...direct.results, evaluateNextAction(program, direct)]

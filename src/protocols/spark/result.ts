@@ -1,15 +1,16 @@
+import { sumOverItems } from '../collections.ts'
+import { sumOfField } from '../collections.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { findTaskReport, type SparkState, sparkDriverOf, type TaskReport } from './state.ts'
 
-const sumOf = <T>(items: readonly T[], count: (item: T, i: number) => number): number =>
-  items.reduce((sum, item, i) => sum + count(item, i), 0)
+
 
 function bytesOfReports(reports: readonly TaskReport[]) {
   return {
-    bytes_read: sumOf(reports, ({ bytesRead }) => bytesRead),
-    bytes_shuffled: sumOf(reports, ({ bytesShuffled }) => bytesShuffled),
-    bytes_recomputed: sumOf(reports, ({ task, computed }) =>
-      sumOf(computed, ({ bytes }, i) => (task.computes[i]?.recomputed ? bytes : 0)),
+    bytes_read: sumOfField(reports, 'bytesRead'),
+    bytes_shuffled: sumOfField(reports, 'bytesShuffled'),
+    bytes_recomputed: sumOverItems(reports, ({ task, computed }) =>
+      sumOverItems(computed, ({ bytes }, i) => (task.computes[i]?.recomputed ? bytes : 0)),
     ),
   }
 }
@@ -34,7 +35,7 @@ export function sparkResultOf(world: World<SparkState>) {
       partitions: partitions.length,
       status,
       attempts,
-      tasks: sumOf(Object.values(launches), (count) => count),
+      tasks: sumOverItems(Object.values(launches), (count) => count),
     })),
     tasks: tasks.map(({ task, status, report }) => ({
       stage: task.stage,

@@ -1,3 +1,4 @@
+import { cacheByIdentity } from '../collections.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ThreadProgramName, ThreadsConfig } from './config.ts'
 import type { ProgramLine, SharedObjectSpec, ThreadLocalContext, ThreadProgram, ThreadRoutine } from './program.ts'
@@ -42,7 +43,7 @@ export function programSetupOf({ config, without = [] }: Pick<Scenario, 'config'
 export const codeLinesOfRoutine = ({ lines }: ThreadRoutine): [string, ProgramLine][] =>
   Object.entries(lines).filter((entry): entry is [string, ProgramLine] => entry[1] !== false)
 
-const codeCache = new WeakMap<ThreadProgramSetup, ThreadProgramCode>()
+
 
 /** A program instantiated with a scenario's variant, thread count and disabled lines. */
 export class ThreadProgramCode {
@@ -53,11 +54,7 @@ export class ThreadProgramCode {
   /** The enabled lines, keyed by `routine.line`. */
   readonly lines: ReadonlyMap<string, ProgramLine>
 
-  static of(setup: ThreadProgramSetup): ThreadProgramCode {
-    const code = codeCache.get(setup) ?? new ThreadProgramCode(setup)
-    codeCache.set(setup, code)
-    return code
-  }
+  static readonly of = cacheByIdentity((setup: ThreadProgramSetup) => new ThreadProgramCode(setup))
 
   private constructor(setup: ThreadProgramSetup) {
     this.program = THREAD_PROGRAMS[setup.program]

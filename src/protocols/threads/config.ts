@@ -51,10 +51,4 @@ export const threadsActionSchema = v.variant('do', [
   ...commonActionSchemas(name),
 ])
 
-export interface ThreadsConfig {
-  readonly program: ThreadProgramName
-  readonly variant?: string
-  readonly threads?: number
-  readonly rounds: number
-  readonly scheduler: 'chance' | 'hand'
-}
+export type ThreadsConfig = Readonly<v.InferOutput<typeof threadsConfigSchema>>

@@ -1,3 +1,4 @@
+import { validateKnownName } from '../formatChecks.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
@@ -18,7 +19,7 @@ const OPTIONAL_LINES = THREAD_PROGRAM_NAMES.flatMap((program) =>
   Object.keys(THREAD_PROGRAMS[program].variants).flatMap((variant) =>
     [
       ...ThreadProgramCode.of(programSetupOf({ config: { program, variant, rounds: MAX_THREAD_ROUNDS } })).lines,
-    ].flatMap(([id, { canDisable: canGo }]) => (canGo ? id : [])),
+    ].flatMap(([id, { canDisable }]) => (canDisable ? id : [])),
   ),
 )
 
@@ -39,9 +40,7 @@ export const threadsScenarioFormat: ScenarioFormat = {
           : [],
       ),
       ...actionsAcceptedBySchema({ actions }, isValidAt).flatMap(({ action: { node }, path }) =>
-        node !== undefined && !threads.includes(node as string)
-          ? validationError([...path, 'node'], `one of ${threads.join(', ')}`, node, threads)
-          : [],
+        node === undefined ? [] : validateKnownName([...path, 'node'], node, threads),
       ),
     ]
   },
@@ -55,19 +54,7 @@ export function formatThreadRange({ noun, min, max }: ThreadProgram['threads']):
 function validateConfig(config: ThreadsConfig): ValidationError[] {
   const { variant, threads } = programSetupOf({ config })
   const { variants, threads: range } = THREAD_PROGRAMS[config.program]
-  return [
-    ...(Object.hasOwn(variants, variant)
-      ? []
-      : [
-          validationError(
-            'config.variant',
-            `one of ${Object.keys(variants).join(', ')}`,
-            variant,
-            Object.keys(variants),
-          ),
-        ]),
-    ...(threads >= range.min && threads <= range.max
-      ? []
-      : [validationError('config.threads', formatThreadRange(range), threads)]),
-  ]
+  const errors = validateKnownName('config.variant', variant, Object.keys(variants))
+  if (threads < range.min || threads > range.max) errors.push(validationError('config.threads', formatThreadRange(range), threads))
+  return errors
 }

@@ -1,7 +1,9 @@
+import type { ThreadsOutcomeWithoutCount } from './releasedCodes.ts'
+import type { SharedMemoryState } from './state.ts'
 import type { Property } from '../../engine/checker/property.ts'
 import type { ThreadProgramFact } from './facts.ts'
 import type { ThreadsOutcome, ThreadViolation } from './releasedCodes.ts'
-import type { MemoryAccess, SharedObjectState, ThreadProgramSetup } from './state.ts'
+import type { MemoryAccess, ThreadProgramSetup } from './state.ts'
 
 /** The thread's own data that a line can read. */
 export interface ThreadLocalContext {
@@ -18,6 +20,9 @@ export interface ReceivedValue {
   readonly from?: string
 }
 
+/** A function that runs after a line has accessed shared memory or received a message. */
+type AfterAccess<Result> = (local: ThreadLocalContext, received: ReceivedValue) => Result
+
 /** A line of a program. Lines are atomic: other threads can run between two lines, but never during one. */
 export interface ProgramLine {
   /** The text in the listing. Two leading spaces indent the line. */
@@ -26,18 +31,18 @@ export interface ProgramLine {
   readonly send?: (local: ThreadLocalContext) => { readonly to: string; readonly name: string; readonly value: number }
   readonly receives?: true
   /** Returns the local variables that the line sets. */
-  readonly sets?: (local: ThreadLocalContext, received: ReceivedValue) => Record<string, number>
+  readonly sets?: AfterAccess<Record<string, number>>
   /** The line's condition, and the line to jump to if the condition is false. */
   readonly test?: {
-    readonly holds: (local: ThreadLocalContext, received: ReceivedValue) => boolean
+    readonly holds: AfterAccess<boolean>
     readonly otherwise: string
   }
   /** The line to jump to, instead of the next one. `end` ends the round, and `exit` ends the thread. */
   readonly goto?: string
   /** Returns the safety violation that this line has just caused, if any. */
-  readonly violation?: (local: ThreadLocalContext, received: ReceivedValue) => ThreadViolation | false
+  readonly violation?: AfterAccess<ThreadViolation | false>
   /** Returns the fact to report in place of the plain access, such as a haircut in place of an increment. */
-  readonly fact?: (local: ThreadLocalContext, received: ReceivedValue) => ThreadProgramFact
+  readonly fact?: AfterAccess<ThreadProgramFact>
   /** Whether the user can disable the line. */
   readonly canDisable?: true
   /**
@@ -96,9 +101,14 @@ export interface ThreadProgram {
    * Returns an outcome if the threads have stopped but some work is left undone, such as a customer who was never
    * served. Otherwise returns false.
    */
-  leftoverWork?(cells: Readonly<Record<string, SharedObjectState>>): ThreadsOutcome | false
-  /** Returns the outcome of a run in which all threads finish. */
-  outcome(cells: Readonly<Record<string, SharedObjectState>>, violation: ThreadViolation | undefined): ThreadsOutcome
+  leftoverWork?(cells: SharedMemoryState['cells']): ThreadsOutcome | false
+  /**
+   * The outcome of a run in which all threads finish. If it is a single kind, any safety violation takes its place. A
+   * function computes the outcome from the shared objects instead.
+   */
+  readonly outcome:
+    | ThreadsOutcomeWithoutCount
+    | ((cells: SharedMemoryState['cells'], violation: ThreadViolation | undefined) => ThreadsOutcome)
 }
 
 /** Returns a line that makes one call on a shared object, such as `lock(m)`. */
@@ -108,12 +118,13 @@ export const createSynchronizationCallLine = (op: MemoryAccess['op'], on: string
   canDisable: true,
 })
 
-export const createMemoryReadAccess =
-  (on: string): ProgramLine['access'] & {} =>
-  () => ({ op: 'read', on })
-export const createAtomicAddAccess =
-  (on: string, value: number): ProgramLine['access'] & {} =>
-  () => ({ op: 'add', on, value })
+/** The programs call their only mutex `m`. */
+export const LOCK_MUTEX_LINE = createSynchronizationCallLine('lock', 'm')
+export const UNLOCK_MUTEX_LINE = createSynchronizationCallLine('unlock', 'm')
+
+/** Returns the `access` of a line that performs the same operation in every thread and round. */
+export const createFixedAccess = (op: MemoryAccess['op'], on: string) => (): MemoryAccess => ({ op, on })
+export const createAtomicAddAccess = (on: string, value: number) => (): MemoryAccess => ({ op: 'add', on, value })
 
 export const alphabeticThreadNames = (count: number): string[] => 'ABCDEFG'.split('').slice(0, count)
 export const numberedThreadNames = (letter: string, count: number): string[] =>

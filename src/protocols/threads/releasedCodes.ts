@@ -1,6 +1,8 @@
+import { typedKeys } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 
-// These strings look like English, but they are codes, and must never be reworded. Results, expected outcomes in scenario
+// These strings look like English, but they are codes, and must never be reworded. Results, expected outcomes in
+// scenario
 // files and the hash of a run contain them. Everywhere else, an outcome is a `ThreadsOutcome`.
 
 /** The codes of the safety violations that a line can cause. */
@@ -47,7 +49,7 @@ export function encodeThreadsOutcome(outcome: ThreadsOutcome): string {
 }
 
 export function parseThreadsOutcome(code: string): ThreadsOutcome {
-  const kind = (Object.keys(THREADS_OUTCOME_CODES) as ThreadsOutcomeWithoutCount[]).find(
+  const kind = typedKeys(THREADS_OUTCOME_CODES).find(
     (item) => THREADS_OUTCOME_CODES[item] === code,
   )
   if (kind !== undefined) return { kind }

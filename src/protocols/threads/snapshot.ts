@@ -147,6 +147,8 @@ export class ThreadsSnapshot {
     const { code, memory, violation } = this
     const leftoverWork = code.program.leftoverWork?.(memory.cells)
     if (leftoverWork) return { ...leftoverWork, isWrong: true }
-    return { ...code.program.outcome(memory.cells, violation), isWrong: violation !== undefined }
+    const { outcome } = code.program
+    const result = typeof outcome === 'string' ? { kind: violation ?? outcome } : outcome(memory.cells, violation)
+    return { ...result, isWrong: violation !== undefined }
   }
 }

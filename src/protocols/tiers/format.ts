@@ -1,10 +1,10 @@
+import { validateNodesOfAction } from '../formatChecks.ts'
 import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { validationError } from '../../engine/scenario/validationError.ts'
 import { actionsAcceptedBySchema } from '../formatChecks.ts'
-import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { createTiersConfig, type TiersConfig, tiersActionSchema, tiersConfigSchema } from './config.ts'
 import { getAllCacheReplicas, getAllTiersNodes } from './names.ts'
 import { tiersProperties } from './properties.ts'
@@ -27,24 +27,17 @@ export const tiersScenarioFormat: ScenarioFormat = {
     // Apply the defaults here, because the schema does not apply them if the document has an error in another field.
     const { shards, replicas, fanOut, keys } = document.config as TiersConfig
     const config = createTiersConfig({ shards, replicas, fanOut, keys })
-    const nodes = new Set<unknown>(getAllTiersNodes(config))
-    const replicaNames = new Set<unknown>(getAllCacheReplicas(config))
-    const expectedReplica = `a replica from 1a to ${getAllCacheReplicas(config).at(-1)}`
+    const nodes = getAllTiersNodes(config)
+    const replicaNames = getAllCacheReplicas(config)
+    const expectedReplica = `a replica from 1a to ${replicaNames.at(-1)}`
     const expectedNode = `u1 to u3, lb, w1 to w3, index, db, jobs or ${expectedReplica}`
     const actionErrors = actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution']).flatMap(
       ({ action, path }) => {
-        const { do: verb, node, key, groups } = action
-        if (verb === 'partition')
-          return validatePartitionGroups(
-            groups as string[][],
-            [...path, 'groups'],
-            (name) => (nodes.has(name) ? undefined : expectedNode),
-            nodes,
-          )
+        const { do: verb, key } = action
         if (Number(key) > config.keys) return validationError([...path, 'key'], `a key from 1 to ${config.keys}`, key)
-        const [known, expected] =
-          verb === 'stall' || verb === 'clear' ? [replicaNames, expectedReplica] : [nodes, expectedNode]
-        return node === undefined || known.has(node) ? [] : validationError([...path, 'node'], expected, node, known)
+        return verb === 'stall' || verb === 'clear'
+          ? validateNodesOfAction(action, path, replicaNames, expectedReplica)
+          : validateNodesOfAction(action, path, nodes, expectedNode)
       },
     )
     return [

@@ -1,3 +1,4 @@
+import { integersBetween } from '../../engine/text/collections.ts'
 import { TIERS_LIMITS, TIERS_USERS, type TiersConfig } from './config.ts'
 
 export const LOAD_BALANCER_NODE = 'lb'
@@ -6,7 +7,7 @@ export const INDEX_NODE = 'index'
 export const DATABASE_NODE = 'db'
 export const BACKGROUND_JOBS_NODE = 'jobs'
 
-export const rangeFromOne = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1)
+export const rangeFromOne = (count: number): readonly number[] => integersBetween(1, count)
 
 /** Precomputed, because a load test looks up a name millions of times. */
 const REPLICA_NAMES = rangeFromOne(TIERS_LIMITS.shards).map((shard) => 'abc'.split('').map((letter) => shard + letter))

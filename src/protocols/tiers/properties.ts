@@ -1,3 +1,4 @@
+import { getOrCompute } from '../collections.ts'
 import {
   createPropertySuite,
   type PropertySuite,
@@ -31,8 +32,7 @@ const summarizeOperations = createOperationSummarizer<OperationSummary>(
     if (wasPageJudgedStale(operation)) putInInvocationOrder(stale, operation)
     const { do: verb, key } = getTiersRequest(operation)
     if (verb !== 'update' || response?.missing !== 0) return
-    const ofPage = confirmed.get(key) ?? { updates: [], version: 0 }
-    confirmed.set(key, ofPage)
+    const ofPage = getOrCompute(confirmed, key, () => ({ updates: [], version: 0 }))
     ofPage.updates.push(operation)
     ofPage.version = Math.max(ofPage.version, response.version ?? 0)
   },

@@ -1,4 +1,5 @@
-import { PARTITION_FILE_OVERHEAD_BYTES, sizeWithLengthField } from '../../../protocols/mapreduce/data/pairs.ts'
+import { sizeWithLengthField } from '../../../protocols/hadoopSizes.ts'
+import { PARTITION_FILE_OVERHEAD_BYTES } from '../../../protocols/hadoopSizes.ts'
 import type { StreamingResult } from '../streamingResult.ts'
 
 /** Hadoop's default for `mapreduce.job.counters.max`. */
@@ -63,3 +64,4 @@ export class JobReport {
 }
 
 const sortedByKey = <T>(map: ReadonlyMap<string, T>): [string, T][] => [...map].sort(([a], [b]) => (a < b ? -1 : 1))
+

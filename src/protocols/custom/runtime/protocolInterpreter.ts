@@ -1,4 +1,5 @@
-import type { QuickJSHandle } from 'quickjs-emscripten-core'
+import type { SandboxEntryPoint } from '../../../sandbox/interpreter.ts'
+import { SNAPSHOT_BYTES_PER_WORK_UNIT } from '../../../sandbox/limits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { parseSandboxReply, runWithinSandboxLimits, type SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
@@ -13,8 +14,7 @@ import { findSourceWarnings } from './sourceWarnings.ts'
 import { listSyntaxNodes, type SyntaxNode } from './syntaxTree.ts'
 import type { ProtocolModule, ProtocolNodeState } from './types.ts'
 
-/** The same rate as for the interpreter's own copying: see sandbox/metering.ts. */
-const BYTES_PER_WORK_UNIT = 16
+
 /** Loading parses the module and runs `init` for every node. */
 const WORK_PER_LOAD = 4 * PROTOCOL_LIMITS.workPerCall
 const MAX_OUTLINE_CHARACTERS = 100_000
@@ -44,7 +44,7 @@ const restoreColumns = (stack: string, { originalColumn }: InstrumentedModule): 
 /** Evaluates protocol modules and calls their functions. All methods throw a `UserCodeError` for bad code. */
 export class ProtocolInterpreter {
   readonly #interpreter: SandboxInterpreter
-  readonly #entryPoint: QuickJSHandle
+  readonly #enter: SandboxEntryPoint
   readonly #withoutModule: SandboxSnapshot
 
   static async load(): Promise<ProtocolInterpreter> {
@@ -58,7 +58,7 @@ export class ProtocolInterpreter {
     // The interpreter has no module loader, so this module is the only one that an import can find.
     const library = 'export const defineProtocol = (protocol) => protocol'
     context.unwrapResult(context.evalCode(library, 'clusterscope', { type: 'module' }))
-    this.#entryPoint = context.unwrapResult(context.evalCode(PROTOCOL_SETUP_SCRIPT, 'setup', { type: 'global' }))
+    this.#enter = interpreter.wrapEntryPoint(context.unwrapResult(context.evalCode(PROTOCOL_SETUP_SCRIPT, 'setup', { type: 'global' })))
     this.#interpreter = interpreter
     this.#withoutModule = interpreter.takeSnapshot()
   }
@@ -106,7 +106,7 @@ export class ProtocolInterpreter {
     const toError = (failure: ProtocolCallFailure) => call.toError(locate(failure))
     this.#interpreter.reset(PROTOCOL_LIMITS.memoryBytes, snapshot)
     // A module with large constants makes every reset slow, so it pays for them.
-    budget.remaining -= Math.ceil((snapshot.heap.length - this.#withoutModule.heap.length) / BYTES_PER_WORK_UNIT)
+    budget.remaining -= Math.ceil((snapshot.heap.length - this.#withoutModule.heap.length) / SNAPSHOT_BYTES_PER_WORK_UNIT)
     return runWithinSandboxLimits(this.#interpreter, budget, toError, () => {
       const reply = parseSandboxReply(this.#enter(operation, json), toError)
       if (this.#interpreter.context.runtime.hasPendingJob())
@@ -135,9 +135,5 @@ export class ProtocolInterpreter {
     return parseSandboxReply(json, toError) as SandboxValueOutline
   }
 
-  #enter(operation: string, json: string, value?: QuickJSHandle): string {
-    const { context } = this.#interpreter
-    const values = [context.newString(operation), context.newString(json), value ?? context.undefined]
-    return context.getString(context.unwrapResult(context.callFunction(this.#entryPoint, context.undefined, values)))
-  }
+  
 }

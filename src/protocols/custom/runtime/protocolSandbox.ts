@@ -1,7 +1,9 @@
+import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
+import { catchUserCodeError } from '../../../sandbox/failures.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
-import type { EvaluatedProtocol, ProtocolInterpreter } from './protocolInterpreter.ts'
+import type { EvaluatedProtocol } from './protocolInterpreter.ts'
 import type {
   InvariantRead,
   ProtocolHandlerCall,
@@ -16,21 +18,12 @@ import type {
 /** Each entry holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
 const MAX_CACHED_MODULES = 8
 
-let interpreter: ProtocolInterpreter | undefined
-let loading: Promise<ProtocolInterpreter> | undefined
+const interpreter = createLazyInterpreter(async () => (await import('./protocolInterpreter.ts')).ProtocolInterpreter.load())
 /** Keyed by source. Errors are cached too, because finding an infinite loop takes time. */
 const cache = new Map<string, EvaluatedProtocol | UserCodeError>()
 
 /** Loads the interpreter. The other functions are synchronous, so this must finish first. */
-export async function loadProtocolSandbox(): Promise<void> {
-  loading ??= import('./protocolInterpreter.ts').then(({ ProtocolInterpreter }) => ProtocolInterpreter.load())
-  try {
-    interpreter = await loading
-  } catch (error) {
-    loading = undefined
-    throw error
-  }
-}
+export const loadProtocolSandbox = interpreter.load
 
 /** Evaluates and validates a module, or takes it from a cache. Throws a `UserCodeError`. */
 export const loadProtocolModule = (source: string): ProtocolModule => getEvaluated(source).module
@@ -50,7 +43,7 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
   const choices: number[] = []
   for (;;) {
     const json = JSON.stringify(withSortedKeys([node, state, input, choices]))
-    const reply = withSortedKeys(getInterpreter().call(evaluated, { operation: 'handle', json, budget, toError })) as
+    const reply = withSortedKeys(interpreter.get().call(evaluated, { operation: 'handle', json, budget, toError })) as
       | Omit<ProtocolHandlerResult, 'work'>
       | { readonly options: readonly ProtocolJson[] }
     if ('state' in reply) return { ...reply, work: PROTOCOL_LIMITS.workPerCall - budget.remaining }
@@ -78,12 +71,8 @@ export function traceProtocolInvariants(
   module: ProtocolModule,
   states: readonly ProtocolNodeState[],
 ): readonly (readonly InvariantRead[])[] | undefined {
-  try {
-    return callInvariants('trace', module, states).reply as InvariantRead[][]
-  } catch (error) {
-    if (error instanceof UserCodeError) return undefined
-    throw error
-  }
+  const outcome = catchUserCodeError(() => callInvariants('trace', module, states))
+  return outcome instanceof UserCodeError ? undefined : (outcome.reply as InvariantRead[][])
 }
 
 /** Throws a `UserCodeError` if an invariant fails on the initial states, or takes its argument for one node's state. */
@@ -108,11 +97,12 @@ function callInvariants(operation: 'check' | 'trace', module: ProtocolModule, st
   }
   const budget = { remaining: PROTOCOL_LIMITS.workPerCall }
   const json = JSON.stringify(withSortedKeys(states))
-  const reply = getInterpreter().call(getEvaluated(module.source), { operation, json, budget, toError })
+  const reply = interpreter.get().call(getEvaluated(module.source), { operation, json, budget, toError })
   return { reply, work: PROTOCOL_LIMITS.workPerCall - budget.remaining }
 }
 
-function findHandlerLines(module: ProtocolModule, input: ProtocolHandlerInput): SourceLineRange | undefined {
+/** Returns the lines of the function that handles an input, or undefined if the module has no such handler. */
+export function findHandlerLines(module: ProtocolModule, input: ProtocolHandlerInput): SourceLineRange | undefined {
   if (input.handler !== 'command') return module.handlers[input.handler]
   const command = module.commands.find(({ name }) => name === input.name)
   if (command === undefined) throw new UserCodeError(`The protocol has no command "${input.name}".`)
@@ -131,17 +121,14 @@ function withSortedKeys<T>(value: T): T {
   return sorted
 }
 
-function getInterpreter(): ProtocolInterpreter {
-  if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
-  return interpreter
-}
+
 
 function getEvaluated(source: string): EvaluatedProtocol {
   if (source.length > PROTOCOL_LIMITS.sourceCharacters)
     throw new UserCodeError(`The protocol is longer than ${PROTOCOL_LIMITS.sourceCharacters} characters.`)
   let entry = cache.get(source)
   if (entry === undefined) {
-    entry = evaluate(source)
+    entry = catchUserCodeError(() => evaluate(source))
     if (cache.size >= MAX_CACHED_MODULES) cache.delete(cache.keys().next().value as string)
     cache.set(source, entry)
   }
@@ -149,12 +136,7 @@ function getEvaluated(source: string): EvaluatedProtocol {
   return entry
 }
 
-function evaluate(source: string): EvaluatedProtocol | UserCodeError {
-  try {
-    const { module, ...rest } = getInterpreter().evaluate(source)
-    return { module: { ...module, initialStates: withSortedKeys(module.initialStates) }, ...rest }
-  } catch (error) {
-    if (error instanceof UserCodeError) return error
-    throw error
-  }
+function evaluate(source: string): EvaluatedProtocol {
+  const { module, ...rest } = interpreter.get().evaluate(source)
+  return { module: { ...module, initialStates: withSortedKeys(module.initialStates) }, ...rest }
 }

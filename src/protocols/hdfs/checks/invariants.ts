@@ -1,3 +1,5 @@
+import { getOrCompute } from '../../collections.ts'
+import { cacheByIdentity } from '../../collections.ts'
 import {
   nothingToCheckVerdict,
   type PropertyVerdict,
@@ -122,9 +124,7 @@ const summarizeFileOperations = createOperationSummarizer<FileOperations>(
     if (request.do === 'read') {
       if (dataOfRead(operation) !== undefined) putInInvocationOrder(suspectReads, operation)
     } else if ('file' in request) {
-      const ofFile = byFile.get(request.file) ?? []
-      byFile.set(request.file, ofFile)
-      putInInvocationOrder(ofFile, operation)
+      putInInvocationOrder(getOrCompute(byFile, request.file, () => []), operation)
     }
   },
 )
@@ -143,22 +143,19 @@ function dataOfRead({ result }: UserOperation): FileData | undefined {
 export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: MapReduceCluster): readonly string[] {
   const summary = summarizeFileOperations(world.operations)
   summary.suspectReads = summary.suspectReads.filter((read) => {
-    const isRight =
-      readCheckCache.get(read.result as object) ??
-      isWhatWasWritten(read, dataOfRead(read) as FileData, summary.byFile.get(fileOf(read)) ?? [], cluster)
-    readCheckCache.set(read.result as object, isRight)
-    return !isRight
+    const changes = summary.byFile.get(fileOf(read)) ?? []
+    return !getOrCompute(readCheckCache, read.result as object, () => isWhatWasWritten(read, changes, cluster))
   })
   return summary.suspectReads.map(fileOf)
 }
 
 function isWhatWasWritten(
   read: UserOperation,
-  text: FileData,
   changesToFile: readonly UserOperation[],
   { client: { input }, namenode }: MapReduceCluster,
 ): boolean {
   const { file, offset, length } = read.description as MapReduceOperation & { do: 'read' }
+  const text = dataOfRead(read) as FileData
   const fileOperations = changesToFile.map((operation) => ({
     operation,
     asked: operation.description as MapReduceOperation,
@@ -199,19 +196,15 @@ function isWhatWasWritten(
   })
 }
 
-const recordOffsetCache = new WeakMap<readonly BlockSegment[], ReadonlySet<string>>()
+
 
 /**
  * Returns the positions of the records in a block, as strings such as "3 at 128" (record 3 at offset 128). The result
  * can be cached, because `parts` is never modified in place.
  */
-function recordOffsetsIn(parts: readonly BlockSegment[]): ReadonlySet<string> {
-  const known = recordOffsetCache.get(parts)
-  if (known !== undefined) return known
-  const found = new Set(parts.map(({ record, from }) => `${record} at ${from}`))
-  recordOffsetCache.set(parts, found)
-  return found
-}
+const recordOffsetsIn = cacheByIdentity(
+  (parts: readonly BlockSegment[]) => new Set(parts.map(({ record, from }) => `${record} at ${from}`)),
+)
 
 /** Checks that every acknowledged append is at the same offset on every replica. */
 export function checkAppendedAtLeastOnce(

@@ -1,5 +1,5 @@
+import { sumOfField } from '../../collections.ts'
 import { idKnownToNodes, type UserOperation } from '../../../engine/kernel/world.ts'
-import { sumOverItems } from '../../mapreduce/data/collections.ts'
 import { acknowledgedBlocks, writerIdForUserOperation } from '../namenode/writeLeases.ts'
 import type { NamenodeState } from '../state.ts'
 
@@ -29,7 +29,7 @@ export function hdfsWriteResultOf(write: UserOperation, n: NamenodeState): HdfsW
   const open = n.open[writerIdForUserOperation(id)]
   if (open?.lease !== undefined) {
     const blocks = acknowledgedBlocks({ ...open, lease: open.lease })
-    return { outcome: 'open', stored_bytes: sumOverItems(blocks, ({ bytes }) => bytes) }
+    return { outcome: 'open', stored_bytes: sumOfField(blocks, 'bytes') }
   }
   if (reply?.outcome === 'refused') return { outcome: 'refused', stored_bytes: 0 }
   return { outcome: reply === undefined && revoked === undefined ? 'pending' : 'failed', stored_bytes: 0 }
@@ -47,3 +47,4 @@ export function lengthsOfFilesWritten(write: UserOperation, bytes: number, n: Na
     ...(revoked?.cause === 'expired' ? [revoked.bytes] : []),
   ]
 }
+

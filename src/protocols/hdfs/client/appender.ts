@@ -1,8 +1,9 @@
+import { failFileOperation } from './endOperation.ts'
+import { endFileOperation } from './endOperation.ts'
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { clearTimer } from '../../mapreduce/clearTimer.ts'
+import { clearTimer } from '../../mapreduce/requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
-import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
 import type { RecordAppendProgress } from '../state.ts'
 
@@ -59,11 +60,10 @@ export function handleRecordAppendEvent(
 /** Handles the namenode's list of replicas, with the primary first. Pushes the record to all of them. */
 function onPrimaryReplicaLocated(
   append: RecordAppendProgress,
-  message: HdfsMessageOf<'primary'>,
+  { block, index, stamp, replicas, wait_us, leaseHolder }: HdfsMessageOf<'primary'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { block, index, stamp, replicas, wait_us, leaseHolder } = message
   const { writer, file, data } = append
   if (append.phase !== 'locate') return
   if (wait_us !== null) {
@@ -71,13 +71,11 @@ function onPrimaryReplicaLocated(
     ctx.note?.({ kind: 'oldLeaseAwaited' })
     return restartTimer(append, wait_us, ctx)
   }
-  if (leaseHolder !== undefined) return fail(append, { kind: 'fileLeased', file, node: leaseHolder }, ctx)
-  if (block === null && index === 0) return fail(append, { kind: 'noDatanode', file, index }, ctx)
-  if (block === null) return fail(append, { kind: 'noSuchFile', file }, ctx)
-  if (replicas.length === 0) return fail(append, { kind: 'lastBlockUnavailable', file }, ctx)
-  Object.assign(append, { phase: 'push', block, index, stamp, replicas: [...replicas], pushed: [] })
-  append.isFull = false
-  append.failed = null
+  if (leaseHolder !== undefined) return failFileOperation(append, { kind: 'fileLeased', file, node: leaseHolder }, ctx)
+  if (block === null && index === 0) return failFileOperation(append, { kind: 'noDatanode', file, index }, ctx)
+  if (block === null) return failFileOperation(append, { kind: 'noSuchFile', file }, ctx)
+  if (replicas.length === 0) return failFileOperation(append, { kind: 'lastBlockUnavailable', file }, ctx)
+  Object.assign(append, { phase: 'push', block, index, stamp, replicas: [...replicas], pushed: [], isFull: false, failed: null })
   ctx.send(replicas[0] as string, { kind: 'push', writer, data, route: [ctx.self, ...replicas], at: 1 })
   restartTimer(append, settings.replyTimeout(data.length, replicas.length), ctx)
   ctx.note?.({ kind: 'recordPushed', block, replicas, bytes: data.length })
@@ -108,26 +106,23 @@ function onRecordBufferedByReplica(
 /** Handles the primary's reply, which gives the record's offset or requires a retry. */
 function onRecordAppendReply(
   append: RecordAppendProgress,
-  message: HdfsMessageOf<'appended'>,
+  { block, offset, isFull, failed }: HdfsMessageOf<'appended'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { block, offset, isFull, failed } = message
   if (append.phase !== 'append' || block !== append.block) return
   if (offset === null) {
     ctx.note?.({ kind: 'appendAttemptFailed', failed })
     return retry(append, failed, settings, ctx)
   }
   if (!isFull) {
-    clearTimer(append, ctx)
-    append.phase = 'done'
+    endFileOperation(append, 'done', ctx)
     append.from = offset
     append.offset = append.index * settings.blockBytes + offset
     return
   }
   append.isFull = true
   append.tries = 0
-  append.phase = 'locate'
   ctx.note?.({ kind: 'blockFoundFull', block })
   requestPrimary(append, settings, ctx)
 }
@@ -137,7 +132,6 @@ function onRecordAppendTimeout(append: RecordAppendProgress, settings: MapReduce
   append.timer = null
   const { phase, replicas, pushed } = append
   if (phase === 'wait') {
-    append.phase = 'locate'
     append.tries++
     return append.tries < MAX_REQUEST_TRIES ? requestPrimary(append, settings, ctx) : giveUp(append, ctx)
   }
@@ -156,29 +150,25 @@ function retry(
   append.failed = failed
   append.tries++
   if (append.tries >= MAX_REQUEST_TRIES) return giveUp(append, ctx)
-  append.phase = 'locate'
   ctx.note?.({ kind: 'appendRetried', failed })
   requestPrimary(append, settings, ctx)
 }
 
-const giveUp = (append: RecordAppendProgress, ctx: MapReduceContext) => fail(append, { kind: 'tooManyTries' }, ctx)
+const giveUp = (append: RecordAppendProgress, ctx: MapReduceContext) => failFileOperation(append, { kind: 'tooManyTries' }, ctx)
 
 /** Asks the namenode for the last block and its primary. */
 function requestPrimary(append: RecordAppendProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const { writer, file, isFull, block, failed, stamp } = append
   const full = isFull ? block : null
+  append.phase = 'locate'
   ctx.send(NAMENODE, { kind: 'findPrimary', writer, file, full, failed, stamp })
   restartTimer(append, settings.replyTimeout(0), ctx)
   ctx.note?.({ kind: 'primaryRequested', file, fullBlock: full })
 }
 
 function restartTimer(append: RecordAppendProgress, delay_us: number, ctx: MapReduceContext): void {
-  if (append.timer !== null) ctx.cancelTimer(append.timer)
+  clearTimer(append, ctx)
   append.timer = ctx.setTimer({ kind: 'noAppend', writer: append.writer }, delay_us, 'foreground')
 }
 
-function fail(append: RecordAppendProgress, why: HdfsFailure, ctx: MapReduceContext): void {
-  clearTimer(append, ctx)
-  append.phase = 'failed'
-  append.why = why
-}
+

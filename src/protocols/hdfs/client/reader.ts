@@ -1,13 +1,15 @@
-import { clearTimer } from '../../mapreduce/clearTimer.ts'
+import { failFileOperation } from './endOperation.ts'
+import { endFileOperation } from './endOperation.ts'
+import { ownEntryOf } from '../../collections.ts'
+import type { DatanodeDisk } from '../state.ts'
+import { clearTimer } from '../../mapreduce/requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
-import type { HdfsFailure } from '../failures.ts'
 import { concatFileData, type FileData, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
-import type { BlockId, FileReadProgress, StoredBlock } from '../state.ts'
+import type { FileReadProgress } from '../state.ts'
 
-/** The blocks on the reading node's disk. The client has none. */
-type Disk = Readonly<Record<BlockId, StoredBlock>>
+
 
 /** Starts reading the bytes `from` .. `to` of a file. `reader` is the id of this read. */
 export function startFileRead(
@@ -48,16 +50,13 @@ export function extendFileRead(
   readNextBlock(read, settings, ctx)
 }
 
-export function stopFileRead(read: FileReadProgress, ctx: MapReduceContext): void {
-  clearTimer(read, ctx)
-  read.phase = 'failed'
-}
+
 
 /** Handles a reply or a timeout that belongs to this read. */
 export function handleFileReadEvent(
   read: FileReadProgress,
   event: HdfsMessage | HdfsTimer,
-  disk: Disk,
+  disk: DatanodeDisk,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
@@ -74,29 +73,28 @@ export function handleFileReadEvent(
 /** Handles the namenode's reply with a block's locations. A local replica is read without a message. */
 function onBlockLocated(
   read: FileReadProgress,
-  message: HdfsMessageOf<'located'>,
-  disk: Disk,
+  { index, block, bytes, locations, grows, gone, isOpen }: HdfsMessageOf<'located'>,
+  disk: DatanodeDisk,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { index, block, bytes, locations, grows, gone, isOpen } = message
   if (read.phase !== 'locate' || index !== read.index) return
-  if (gone) return fail(read, { kind: 'noSuchFile', file: read.file }, ctx)
+  if (gone) return failFileOperation(read, { kind: 'noSuchFile', file: read.file }, ctx)
   const start = index * settings.blockBytes
   if (isOpen && block === null) read.isPartial = true
   // The file may end before the requested range does.
-  if (block === null || read.from + read.data.length >= start + bytes) return finish(read, ctx)
+  if (block === null || read.from + read.data.length >= start + bytes) return endFileOperation(read, 'done', ctx)
   read.block = block
   read.blockBytes = bytes
   const isStale = grows === true && !locations.includes(ctx.self as string)
-  const localReplica = Object.hasOwn(disk, block) && !isStale ? disk[block] : undefined
-  if (localReplica !== undefined) {
+  const localReplica = ownEntryOf(disk, block)
+  if (localReplica !== undefined && !isStale) {
     const [from, to] = rangeInBlock(read, settings)
     const data = sliceFileData(localReplica.data, from, to)
     ctx.note?.({ kind: 'blockReadLocally', block, data })
     return acceptData(read, data, settings, ctx)
   }
-  if (locations.length === 0) return fail(read, { kind: 'blockUnavailable', file: read.file, index }, ctx)
+  if (locations.length === 0) return failFileOperation(read, { kind: 'blockUnavailable', file: read.file, index }, ctx)
   read.phase = 'fetch'
   read.locations = [...locations]
   ctx.note?.({ kind: 'replicasLocated', block, locations })
@@ -106,11 +104,10 @@ function onBlockLocated(
 /** Handles a datanode's reply to a read request. */
 function onBlockData(
   read: FileReadProgress,
-  message: HdfsMessageOf<'data'>,
+  { block, from, data }: HdfsMessageOf<'data'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { block, from, data } = message
   if (read.phase !== 'fetch' || block !== read.block || from !== rangeInBlock(read, settings)[0]) return
   if (data === null) {
     ctx.note?.({ kind: 'replicaNotFound', block })
@@ -141,7 +138,7 @@ function tryNextReplica(read: FileReadProgress, settings: MapReduceSettings, ctx
 function retryLocate(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   read.tries++
   if (read.tries >= MAX_REQUEST_TRIES)
-    return fail(read, { kind: 'blockUnreadable', file: read.file, index: read.index }, ctx)
+    return failFileOperation(read, { kind: 'blockUnreadable', file: read.file, index: read.index }, ctx)
   sendRequest(read, settings, ctx)
 }
 
@@ -150,13 +147,13 @@ function acceptData(read: FileReadProgress, data: FileData, settings: MapReduceS
   read.data = concatFileData(read.data, data)
   // If a datanode returns fewer bytes than requested, the file ends here. This happens after appends, because the
   // namenode does not know the file's current length.
-  if (data.length < to - from) return finish(read, ctx)
+  if (data.length < to - from) return endFileOperation(read, 'done', ctx)
   readNextBlock(read, settings, ctx)
 }
 
 function readNextBlock(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const position = read.from + read.data.length
-  if (position >= read.to) return finish(read, ctx)
+  if (position >= read.to) return endFileOperation(read, 'done', ctx)
   read.phase = 'locate'
   read.tries = 0
   read.index = Math.floor(position / settings.blockBytes)
@@ -165,7 +162,7 @@ function readNextBlock(read: FileReadProgress, settings: MapReduceSettings, ctx:
 
 /** Sends the request for the current phase, and starts its timeout. */
 function sendRequest(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
-  if (read.timer !== null) ctx.cancelTimer(read.timer)
+  clearTimer(read, ctx)
   const { reader, file, index, block } = read
   const timer = { kind: 'noRead', reader } as const
   if (read.phase === 'locate') {
@@ -190,12 +187,4 @@ function rangeInBlock(
   return [from + data.length - start, Math.min(to - start, blockBytes)]
 }
 
-function finish(read: FileReadProgress, ctx: MapReduceContext): void {
-  stopFileRead(read, ctx)
-  read.phase = 'done'
-}
 
-function fail(read: FileReadProgress, why: HdfsFailure, ctx: MapReduceContext): void {
-  stopFileRead(read, ctx)
-  read.why = why
-}

@@ -1,3 +1,5 @@
+import type { HdfsOperationProgress } from '../state.ts'
+import type { DatanodeDisk } from '../state.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
@@ -5,20 +7,13 @@ import { NAMENODE } from '../../mapreduce/state.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
 import { createDataWithoutContents, type FileData, hasFileContents, MAX_BYTES_WITH_CONTENTS } from '../fileData.ts'
 import { writerIdForUserOperation } from '../namenode/writeLeases.ts'
-import type {
-  BlockId,
-  FileReadProgress,
-  FileWriteProgress,
-  HdfsClientState,
-  RecordAppendProgress,
-  StoredBlock,
-} from '../state.ts'
+import type { FileReadProgress, FileWriteProgress, HdfsClientState, RecordAppendProgress } from '../state.ts'
 import { handleRecordAppendEvent, startRecordAppend } from './appender.ts'
 import { handleFileReadEvent, startFileRead } from './reader.ts'
 import { handleFileWriteEvent, startFileWrite } from './writer.ts'
 
-type Disk = Readonly<Record<BlockId, StoredBlock>>
-type OperationProgress = FileReadProgress | FileWriteProgress | RecordAppendProgress
+
+
 
 /** The length of each line of sample text. Each line contains its own byte offset. */
 const SAMPLE_LINE_BYTES = 16
@@ -87,7 +82,7 @@ export function startHdfsOperation(
 export function handleHdfsClientEvent(
   u: HdfsClientState,
   event: MapReduceMessage | MapReduceTimer,
-  disk: Disk,
+  disk: DatanodeDisk,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): boolean {
@@ -127,26 +122,28 @@ export function handleHdfsClientEvent(
 /** Fails all user operations that were in progress when the node crashed. */
 export function abortHdfsOperations(u: HdfsClientState, ctx: MapReduceContext): void {
   const why: HdfsFailure = Object.freeze({ kind: 'crashed', node: ctx.self })
-  const abort = (progress: OperationProgress) => Object.assign(progress, { phase: 'failed', why })
+  const abort = (progress: HdfsOperationProgress) => Object.assign(progress, { phase: 'failed', why })
   for (const read of Object.values(u.reads ?? {})) update(read, replyToRead, ctx, abort)
   for (const write of Object.values(u.writes ?? {})) update(write, replyToWrite, ctx, abort)
   for (const append of Object.values(u.appends ?? {})) update(append, replyToAppend, ctx, abort)
   for (const user of Object.keys(u.deletes ?? {})) ctx.reply(operationOf(user), failedReply(why))
-  if (u.reads !== undefined) u.reads = {}
-  if (u.writes !== undefined) u.writes = {}
-  if (u.deletes !== undefined) u.deletes = {}
-  if (u.appends !== undefined) u.appends = {}
+  u.reads &&= {}
+  u.writes &&= {}
+  u.deletes &&= {}
+  u.appends &&= {}
 }
 
 const failedReply = (failure: HdfsFailure) => ({ why: formatHdfsFailure(failure) })
 
-const isOver = ({ phase }: OperationProgress) => phase === 'done' || phase === 'failed'
+const isOver = ({ phase }: HdfsOperationProgress) => phase === 'done' || phase === 'failed'
 
 /** Extracts the operation id from a key such as `read 3`. */
 const operationOf = (user: string) => Number(user.slice(user.indexOf(' ') + 1))
 
-/** Passes an event to an unfinished operation, and replies if the operation ends. Returns whether the operation exists. */
-function update<Progress extends OperationProgress>(
+/**
+ * Passes an event to an unfinished operation, and replies if the operation ends. Returns whether the operation exists.
+ */
+function update<Progress extends HdfsOperationProgress>(
   progress: Progress | undefined,
   reply: (ended: Progress, ctx: MapReduceContext) => void,
   ctx: MapReduceContext,
@@ -198,9 +195,9 @@ function requestDelete(
 
 function onDeleted(u: HdfsClientState, user: string, ctx: MapReduceContext): boolean {
   const deletion = u.deletes?.[user]
-  if (u.deletes === undefined || deletion === undefined) return false
+  if (deletion === undefined) return false
   ctx.cancelTimer(deletion.timer)
-  delete u.deletes[user]
+  delete u.deletes?.[user]
   ctx.reply(operationOf(user), {})
   ctx.note?.({ kind: 'deleteConfirmed', file: deletion.file })
   return true
@@ -213,12 +210,12 @@ function onDeleteTimeout(
   ctx: MapReduceContext,
 ): boolean {
   const deletion = u.deletes?.[user]
-  if (u.deletes === undefined || deletion === undefined) return false
+  if (deletion === undefined) return false
   const { file, tries } = deletion
   ctx.note?.({ kind: 'timedOut', waitingFor: NAMENODE })
   if (tries + 1 < MAX_REQUEST_TRIES) requestDelete(u, user, file, tries + 1, settings, ctx)
   else {
-    delete u.deletes[user]
+    delete u.deletes?.[user]
     ctx.reply(operationOf(user), failedReply({ kind: 'noAnswer', node: NAMENODE }))
   }
   return true

@@ -1,7 +1,8 @@
-import { clearTimer } from '../../mapreduce/clearTimer.ts'
+import { failFileOperation } from './endOperation.ts'
+import { endFileOperation } from './endOperation.ts'
+import { clearTimer } from '../../mapreduce/requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
-import type { HdfsFailure } from '../failures.ts'
 import { type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
 import { isWriterIdOfUser } from '../namenode/writeLeases.ts'
@@ -33,11 +34,7 @@ export function startFileWrite(
   return write
 }
 
-/** Stops a write. The blocks already stored remain on the datanodes. */
-export function stopFileWrite(write: FileWriteProgress, ctx: MapReduceContext): void {
-  clearTimer(write, ctx)
-  write.phase = 'failed'
-}
+
 
 /** Handles a reply or a timeout that belongs to this write. */
 export function handleFileWriteEvent(
@@ -63,13 +60,12 @@ export function handleFileWriteEvent(
 /** Handles the namenode's reply with a new block and its pipeline. */
 function onBlockAllocated(
   write: FileWriteProgress,
-  message: HdfsMessageOf<'allocated'>,
+  { file, index, block, pipeline }: HdfsMessageOf<'allocated'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { file, index, block, pipeline } = message
   if (write.phase !== 'allocate' || file !== write.file || index !== write.index) return
-  if (pipeline.length === 0) return fail(write, { kind: 'noDatanode', file, index }, ctx)
+  if (pipeline.length === 0) return failFileOperation(write, { kind: 'noDatanode', file, index }, ctx)
   write.phase = 'send'
   write.block = block
   write.pipeline = [...pipeline]
@@ -81,11 +77,10 @@ function onBlockAllocated(
 /** Handles the pipeline's acknowledgment, which may report a failed datanode. */
 function onBlockStored(
   write: FileWriteProgress,
-  message: HdfsMessageOf<'stored'>,
+  { block, replicas, failed }: HdfsMessageOf<'stored'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { block, replicas, failed } = message
   if (write.phase !== 'send' || block !== write.block) return
   if (failed !== null) {
     ctx.note?.({ kind: 'pipelineFailed', datanode: failed })
@@ -120,10 +115,9 @@ function excludeSkippedDatanodes(
 /** Handles the namenode's reply to the request to close the file. */
 function onFileCompleted(write: FileWriteProgress, message: HdfsMessageOf<'completed'>, ctx: MapReduceContext): void {
   if (write.phase !== 'complete' || message.file !== write.file) return
-  if (message.late) return fail(write, { kind: 'leaseExpired' }, ctx)
-  if (message.taken) return fail(write, { kind: 'fileExists', file: message.file }, ctx)
-  clearTimer(write, ctx)
-  write.phase = 'done'
+  if (message.late) return failFileOperation(write, { kind: 'leaseExpired' }, ctx)
+  if (message.taken) return failFileOperation(write, { kind: 'fileExists', file: message.file }, ctx)
+  endFileOperation(write, 'done', ctx)
 }
 
 /**
@@ -132,7 +126,7 @@ function onFileCompleted(write: FileWriteProgress, message: HdfsMessageOf<'compl
  */
 function onFileWriteRefused(write: FileWriteProgress, { why }: HdfsMessageOf<'refused'>, ctx: MapReduceContext): void {
   if (write.phase === 'complete' && why.kind === 'fileExists') return
-  fail(write, { ...why }, ctx)
+  failFileOperation(write, { ...why }, ctx)
 }
 
 /** Handles a timeout: retries the request and, if that fails too, excludes the first datanode of the pipeline. */
@@ -148,7 +142,7 @@ function onFileWriteTimeout(write: FileWriteProgress, settings: MapReduceSetting
     return sendRequest(write, settings, ctx)
   }
   if (write.phase === 'send' && write.tries > 1) return exclude(write, asked, settings, ctx)
-  if (write.tries >= MAX_REQUEST_TRIES) return fail(write, { kind: 'noAnswer', node: NAMENODE }, ctx)
+  if (write.tries >= MAX_REQUEST_TRIES) return failFileOperation(write, { kind: 'noAnswer', node: NAMENODE }, ctx)
   sendRequest(write, settings, ctx)
 }
 
@@ -160,14 +154,11 @@ function exclude(write: FileWriteProgress, datanode: string, settings: MapReduce
   sendRequest(write, settings, ctx)
 }
 
-function fail(write: FileWriteProgress, why: HdfsFailure, ctx: MapReduceContext): void {
-  stopFileWrite(write, ctx)
-  write.why = why
-}
+
 
 /** Sends the request for the current phase, and starts its timeout. */
 function sendRequest(write: FileWriteProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
-  if (write.timer !== null) ctx.cancelTimer(write.timer)
+  clearTimer(write, ctx)
   const { writer, file, index, block, pipeline } = write
   const timer = { kind: 'noWrite', writer } as const
   if (write.phase === 'send') {

@@ -11,7 +11,7 @@ import type { BlockSegment, StoredBlock } from '../state.ts'
 /** The byte that fills the parts of a block that hold no record. */
 export const BLOCK_PADDING_BYTE = '\0'
 
-interface Record {
+interface PlacedRecord {
   readonly from: number
   readonly record: OperationId
   readonly data: FileData
@@ -21,12 +21,12 @@ interface Record {
  * Returns a copy of the block that is `bytes` long. It contains the `added` record, and each existing record that still
  * fits and does not overlap `added`. All gaps are filled with padding.
  */
-export function rebuildBlockFromRecords(block: StoredBlock, bytes: number, added?: Record): StoredBlock {
+export function rebuildBlockFromRecords(block: StoredBlock, bytes: number, added?: PlacedRecord): StoredBlock {
   const { parts: before = [] } = block
   const end = added === undefined ? 0 : added.from + added.data.length
   const isKept = ({ from, bytes: length }: BlockSegment) =>
     from + length <= bytes && (added === undefined || from >= end || from + length <= added.from)
-  const records = before.flatMap((part): Record[] =>
+  const records = before.flatMap((part): PlacedRecord[] =>
     part.record !== null && isKept(part)
       ? [{ from: part.from, record: part.record, data: sliceFileData(block.data, part.from, part.from + part.bytes) }]
       : [],

@@ -1,6 +1,9 @@
+import { withoutUndefinedFields } from '../../collections.ts'
+import { ownEntryOf } from '../../collections.ts'
+import type { StoredBlock } from '../state.ts'
+import type { BlockAwaitingPipelineAck } from '../state.ts'
 import { forReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
-import { ownEntryOf } from '../../mapreduce/data/collections.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import { hasFileContents, sliceFileData } from '../fileData.ts'
@@ -17,14 +20,14 @@ export function storeAndForwardBlock(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { writer, file, index, block, data, route, at } = message
+  const { file, index, block, data, route, at } = message
   const relay = d.relays[block]
   if (relay?.at === at && relay.route.join() === route.join())
     return ctx.note?.({ kind: 'duplicateBlockIgnored', block })
   d.blocks[block] = { file, index, data }
   ctx.note?.({ kind: 'blockStored', block, file, data })
   if (route[at + 1] === undefined || !settings.lines.forwards) {
-    return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
+    return acknowledge(block, message, [], null, ctx)
   }
   clearRelay(d, block, ctx)
   forward(d, message, settings, ctx)
@@ -47,16 +50,14 @@ function forward(
 }
 
 /** Passes the acknowledgment from the rest of the pipeline on to the previous node. */
-export function onPipelineAck(d: Datanode, message: HdfsMessageOf<'stored'>, ctx: MapReduceContext): void {
-  const { block, replicas, failed } = message
+export function onPipelineAck(d: Datanode, { block, replicas, failed }: HdfsMessageOf<'stored'>, ctx: MapReduceContext): void {
   const relay = d.relays[block]
   if (relay === undefined) return
-  const { writer, at } = relay
-  const route = [...relay.route]
+  const { route, at } = relay
   clearRelay(d, block, ctx)
   const missing = failed === null ? route.slice(at + 1).filter((name) => !replicas.includes(name as string)) : [failed]
   ctx.note?.({ kind: 'pipelineAnswered', block, missing })
-  acknowledge(block, writer, [ctx.self as string, ...replicas], failed, route, at, ctx)
+  acknowledge(block, relay, replicas, failed, ctx)
 }
 
 /**
@@ -71,8 +72,7 @@ export function onPipelineTimeout(
 ): void {
   const relay = d.relays[block]
   if (relay === undefined) return
-  const { writer, at } = relay
-  const route = [...relay.route]
+  const { writer, route, at } = relay
   const next = route[at + 1] as string
   delete d.relays[block]
   ctx.note?.({ kind: 'pipelineTimedOut', next })
@@ -80,18 +80,18 @@ export function onPipelineTimeout(
   // namenode for a new pipeline.
   const stored = d.blocks[block]
   if (!settings.isHdfsOnly || stored === undefined)
-    return acknowledge(block, writer, [ctx.self as string], next, route, at, ctx)
+    return acknowledge(block, relay, [], next, ctx)
   // Continue the pipeline without the failed datanode. The namenode replaces the missing replica later.
   const survivors = [...route.slice(0, at + 1), ...route.slice(at + 2)]
-  if (survivors.length === at + 1) {
-    return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
-  }
+  if (survivors.length === at + 1) return acknowledge(block, relay, [], null, ctx)
   forward(d, { kind: 'write', writer, ...stored, block, route: survivors, at }, settings, ctx)
 }
 
 /**
- * A block report of thousands of blocks is too slow to simulate at every heartbeat. A datanode that stores a block beyond
- * the first `blocks` blocks of a large file sends a report only once in `heartbeats` heartbeats. Hadoop waits six hours.
+ * A block report of thousands of blocks is too slow to simulate at every heartbeat. A datanode that stores a block
+ * beyond
+ * the first `blocks` blocks of a large file sends a report only once in `heartbeats` heartbeats. Hadoop waits six
+ * hours.
  */
 const RARE_REPORTS = { blocks: 100, heartbeats: 200 } as const
 
@@ -119,7 +119,7 @@ export function sendDatanodeHeartbeat(
     if (stamp !== undefined) appended.push([block, { bytes: data.length, stamp }])
   }
   const grown = appended.length > 0 ? { grown: Object.fromEntries(appended) } : {}
-  ctx.send(NAMENODE, { kind: 'heartbeat', blocks, ...(isBack ? { isBack } : {}), ...grown })
+  ctx.send(NAMENODE, { kind: 'heartbeat', blocks, ...(isBack && { isBack }), ...grown })
   ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')
   if (!isBack) ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: true })
 }
@@ -135,21 +135,18 @@ export function sendReplica(
   // The replica is sent with the stamp (version number) from the request, not with the stamp on disk. If a record is
   // appended after the request, this older stamp tells the namenode that the new replica is stale.
   const { file, index, data, parts } = stored
-  const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
-  const extraFields = { ...(stamp === undefined ? {} : { stamp }), ...(moves ? { moves } : {}) }
-  ctx.send(to, { kind: 'replica', block, file, index, data, ...grown, ...extraFields })
+  ctx.send(to, withoutUndefinedFields({ kind: 'replica', block, file, index, data, parts: copySegments(parts), stamp, moves }))
   ctx.note?.({ kind: 'replicaSent', block, data, to })
 }
 
+const copySegments = (parts: StoredBlock['parts']) => parts?.map((part) => ({ ...part }))
+
 /** Stores a replica that another datanode has sent, and reports it to the namenode. */
-export function storeBlockReplica(d: Datanode, message: HdfsMessageOf<'replica'>, ctx: MapReduceContext): void {
-  const { block, file, index, data, parts, stamp } = message
+export function storeBlockReplica(d: Datanode, { block, file, index, data, parts, stamp }: HdfsMessageOf<'replica'>, ctx: MapReduceContext): void {
   if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp)
     return ctx.note?.({ kind: 'outdatedReplicaIgnored', block })
-  const extraFields = stamp === undefined ? {} : { stamp }
-  const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
-  d.blocks[block] = { file, index, data, ...grown, ...extraFields }
-  ctx.send(NAMENODE, { kind: 'received', block, ...extraFields })
+  d.blocks[block] = withoutUndefinedFields({ file, index, data, parts: copySegments(parts), stamp })
+  ctx.send(NAMENODE, withoutUndefinedFields({ kind: 'received', block, stamp }))
   ctx.note?.({ kind: 'replicaStored', block, file })
 }
 
@@ -179,16 +176,18 @@ export function serveBlockRead(
   ctx.note?.({ kind: 'blockServed', block, data, client: from })
 }
 
+/**
+ * Tells the previous node of the pipeline that this datanode and the `laterReplicas` after it have stored the block.
+ */
 function acknowledge(
   block: BlockId,
-  writer: string,
-  replicas: readonly string[],
+  { writer, route, at }: Omit<BlockAwaitingPipelineAck, 'timer'>,
+  laterReplicas: readonly string[],
   failed: string | null,
-  route: readonly (string | number)[],
-  at: number,
   ctx: MapReduceContext,
 ): void {
   const before = route[at - 1] as string
+  const replicas = [ctx.self as string, ...laterReplicas]
   ctx.send(before, { kind: 'stored', writer, block, replicas, failed, at: at - 1 })
   ctx.note?.({ kind: 'blockAcknowledgmentSent', to: before, failed })
 }
@@ -199,3 +198,4 @@ function clearRelay(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   ctx.cancelTimer(relay.timer)
   delete d.relays[block]
 }
+

@@ -29,12 +29,11 @@ export function bufferPushedRecord(d: Datanode, message: HdfsMessageOf<'push'>, 
  */
 export function onRecordAppendRequest(
   d: Datanode,
-  message: HdfsMessageOf<'append'>,
+  { writer, record, block, stamp }: HdfsMessageOf<'append'>,
   from: Address,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { writer, record, block, stamp } = message
   const known = d.ordered?.[writer]
   if (known !== undefined && known.offset !== null) return ctx.note?.({ kind: 'duplicateAppendIgnored' })
   d.ordered ??= {}
@@ -69,11 +68,10 @@ function requestLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void 
 /** Handles the namenode's grant, which makes this datanode the primary of a block. */
 export function onLeaseGranted(
   d: Datanode,
-  message: HdfsMessageOf<'lease'>,
+  { block, asked, file, index, stamp, isFirst, secondaries }: HdfsMessageOf<'lease'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { block, asked, file, index, stamp, isFirst, secondaries } = message
   const lease = d.primaryOf?.[block]
   if (lease?.timer !== asked || lease.stamp !== null) return ctx.note?.({ kind: 'lateLeaseIgnored' })
   const stored = d.blocks[block] ?? (isFirst ? { file, index, data: '', parts: [] } : undefined)
@@ -111,20 +109,14 @@ function appendAsPrimary(
   writeRecord(d, block, { writer, record, offset, isFull }, settings)
   const { file, index } = stored
   for (const datanode of secondaries) {
-    const message = { writer, record, file, index, block, stamp: stamp as number, base, offset, isFull }
-    ctx.send(datanode, { kind: 'apply', ...message })
+    ctx.send(datanode, { kind: 'apply', writer, record, file, index, block, stamp: stamp as number, base, offset, isFull })
   }
   ctx.note?.({ kind: 'recordOrdered', block, offset, isFull, secondaries: [...secondaries] })
   if (secondaries.length === 0) return answer(d, ordered, null, ctx)
   ordered.timer = ctx.setTimer({ kind: 'noApply', writer }, settings.replyTimeout(0), 'foreground')
 }
 
-interface RecordPosition {
-  readonly writer: string
-  readonly record: number
-  readonly offset: number
-  readonly isFull: boolean
-}
+
 
 /**
  * Writes a record at the offset that the primary chose, or pads the block to its end. Returns false if the datanode
@@ -133,10 +125,10 @@ interface RecordPosition {
 function writeRecord(
   d: Datanode,
   block: BlockId,
-  position: RecordPosition,
+  { writer, record, offset, isFull }: Pick<HdfsMessageOf<'apply'>, 'writer' | 'record' | 'offset' | 'isFull'>,
   { blockBytes }: MapReduceSettings,
 ): boolean {
-  const { writer, record, offset, isFull } = position
+  
   const stored = d.blocks[block] as StoredBlock
   const data = d.buffers?.[writer]
   const isAlreadyWritten = stored.parts?.some((part) => part.from === offset && part.record === record)
@@ -145,7 +137,7 @@ function writeRecord(
     const bytes = Math.max(stored.data.length, offset + data.length)
     d.blocks[block] = rebuildBlockFromRecords(stored, bytes, { from: offset, record, data })
   }
-  if (d.buffers !== undefined) delete d.buffers[writer]
+  delete d.buffers?.[writer]
   return isFull || data !== undefined || isAlreadyWritten === true
 }
 
@@ -225,9 +217,9 @@ export function onPrimaryLeaseExpired(d: Datanode, block: BlockId, ctx: MapReduc
  */
 function dropLease(d: Datanode, block: BlockId, isRenewed: boolean, ctx: MapReduceContext): void {
   const lease = d.primaryOf?.[block]
-  if (d.primaryOf === undefined || lease === undefined) return
+  if (lease === undefined) return
   ctx.cancelTimer(lease.timer)
-  delete d.primaryOf[block]
+  delete d.primaryOf?.[block]
   for (const ordered of Object.values(d.ordered ?? {})) {
     if (ordered.block === block && !(isRenewed && ordered.offset === null)) answer(d, ordered, null, ctx)
   }

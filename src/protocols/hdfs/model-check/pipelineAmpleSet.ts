@@ -1,3 +1,4 @@
+import type { HdfsMessageOf } from '../messages.ts'
 import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../mapreduce/messages.ts'
@@ -6,7 +7,7 @@ import type { NamenodeState } from '../state.ts'
 
 type Context = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer>
 type Message = PendingMessage<MapReduceMessage>
-type MessageOfKind<K extends MapReduceMessage['kind']> = Extract<MapReduceMessage, { kind: K }>
+
 
 /**
  * Returns one message of a write pipeline or of a record's push as an ample set. No timer fires while the message is in
@@ -63,7 +64,7 @@ const messagesOfWriter = (writer: string, { messages }: Context) =>
  * Nobody can locate the unacknowledged block of an open file, so only its writer's messages and the deletion of the
  * file can touch it. Storing the block is invisible, because an open file already counts as pending repair work.
  */
-function isOnlyAccessToBlock({ writer }: MessageOfKind<'allocated' | 'write' | 'stored'>, context: Context): boolean {
+function isOnlyAccessToBlock({ writer }: HdfsMessageOf<'allocated' | 'write' | 'stored'>, context: Context): boolean {
   const file = (context.world.state(NAMENODE) as NamenodeState).open[writer]?.file
   return (
     file !== undefined &&
@@ -77,7 +78,7 @@ function isOnlyAccessToBlock({ writer }: MessageOfKind<'allocated' | 'write' | '
  * Whether the writer's messages all belong to one push, and none is a duplicate. They then only fill buffers that
  * nobody reads before the last acknowledgment has arrived.
  */
-function isOnlyPushInFlight({ writer }: MessageOfKind<'push' | 'pushed'>, context: Context): boolean {
+function isOnlyPushInFlight({ writer }: HdfsMessageOf<'push' | 'pushed'>, context: Context): boolean {
   const awaited: Address[] = []
   let user: Address | undefined
   for (const { to, message } of messagesOfWriter(writer, context)) {

@@ -1,3 +1,4 @@
+import { mapRecordValues } from '../../collections.ts'
 import type { ModelCheckBounds, ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
@@ -49,7 +50,9 @@ const countReturnedReads = ({ operations }: World<MapReduceState>): number =>
     ({ description, returned_us }) => (description as MapReduceOperation).do === 'read' && returned_us !== undefined,
   ).length
 
-/** Reduces each finished read, write and append to its phase. The handlers read nothing else of a finished operation. */
+/**
+ * Reduces each finished read, write and append to its phase. The handlers read nothing else of a finished operation.
+ */
 function withoutFinishedOperations(state: MapReduceState): MapReduceState {
   if (state.role !== 'client' && state.role !== 'worker') return state
   const { reads, writes, appends } = state
@@ -65,18 +68,10 @@ function withoutFinishedOperations(state: MapReduceState): MapReduceState {
 const withSortedAcknowledgments = (
   appends: Record<string, RecordAppendProgress>,
 ): Record<string, RecordAppendProgress> =>
-  Object.fromEntries(
-    Object.entries(appends).map(([id, append]) => [
-      id,
-      append.phase === 'push' ? { ...append, pushed: append.pushed.toSorted() } : { ...append, pushed: [] },
-    ]),
-  )
+  mapRecordValues(appends, (append) => ({ ...append, pushed: append.phase === 'push' ? append.pushed.toSorted() : [] }))
 
 function keepOnlyPhaseIfFinished<P extends { phase: string }>(operations: Record<string, P>): Record<string, P> {
-  return Object.fromEntries(
-    Object.entries(operations).map(([id, progress]) => [
-      id,
-      progress.phase === 'done' || progress.phase === 'failed' ? ({ phase: 'done' } as P) : progress,
-    ]),
+  return mapRecordValues(operations, (progress) =>
+    progress.phase === 'done' || progress.phase === 'failed' ? ({ phase: 'done' } as P) : progress,
   )
 }

@@ -18,12 +18,11 @@ export const leaseDurationInTicks = ({ heartbeat_us }: MapReduceSettings, more_u
 /** Answers an append request with the last block of the file and its replicas, with the primary first. */
 export function onPrimaryLookupRequest(
   n: NamenodeState,
-  message: HdfsMessageOf<'findPrimary'>,
+  { writer, file, full, failed, stamp }: HdfsMessageOf<'findPrimary'>,
   from: Address,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { writer, file, full, failed, stamp } = message
   const answer = (info: Partial<BlockInfo>, replicas: readonly string[], wait_us: number | null) => {
     const { id: block = null, stamp = 0 } = info
     // An append to an empty file goes to block 0; -1 means that there is no such file.
@@ -122,12 +121,11 @@ function excludeReplica(n: NamenodeState, file: string, failed: string, stamp: n
 /** Grants a datanode the lease that makes it the primary of a block. No other datanode gets the lease until it ends. */
 export function grantPrimaryLease(
   n: NamenodeState,
-  message: HdfsMessageOf<'askLease'>,
+  { block, asked, bytes }: HdfsMessageOf<'askLease'>,
   from: string,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { block, asked, bytes } = message
   const [file = '', infos = []] =
     Object.entries(n.files).find(([, blocks]) => blocks.some(({ id }) => id === block)) ?? []
   const index = infos.findIndex(({ id }) => id === block)
@@ -143,7 +141,7 @@ export function grantPrimaryLease(
     primary: from,
     until: n.tick + leaseDurationInTicks(settings),
     stamp,
-    ...(isFirst ? { isFirst } : {}),
+    ...(isFirst && { isFirst }),
   }
   // Datanodes that are down will miss the next appends. The block gets a new stamp (version number), so that their
   // replicas are recognized as stale later.

@@ -1,5 +1,7 @@
+import { withoutUndefinedFields } from '../../collections.ts'
+import { sumOverItems } from '../../collections.ts'
+import { sumOfField } from '../../collections.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { sumOverItems } from '../../mapreduce/data/collections.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { MAX_BYTES_WITH_CONTENTS } from '../fileData.ts'
@@ -80,7 +82,7 @@ export function classifyDatanodesByUsage(n: NamenodeState): { readonly mean: num
     disk: datanodeCapacity(n, name),
     free: datanodeFreeBytes(n, name),
   }))
-  const total = sumOverItems(disks, ({ disk }) => disk)
+  const total = sumOfField(disks, 'disk')
   const mean = total === 0 ? 0 : disks.reduce((sum, { disk, free }) => sum + disk - free, 0) / total
   const datanodes = disks.map(({ name, rack, disk, free }): Datanode => {
     const use = (disk - free) / disk
@@ -110,15 +112,12 @@ export function planBalancerRound(n: NamenodeState, round: number): BlockMove[] 
             source.left -= info.bytes
             target.left -= info.bytes
             const reason = { sourceUse: source.use, targetUse: target.use, meanUse: mean, isSameRack: inRack }
-            const from = source.name
-            const to = target.name
+            
             moves.push({
               block: info.id,
               file,
               index,
-              bytes: info.bytes,
-              from,
-              to,
+              bytes: info.bytes, from: source.name, to: target.name,
               reason,
               round,
               phase: 'waiting',
@@ -179,7 +178,7 @@ function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): vo
   const moves = currentMoves(b)
   const active = moves.filter(({ phase }) => phase === 'copying')
   const activeMovesOf = (datanode: string) =>
-    active.reduce((count, { from, to }) => count + Number(from === datanode || to === datanode), 0)
+    sumOverItems(active, ({ from, to }) => Number(from === datanode || to === datanode))
   let started = 0
   for (const move of moves) {
     const { block, from, to, phase } = move
@@ -188,8 +187,7 @@ function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): vo
     move.phase = 'copying'
     move.tick = n.tick
     active.push(move)
-    const stamp = infoOf(n, move)?.stamp
-    ctx.send(from, { kind: 'copy', block, to, ...(stamp === undefined ? {} : { stamp }), moves: true })
+    ctx.send(from, withoutUndefinedFields({ kind: 'copy', block, to, stamp: infoOf(n, move)?.stamp, moves: true }))
     if (started++ === 0) ctx.note?.({ kind: 'blockMoveStarted', block, from, to, ...move.reason })
   }
   if (started > 1) ctx.note?.({ kind: 'moreMovesStarted', count: started - 1 })
@@ -261,3 +259,4 @@ function end(b: BalancerRun, outcome: BalancerOutcome, ctx: MapReduceContext): v
 export function abortBalancer(n: NamenodeState, ctx: MapReduceContext): void {
   if (n.balancing?.phase === 'running') end(n.balancing, { kind: 'crashed', node: ctx.self }, ctx)
 }
+

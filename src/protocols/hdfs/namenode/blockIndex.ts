@@ -4,6 +4,9 @@ import { forReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
 import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
 
+/** A condition that depends only on a block's size and replicas, so one check covers a whole `BlockGroup`. */
+type BlockTest = (block: Pick<BlockInfo, 'bytes' | 'replicas'>) => boolean
+
 /** The blocks of a file that have the same size and the same replicas. */
 interface BlockGroup extends Pick<BlockInfo, 'bytes' | 'replicas'> {
   readonly count: number
@@ -55,11 +58,7 @@ export function withBlockReplaced(
   return Object.freeze(copy)
 }
 
-/** Whether some block of a list passes a test that depends only on the block's size and replicas. */
-export function hasBlockWhere(
-  blocks: readonly BlockInfo[],
-  test: (block: Pick<BlockInfo, 'bytes' | 'replicas'>) => boolean,
-): boolean {
+export function hasBlockWhere(blocks: readonly BlockInfo[], test: BlockTest): boolean {
   for (const group of indexOfBlockList(blocks).groups.values()) if (test(group)) return true
   return false
 }
@@ -67,14 +66,11 @@ export function hasBlockWhere(
 /** Returns the name and the blocks of each complete file. */
 export const completeHdfsFiles = (n: Pick<NamenodeState, 'files'>) => tableEntries(forReading(n.files))
 
-/** Returns the files with a block that passes a test. The test may depend only on the block's size and replicas. */
-export function filesWithBlockWhere(
-  n: NamenodeState,
-  test: (block: Pick<BlockInfo, 'bytes' | 'replicas'>) => boolean,
-): [string, readonly BlockInfo[]][] {
+/** Returns the complete files that have at least one block that passes the test. */
+export function filesWithBlockWhere(n: NamenodeState, test: BlockTest): [string, readonly BlockInfo[]][] {
   // Many blocks share one list of replicas (see `freezeBlockInfo`), so most files need no new test.
   const results = new Map<readonly string[], { readonly bytes: number; readonly passes: boolean }>()
-  const cachedTest = (block: Pick<BlockInfo, 'bytes' | 'replicas'>) => {
+  const cachedTest: BlockTest = (block) => {
     const known = results.get(block.replicas)
     if (known?.bytes === block.bytes) return known.passes
     const passes = test(block)

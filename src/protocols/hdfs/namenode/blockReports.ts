@@ -13,7 +13,7 @@ import {
 import { chooseSurplusReplicas, datanodeFreeBytes } from './replicaPlacement.ts'
 import { rememberReplicasOfOpenFiles } from './writeLeases.ts'
 
-type Report = Required<Pick<HdfsMessageOf<'heartbeat'>, 'blocks'>> & Pick<HdfsMessageOf<'heartbeat'>, 'grown'>
+type BlockReport = Required<Pick<HdfsMessageOf<'heartbeat'>, 'blocks' | 'grown'>>
 
 /**
  * Processes the block report in a datanode's heartbeat. Tells the datanode to delete stale replicas, surplus replicas,
@@ -22,16 +22,17 @@ type Report = Required<Pick<HdfsMessageOf<'heartbeat'>, 'blocks'>> & Pick<HdfsMe
 export function processBlockReport(
   n: NamenodeState,
   from: string,
-  { blocks, grown = {} }: Report,
+  report: BlockReport,
   wanted: number,
   ctx: MapReduceContext,
 ): boolean {
+  const { blocks, grown } = report
   if (Object.keys(grown).length === 0 && isReportAsExpected(n, from, blocks, wanted)) {
     rememberReplicasOfOpenFiles(n, from, new Set(blocks))
     return false
   }
-  reconcileReplicas(n, from, blocks, grown)
-  const stale = findStaleReplicas(n, from, blocks, grown)
+  reconcileReplicas(n, from, report)
+  const stale = findStaleReplicas(n, from, report)
   const onDisk = new Set(blocks)
   for (const block of stale) onDisk.delete(block)
   registerReplicasOnDatanode(n, from, onDisk)
@@ -93,9 +94,7 @@ function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly Blo
 function findStaleReplicas(
   n: NamenodeState,
   from: string,
-  blocks: readonly BlockId[],
-  grown: NonNullable<Report['grown']>,
-): BlockId[] {
+  { blocks, grown }: BlockReport): BlockId[] {
   if (n.leases === undefined && n.balancing === undefined) return []
   const onDisk = new Set(blocks)
   const isStale = ({ id, replicas, stamp = 0 }: BlockInfo) =>
@@ -113,9 +112,7 @@ function findStaleReplicas(
 function reconcileReplicas(
   n: NamenodeState,
   from: string,
-  blocks: readonly BlockId[],
-  grown: NonNullable<Report['grown']>,
-): void {
+  { blocks, grown }: BlockReport): void {
   const onDisk = new Set(blocks)
   // A new block is not on any disk until its first record is written. The block has a lease during that time, so leased
   // blocks never count as missing.

@@ -111,8 +111,7 @@ function refuse(
   ctx.note?.({ kind: 'writeRefused', client, request, why })
 }
 
-function complete(n: NamenodeState, message: HdfsMessageOf<'complete'>, from: Address, ctx: MapReduceContext): void {
-  const { writer, file, blocks } = message
+function complete(n: NamenodeState, { writer, file, blocks }: HdfsMessageOf<'complete'>, from: Address, ctx: MapReduceContext): void {
   const revocation = leaseRevocationReason(n, writer, file)
   if (revocation !== undefined) return refuse(writer, revocation, 'complete', from, ctx)
   const allocated = n.open[writer]?.blocks ?? []
@@ -127,18 +126,17 @@ function complete(n: NamenodeState, message: HdfsMessageOf<'complete'>, from: Ad
   const isTaken = isWriterIdOfUser(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
   if (isFirst) n.files[file] = Object.freeze(blocks.map(freezeBlockInfo))
   delete n.open[writer]
-  ctx.send(from, { kind: 'completed', writer, file, ...(isTaken ? { taken: true } : {}) })
+  ctx.send(from, { kind: 'completed', writer, file, ...(isTaken && { taken: true }) })
   ctx.note?.({ kind: 'fileClosed', client: from, file, isFirst })
 }
 
 function locate(
   n: NamenodeState,
-  message: HdfsMessageOf<'locate'>,
+  { reader, file, index }: HdfsMessageOf<'locate'>,
   from: Address,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { reader, file, index } = message
   const isClosed = Object.hasOwn(n.files, file)
   const open = isClosed ? undefined : findLeasedFile(n, file)
   const info = (isClosed ? n.files[file] : open && acknowledgedBlocks(open))?.[index]
@@ -147,22 +145,19 @@ function locate(
   const grows = info?.stamp !== undefined
   const bytes = grows ? settings.blockBytes : (info?.bytes ?? 0)
   const locations = info === undefined ? [] : liveDatanodesOfBlock(n, info)
-  const isNear = sameRackAs(n, from)
+  const readerRack = n.datanodes[from]?.rack
+  const isNear = (datanode: string) => n.datanodes[datanode]?.rack === readerRack
   locations.sort((a, b) => Number(isNear(b)) - Number(isNear(a)))
   const flags = {
-    ...(grows ? { grows } : {}),
-    ...(isGone ? { gone: true as const } : {}),
-    ...(open === undefined ? {} : { isOpen: true as const }),
+    ...(grows && { grows }),
+    ...(isGone && { gone: isGone }),
+    ...(open && { isOpen: true as const }),
   }
   ctx.send(from, { kind: 'located', reader, index, block, bytes, locations, ...flags })
   ctx.note?.({ kind: 'blockLocated', client: from, file, index, block, locations, isGone })
 }
 
-/** Returns a predicate for whether a datanode is in the same rack as `from`. */
-function sameRackAs(n: NamenodeState, from: Address): (datanode: string) => boolean {
-  const rack = n.datanodes[from]?.rack
-  return (datanode) => n.datanodes[datanode]?.rack === rack
-}
+
 
 function listBlocks(n: NamenodeState, files: readonly string[], from: Address, ctx: MapReduceContext): void {
   const known = files.every((file) => Object.hasOwn(n.files, file))
@@ -177,8 +172,7 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
 }
 
 /** Removes the file name immediately. The blocks are garbage-collected when their datanodes report them. */
-function deleteFile(n: NamenodeState, message: HdfsMessageOf<'delete'>, from: Address, ctx: MapReduceContext): void {
-  const { user, file } = message
+function deleteFile(n: NamenodeState, { user, file }: HdfsMessageOf<'delete'>, from: Address, ctx: MapReduceContext): void {
   const isKnown = deleteOpenFile(n, file) || Object.hasOwn(n.files, file)
   delete n.files[file]
   ctx.send(from, { kind: 'deleted', user, file })
@@ -212,7 +206,7 @@ function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: Ma
 /** Handles a datanode's heartbeat, and starts the namenode's clock if it is stopped. */
 function onHeartbeat(
   n: NamenodeState,
-  { blocks, grown }: HdfsMessageOf<'heartbeat'>,
+  { blocks, grown = {} }: HdfsMessageOf<'heartbeat'>,
   from: string,
   settings: MapReduceSettings,
   ctx: MapReduceContext,

@@ -1,3 +1,4 @@
+import { withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import { MAPREDUCE_LIMITS } from '../../mapreduce/config.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
@@ -150,8 +151,7 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
     blockedSizes.delete(info.replicas)
     addStream(from)
     n.lacking[i] = { ...lack, copy: { from, to, reason, tick: n.tick } }
-    const stamp = info.stamp === undefined ? {} : { stamp: info.stamp }
-    ctx.send(from, { kind: 'copy', block: lack.block, to, ...stamp })
+    ctx.send(from, withoutUndefinedFields({ kind: 'copy', block: lack.block, to, stamp: info.stamp }))
     transfers.push({ block: lack.block, from, to, live: lack.live, wanted: lack.wanted })
   }
   if (transfers.length > 0) ctx.note?.({ kind: 'reReplicationStarted', transfers })

@@ -2,14 +2,14 @@
 // (Shvachko et al., MSST 2010, section III.A). Only users' writes have leases. A job writes temporary files, which get
 // their names when they are complete.
 
-import { sumOverItems } from '../../mapreduce/data/collections.ts'
+import { sumOfField } from '../../collections.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, BlockInfo, HdfsFileBeingWritten, NamenodeState, WriteLease } from '../state.ts'
 import { freezeBlockInfo } from './blockMetadata.ts'
 
-type Allocate = HdfsMessageOf<'allocate'>
+
 type LeasedFile = HdfsFileBeingWritten & { lease: WriteLease }
 
 /** Returns the writer id for a user's write operation. */
@@ -36,7 +36,7 @@ export function leaseRevocationReason(n: NamenodeState, writer: string, file: st
 }
 
 /** The reason why a user may not add a block to a file; undefined if the user holds the lease or can get it. */
-export function allocationRefusalReason(n: NamenodeState, { writer, file, index }: Allocate): HdfsFailure | undefined {
+export function allocationRefusalReason(n: NamenodeState, { writer, file, index }: HdfsMessageOf<'allocate'>): HdfsFailure | undefined {
   if (Object.hasOwn(n.open, writer)) return undefined
   const revocation = leaseRevocationReason(n, writer, file)
   if (revocation !== undefined) return revocation
@@ -125,9 +125,10 @@ export function expireWriteLeases(n: NamenodeState, ctx: MapReduceContext): numb
 
 function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: MapReduceContext): void {
   const blocks = recoverableBlocks(open)
-  const bytes = sumOverItems(blocks, (block) => block.bytes)
+  const bytes = sumOfField(blocks, 'bytes')
   n.files[open.file] = Object.freeze(blocks)
   n.revokedLeases ??= {}
   n.revokedLeases[writer] = { cause: 'expired', bytes }
   ctx.note?.({ kind: 'leaseRecovered', file: open.file, holder: open.lease.holder, blockCount: blocks.length, bytes })
 }
+

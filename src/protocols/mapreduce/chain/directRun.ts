@@ -1,3 +1,4 @@
+import type { MapOutputPartition } from '../state.ts'
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { formatOutputFile } from '../data/outputFile.ts'
 import { executeMapTask, executeReduceTask, type JobProcessingOptions } from '../data/taskExecution.ts'
@@ -8,26 +9,30 @@ import { findExceededChainLimit } from './limits.ts'
 
 const UNSPLIT = Number.MAX_SAFE_INTEGER
 
-/** Computes a job's output files without the simulation. Throws a `UserFunctionError` if a user function fails. */
-function computeOutputFiles(
-  input: readonly JobInputFile[],
-  shape: JobProcessingOptions,
-  position: ChainPosition,
-): JobInputFile[] {
+/**
+ * Runs one map task on each whole input file, and returns the partitions of each task. Throws a `UserFunctionError` if
+ * a user function fails.
+ */
+export function mapWholeFiles(input: readonly JobInputFile[], shape: JobProcessingOptions): MapOutputPartition[][] {
   const settings = { shape, fileCount: input.length, splitBytes: UNSPLIT }
-  const mapOutputs = input.map(({ name, data }) => {
+  return input.map(({ name, data }) => {
     const split = { offset: 0, length: data.length, fileBytes: data.length }
     const records = readRecordsOfSplit(split, data, shape.map)
     return checkMapOutputSize(executeMapTask(records, shape, name), split, settings).output
   })
+}
+
+/** Computes a job's output files without the simulation. Throws a `UserFunctionError` if a user function fails. */
+function computeOutputFiles(input: readonly JobInputFile[], shape: JobProcessingOptions, position: ChainPosition): JobInputFile[] {
+  const mapOutputs = mapWholeFiles(input, shape)
   return Array.from({ length: shape.reducers }, (_, reducer) => {
     const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])
-    const { output } = checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), settings)
+    const { output } = checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), { shape })
     return { name: nameOfOutputFile(reducer, position), data: formatOutputFile(output) }
   })
 }
 
-type JobWithInput = Pick<MapReduceClientState, 'input' | 'map' | 'own'>
+export type JobWithInput = Pick<MapReduceClientState, 'input' | 'map' | 'own'>
 
 /**
  * Returns the last job of the client's chain with its input, which is computed by running the earlier jobs one after

@@ -1,4 +1,4 @@
-import { sumOverItems } from '../data/collections.ts'
+import { sumOverItems } from '../../collections.ts'
 import { type ChainPosition, type MapReduceClientState, type MapReduceJob, nameOfOutputFile } from '../state.ts'
 
 /** Returns the names of the output files of a job. `position` is undefined for a job that is not part of a chain. */
@@ -20,3 +20,4 @@ export function hdfsBytesOfJob({ maps, reduces }: MapReduceJob): { readonly read
     written: sumOverItems(reduces, ({ winner }) => winner?.report.writtenBytes ?? 0),
   }
 }
+

@@ -1,3 +1,4 @@
+import { withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceConfig } from '../config.ts'
 import type { UserJob } from '../jobSchema.ts'
 import { recordedJobOf } from '../recorded/schema.ts'
@@ -20,13 +21,8 @@ export function jobsOf(config: Pick<MapReduceConfig, 'job' | 'reducers'>): reado
     ({ name, reducers = config.reducers, repeat = 1, skipCombiner, ...functions }) =>
       Array.from(
         { length: repeat },
-        (_, i): PlannedJob => ({
-          ...(name === undefined ? {} : { name }),
-          ...(repeat === 1 ? {} : { round: i + 1 }),
-          ...(skipCombiner ? { skipCombiner } : {}),
-          functions,
-          reducers,
-        }),
+        (_, i): PlannedJob =>
+          withoutUndefinedFields({ name, round: repeat === 1 ? undefined : i + 1, skipCombiner: skipCombiner || undefined, functions, reducers }),
       ),
   )
   return [first, ...later]

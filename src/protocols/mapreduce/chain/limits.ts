@@ -1,7 +1,7 @@
+import { sumOverItems } from '../../collections.ts'
 import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../config.ts'
-import { sumOverItems } from '../data/collections.ts'
 import { JOB_LIMITS } from '../jobSchema.ts'
 import { type ChainLimitFailure, formatChainLimit } from '../text/failures.ts'
 import { jobsOf } from './jobs.ts'
@@ -56,3 +56,4 @@ export function validateChain(config: MapReduceConfig, inputSizes: readonly numb
   }
   return []
 }
+

@@ -1,10 +1,5 @@
-import type {
-  MapReduceClientState,
-  MapReduceJob,
-  MapReduceMasterState,
-  MapReduceWorkerState,
-  PlannedJob,
-} from '../state.ts'
+import type { MapReduceCluster } from '../cluster.ts'
+import type { MapReduceJob, MapReduceWorkerState, PlannedJob } from '../state.ts'
 
 /** A job of a chain, and how far it has got. */
 export interface ChainedJobProgress extends PlannedJob {
@@ -19,10 +14,7 @@ export interface ChainedJobProgress extends PlannedJob {
 export function chainProgressOf({
   client,
   master,
-}: {
-  readonly client: MapReduceClientState
-  readonly master: MapReduceMasterState
-}): ChainedJobProgress[] {
+}: Pick<MapReduceCluster, 'client' | 'master'>): ChainedJobProgress[] {
   const records = [...(master.finishedJobs ?? []), ...(master.job === null ? [] : [master.job])]
   return (client.chain?.jobs ?? []).map((planned, i) => {
     const record = records[i]

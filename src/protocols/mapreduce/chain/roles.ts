@@ -1,13 +1,12 @@
 // The master and the workers run each job of a chain like a single job. The roles in this file select the settings of
 // the current job, and keep delayed messages of an earlier job away from it: every job has a map task 0, for example.
 
-import { clearTimer } from '../clearTimer.ts'
+import { killAllAttempts } from '../roles/workerRole.ts'
+import { clearTimer } from '../requestTimers.ts'
 import { isJobRunning } from '../cluster.ts'
 import type { JobMessage, MapReduceMessage } from '../messages.ts'
 import { endJob } from '../roles/jobLifecycle.ts'
-import { killMapAttempt } from '../roles/mapTask.ts'
 import { mapReduceMasterRole } from '../roles/master.ts'
-import { killReduceAttempt } from '../roles/reduceTask.ts'
 import { mapReduceWorkerRole } from '../roles/workerRole.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import { type ChainTag, MAPREDUCE_CLIENT, type MapReduceMasterState, type MapReduceWorkerState } from '../state.ts'
@@ -76,8 +75,7 @@ export function chainWorkerRole(jobs: readonly MapReduceSettings[]): MapReduceRo
       const run = w.chain?.run ?? 0
       if (tag !== undefined && tag.run < run) return ctx.note?.({ kind: 'earlierJobMessageIgnored' })
       if (tag !== undefined && tag.run > run) {
-        for (const attempt of Object.values(w.maps)) killMapAttempt(attempt, ctx)
-        for (const attempt of Object.values(w.reduces)) killReduceAttempt(attempt, ctx)
+        killAllAttempts(w, ctx)
         w.maps = {}
         w.reduces = {}
         w.chain = { ...tag }

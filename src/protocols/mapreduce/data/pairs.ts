@@ -1,3 +1,5 @@
+import { sizeWithLengthField } from '../../hadoopSizes.ts'
+import { sizeOfLengthField } from '../../hadoopSizes.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { KeyValuePair, ValueOfPair } from '../state.ts'
 import { withoutStringTypePrefix } from './byteStrings.ts'
@@ -11,8 +13,7 @@ const keyBytes = (key: ByteString): number => (isTupleKey(key) ? key.length - 1 
 /** Returns the size of a value as a Hadoop IntWritable, DoubleWritable or length-prefixed Text. */
 function valueBytes(value: ValueOfPair): number {
   if (typeof value === 'number') return Number.isInteger(value) ? 4 : 8
-  const { length } = withoutStringTypePrefix(value)
-  return lengthBytes(length) + length
+  return sizeWithLengthField(withoutStringTypePrefix(value).length)
 }
 
 /**
@@ -25,14 +26,10 @@ export function payloadSizeOfPair([key, value]: KeyValuePair): number {
 
 /** Returns the size of a pair in Hadoop's serialization, where the key is a length-prefixed Text. */
 export function serializedSizeOfPair(pair: KeyValuePair): number {
-  return lengthBytes(keyBytes(pair[0])) + payloadSizeOfPair(pair)
+  return sizeOfLengthField(keyBytes(pair[0])) + payloadSizeOfPair(pair)
 }
 
-/** Returns the size of `length` bytes together with the field in which Hadoop stores their length. */
-export const sizeWithLengthField = (length: number): number => lengthBytes(length) + length
 
-/** The overhead of Hadoop's uncompressed partition file (IFile): two end markers and a checksum. */
-export const PARTITION_FILE_OVERHEAD_BYTES = 2 + 4
 
 /**
  * Returns the size of a pair in Hadoop's partition file (IFile). The file stores the key's length and the value's
@@ -41,23 +38,17 @@ export const PARTITION_FILE_OVERHEAD_BYTES = 2 + 4
 export function sizeOfPairInPartitionFile(pair: KeyValuePair): number {
   const bytes = serializedSizeOfPair(pair)
   const value = valueBytes(pair[1])
-  return lengthBytes(bytes - value) + lengthBytes(value) + bytes
+  return sizeOfLengthField(bytes - value) + sizeOfLengthField(value) + bytes
 }
 
-/**
- * Returns how many bytes Hadoop needs to store the number `length`. A number up to 127 takes one byte. A larger number
- * takes its own bytes, plus one byte that says how many follow.
- */
-function lengthBytes(length: number): number {
-  return length <= 127 ? 1 : 1 + Math.ceil(Math.log2(length + 1) / 8)
-}
+
 
 /** Orders keys by their bytes, as Hadoop compares Text. */
 export function comparePairKeys(
   a: readonly [ByteString, ...unknown[]],
   b: readonly [ByteString, ...unknown[]],
 ): number {
-  return a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0
+  return compareByteStrings(a[0], b[0])
 }
 
 /** Serializes pairs as one `key\tvalue\n` line each. */
@@ -87,10 +78,10 @@ function parseValue(text: ByteString): ValueOfPair {
 export function comparePairValues(a: ValueOfPair, b: ValueOfPair): number {
   if (typeof a === 'number') return typeof b === 'number' ? a - b : -1
   if (typeof b === 'number') return 1
-  return compareBytes(withoutStringTypePrefix(a), withoutStringTypePrefix(b)) || compareBytes(a, b)
+  return compareByteStrings(withoutStringTypePrefix(a), withoutStringTypePrefix(b)) || compareByteStrings(a, b)
 }
 
-const compareBytes = (a: ByteString, b: ByteString) => (a < b ? -1 : a > b ? 1 : 0)
+export const compareByteStrings = (a: ByteString, b: ByteString): number => (a < b ? -1 : a > b ? 1 : 0)
 
 /** Spaces separate the values of a group, so spaces inside a value must be escaped. */
 const ESCAPES = { ' ': '%20', '%': '%25' } as const

@@ -83,36 +83,27 @@ function canEndChunk(bytes: Uint8Array, end: number): boolean {
   return isWordSeparator(bytes[end - 1])
 }
 
-/** Reads a text in chunks that end between words. */
-class ChunkReader {
-  readonly #source: TextSource
-  readonly #pieceBytes: number
-  #index = 0
-  #offset = 0
-  #line = 0
-
-  constructor(source: TextSource, pieceBytes: number) {
-    this.#source = source
-    this.#pieceBytes = pieceBytes
-  }
-
-  /** Returns the next chunk, or undefined at the end of the text. Reuses `memory` if it is large enough. */
-  async next(memory?: ArrayBuffer): Promise<TextChunkTask | undefined> {
-    const [offset, line] = [this.#offset, this.#line]
-    const remaining = this.#source.size - offset
+/**
+ * Returns a function that reads the next chunk of a text, or returns undefined at the end. Chunks end between words.
+ * The function reuses the buffer `memory` if that is large enough.
+ */
+function createChunkReader(source: TextSource, pieceBytes: number) {
+  let [index, offset, line] = [0, 0, 0]
+  return async (memory?: ArrayBuffer): Promise<TextChunkTask | undefined> => {
+    const remaining = source.size - offset
     if (remaining <= 0) return undefined
-    let buffer = new Uint8Array(memory ?? new ArrayBuffer(this.#pieceBytes))
+    let buffer = new Uint8Array(memory ?? new ArrayBuffer(pieceBytes))
     for (;;) {
       const read = buffer.subarray(0, remaining)
-      await this.#source.read(read, offset)
+      await source.read(read, offset)
       let end = read.length
       if (end < remaining) while (end > 0 && !canEndChunk(read, end)) end--
       if (end > 0) {
-        const bytes = read.subarray(0, end)
-        this.#offset += end
-        const lastLine = findLastLineEnding(bytes)
-        if (lastLine >= 0) this.#line = offset + lastLine + 1
-        return { index: this.#index++, piece: { bytes, offset, line } }
+        const piece = { bytes: read.subarray(0, end), offset, line }
+        const lastLine = findLastLineEnding(piece.bytes)
+        if (lastLine >= 0) line = offset + lastLine + 1
+        offset += end
+        return { index: index++, piece }
       }
       buffer = new Uint8Array(buffer.length * 2)
     }
@@ -131,7 +122,7 @@ export async function processTextInChunks<R>(
   add: (done: ChunkResult<R>, fractionDone: number) => boolean,
   pieceBytes = TEXT_CHUNK_BYTES,
 ): Promise<boolean> {
-  const reader = new ChunkReader(source, pieceBytes)
+  const readChunk = createChunkReader(source, pieceBytes)
   const early = new Map<number, { readonly done: ChunkResult<R>; resume(): void }>()
   let added = 0
   let shouldContinue = true
@@ -151,7 +142,7 @@ export async function processTextInChunks<R>(
   let reading: Promise<unknown> = Promise.resolve()
   // Read the chunks sequentially, because each chunk begins where the previous chunk ends.
   const next = (memory?: ArrayBuffer) => {
-    const read = reading.then(() => reader.next(memory))
+    const read = reading.then(() => readChunk(memory))
     reading = read
     return read
   }
@@ -217,6 +208,9 @@ export interface ChunkWordCounts {
   readonly isPlain: boolean
 }
 
+/** Counts the words of one chunk at a time, usually in a Web Worker. */
+type WordCountProcessor = (task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>>
+
 /**
  * Counts the words of a text. Memory use grows with the number of distinct words, not with the size of the text.
  *
@@ -224,7 +218,7 @@ export interface ChunkWordCounts {
  */
 export async function countWordsInChunks(
   source: TextSource,
-  processors: readonly ((task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>>)[],
+  processors: readonly WordCountProcessor[],
   progress: (fractionDone: number) => void = () => {},
   pieceBytes = TEXT_CHUNK_BYTES,
 ): Promise<WordCountTable | undefined> {
@@ -244,7 +238,7 @@ export async function countWordsInChunks(
 /** Returns a chunk processor that counts on the current thread, without a worker. */
 export function createSameThreadWordCounter(
   options: WordCountOptions,
-): (task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>> {
+): WordCountProcessor {
   const counter = new ChunkWordCounter()
   return async ({ spent, ...task }) => ({ ...task, table: counter.count(task.piece, options, spent), isPlain: true })
 }

@@ -18,9 +18,9 @@ export function reducerForKey(key: ByteString, partitioner: Partitioner, reducer
   }
 }
 
-/** Hadoop's `Text.hashCode`: a hash of the signed UTF-8 bytes, starting from 1. */
-export function hadoopTextHash(bytes: ByteString): number {
-  let hash = 1
+/** Hadoop's `Text.hashCode`: a hash of the signed UTF-8 bytes. Pass `initial` to continue an earlier hash. */
+export function hadoopTextHash(bytes: ByteString, initial = 1): number {
+  let hash = initial
   for (let i = 0; i < bytes.length; i++) {
     const signed = (bytes.charCodeAt(i) << 24) >> 24
     hash = (Math.imul(31, hash) + signed) | 0

@@ -1,3 +1,6 @@
+import { sumOverItems } from '../../collections.ts'
+import { sumOfField } from '../../collections.ts'
+import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { Partitioner } from '../config.ts'
@@ -12,19 +15,8 @@ import type {
   ValueOfPair,
 } from '../state.ts'
 import { applyUserMap, applyUserReduce } from '../user-functions/functionCalls.ts'
-import { sumOverItems } from './collections.ts'
 import { splitIntoNormalizedWords } from './normalizeWords.ts'
-import {
-  comparePairValues,
-  type KeyWithValues,
-  PARTITION_FILE_OVERHEAD_BYTES,
-  parsePair,
-  parsePairs,
-  payloadSizeOfPair,
-  serializedSizeOfPair,
-  serializePairs,
-  sizeOfPairInPartitionFile,
-} from './pairs.ts'
+import { comparePairValues, type KeyWithValues, parsePair, parsePairs, payloadSizeOfPair, serializedSizeOfPair, serializePairs, sizeOfPairInPartitionFile } from './pairs.ts'
 import { reducersForKeys, sortKeysIntoGroups } from './shuffleRules.ts'
 
 /** How a job maps, combines, partitions and reduces its pairs. */
@@ -57,7 +49,7 @@ export function wordCountMap(record: ByteString, mode: MapInputMode): KeyValuePa
 
 /** `reduce(k2, [v2])`: adds up the values. Also serves as the combiner. */
 function wordCountReduce(values: readonly ValueOfPair[]): number {
-  return values.reduce<number>((sum, value) => sum + Number(value), 0)
+  return sumOverItems(values, Number)
 }
 
 /** Applies `combine` or `reduce` to each group, and returns the pairs of each group. */
@@ -89,34 +81,47 @@ export function executeMapTask(
   records: readonly ByteString[],
   shape: JobProcessingOptions,
   file = '',
-): { readonly output: MapOutputPartition[]; readonly report: MapTaskReport } {
+): MapTaskResult {
   const { combiner, own } = shape
   const valuesOf = new Map<ByteString, ValueOfPair[]>()
-  let outputRecords = 0
-  let outputBytes = 0
-  let pairBytes = 0
+  const counts = { inputRecords: records.length, outputRecords: 0, outputBytes: 0, pairBytes: 0 }
   const emit = (pair: KeyValuePair) => {
-    outputRecords++
-    outputBytes += serializedSizeOfPair(pair)
-    pairBytes += payloadSizeOfPair(pair)
-    const values = valuesOf.get(pair[0])
-    if (values === undefined) valuesOf.set(pair[0], [pair[1]])
-    else values.push(pair[1])
+    countEmittedPair(counts, pair)
+    addToGroup(valuesOf, pair)
   }
   // Process one record at a time, because a large text has too many pairs to keep in memory.
   if (own !== undefined) for (const emitted of applyUserMap(own, file, records, shape.map)) emitted.forEach(emit)
   else for (const record of records) wordCountMap(record, shape.map).forEach(emit)
-  const output = partitionAndCombine(valuesOf, shape).map(partitionFrom)
-  const report: MapTaskReport = {
-    inputRecords: records.length,
-    outputRecords,
-    outputBytes,
-    pairBytes,
-    combineInputRecords: combiner ? outputRecords : 0,
-    combineOutputRecords: combiner ? sumOverItems(output, ({ records }) => records) : 0,
-    partitions: output.map(({ records, bytes, fileBytes }) => ({ records, bytes, fileBytes })),
+  return createMapTaskResult(counts, partitionAndCombine(valuesOf, shape).map(partitionFromPairs), combiner)
+}
+
+export interface MapTaskResult {
+  readonly output: MapOutputPartition[]
+  readonly report: MapTaskReport
+}
+
+type MapCounts = Record<'inputRecords' | 'outputRecords' | 'outputBytes' | 'pairBytes', number>
+
+export function countEmittedPair(counts: MapCounts, pair: KeyValuePair): void {
+  counts.outputRecords++
+  counts.outputBytes += serializedSizeOfPair(pair)
+  counts.pairBytes += payloadSizeOfPair(pair)
+}
+
+export function createMapTaskResult(counts: MapCounts, output: MapOutputPartition[], hasCombiner: boolean): MapTaskResult {
+  const report = {
+    ...counts,
+    combineInputRecords: hasCombiner ? counts.outputRecords : 0,
+    combineOutputRecords: hasCombiner ? sumOfField(output, 'records') : 0,
+    partitions: output.map(({ data, ...sizes }) => sizes),
   }
   return { output, report }
+}
+
+function addToGroup(valuesOf: Map<ByteString, ValueOfPair[]>, pair: KeyValuePair): void {
+  const values = valuesOf.get(pair[0])
+  if (values === undefined) valuesOf.set(pair[0], [pair[1]])
+  else values.push(pair[1])
 }
 
 /**
@@ -161,17 +166,18 @@ function partitionAndCombine(
   return partitions
 }
 
-function partitionFrom(pairs: readonly KeyValuePair[]): MapOutputPartition {
+export function partitionFromPairs(pairs: readonly KeyValuePair[]): MapOutputPartition {
   return {
     records: pairs.length,
     bytes: sumOverItems(pairs, payloadSizeOfPair),
-    fileBytes: pairs.reduce((sum, pair) => sum + sizeOfPairInPartitionFile(pair), PARTITION_FILE_OVERHEAD_BYTES),
+    fileBytes: sumOverItems(pairs, sizeOfPairInPartitionFile) + PARTITION_FILE_OVERHEAD_BYTES,
     data: serializePairs(pairs),
   }
 }
 
 /**
- * Groups a reducer's input by key. The keys are sorted, and each key's values are in ascending order, so that the result
+ * Groups a reducer's input by key. The keys are sorted, and each key's values are in ascending order, so that the
+ * result
  * does not depend on the order of the fetches. Keys that compare equal form one group, which is named after the first
  * of them and has their values one key after the other.
  */
@@ -180,18 +186,18 @@ export function sortAndGroupByKey(
   own?: UserJobFunctions,
 ): KeyWithValues[] {
   const valuesOf = new Map<ByteString, ValueOfPair[]>()
-  for (const { data } of pieces) {
-    for (const [key, value] of parsePairs(data)) {
-      const values = valuesOf.get(key)
-      if (values === undefined) valuesOf.set(key, [value])
-      else values.push(value)
-    }
-  }
+  for (const { data } of pieces) for (const pair of parsePairs(data)) addToGroup(valuesOf, pair)
   for (const values of valuesOf.values()) values.sort(comparePairValues)
   return sortKeysIntoGroups(valuesOf.keys(), own).map((keys) => [
     keys[0] as ByteString,
     keys.flatMap((key) => valuesOf.get(key) ?? []),
   ])
+}
+
+export interface ReduceTaskResult {
+  readonly groups: readonly KeyWithValues[]
+  readonly output: readonly KeyValuePair[]
+  readonly report: ReduceTaskReport
 }
 
 /**
@@ -202,26 +208,29 @@ export function executeReduceTask(
   pieces: readonly MapOutputPartition[],
   maps = pieces.length,
   own?: UserJobFunctions,
-): {
-  readonly groups: readonly KeyWithValues[]
-  readonly output: readonly KeyValuePair[]
+): ReduceTaskResult & {
   /** The same pairs as in `output`, divided by the group that produced them. */
   readonly outputOfGroups: readonly (readonly KeyValuePair[])[]
-  readonly report: ReduceTaskReport
 } {
   const groups = sortAndGroupByKey(pieces, own)
   const outputOfGroups = fold('reduce', groups, own)
-  const output = outputOfGroups.flat()
-  const report: ReduceTaskReport = {
+  return { ...createReduceTaskResult(pieces, maps, groups, outputOfGroups.flat()), outputOfGroups }
+}
+
+export function createReduceTaskResult(
+  pieces: readonly MapOutputPartition[],
+  maps: number,
+  groups: readonly KeyWithValues[],
+  output: readonly KeyValuePair[],
+): ReduceTaskResult {
+  const report = {
     inputGroups: groups.length,
-    inputRecords: sumOverItems(pieces, ({ records }) => records),
+    inputRecords: sumOfField(pieces, 'records'),
     outputRecords: output.length,
     // Hadoop fetches empty partitions, too.
-    shuffledBytes: pieces.reduce(
-      (sum, { fileBytes }) => sum + fileBytes,
-      (maps - pieces.length) * PARTITION_FILE_OVERHEAD_BYTES,
-    ),
-    pairBytes: sumOverItems(pieces, ({ bytes }) => bytes),
+    shuffledBytes: sumOfField(pieces, 'fileBytes') + (maps - pieces.length) * PARTITION_FILE_OVERHEAD_BYTES,
+    pairBytes: sumOfField(pieces, 'bytes'),
   }
-  return { groups, output, outputOfGroups, report }
+  return { groups, output, report }
 }
+

@@ -1,13 +1,9 @@
+import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import { CARRIAGE_RETURN, indexAfterLineEnding, isLineEnding, LINE_FEED } from '../../../engine/input/lineEndings.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { KeyValuePair } from '../state.ts'
 import { splitIntoNormalizedWords } from './normalizeWords.ts'
-import {
-  PARTITION_FILE_OVERHEAD_BYTES,
-  payloadSizeOfPair,
-  serializedSizeOfPair,
-  sizeOfPairInPartitionFile,
-} from './pairs.ts'
+import { payloadSizeOfPair, serializedSizeOfPair, sizeOfPairInPartitionFile } from './pairs.ts'
 
 /** A chunk of a text. It begins and ends between words, possibly in the middle of a line, but never inside a CRLF. */
 export interface TextChunk {
@@ -290,3 +286,4 @@ function compareBytes(a: Uint8Array, b: Uint8Array): number {
   for (let i = 0; i < length; i++) if (a[i] !== b[i]) return (a[i] as number) - (b[i] as number)
   return a.length - b.length
 }
+

@@ -1,3 +1,4 @@
+import { withoutUndefinedFields } from '../../collections.ts'
 import { userJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN, SIMPLE_WORD_PATTERN } from '../data/normalizeWords.ts'
@@ -24,16 +25,16 @@ export function exportedJobsOf(config: MapReduceConfig): ExportedJob[] {
   return jobs.map((job, i) => {
     const { name, map, combine, reduce, partition, compare, reducers = config.reducers, repeat = 1 } = job
     const hasCombiner = config.combiner && !job.skipCombiner
-    const files = {
+    const files = withoutUndefinedFields({
       'map.js': map,
-      ...(hasCombiner && combine !== undefined ? { 'combine.js': combine } : {}),
+      'combine.js': hasCombiner ? combine : undefined,
       'reduce.js': reduce,
-      ...(partition === undefined ? {} : { 'partition.js': partition }),
-      ...(compare === undefined ? {} : { 'compare.js': compare }),
+      'partition.js': partition,
+      'compare.js': compare,
       'mapper.cjs': mapperScript(job, config.partitioner, isInputPairs),
-      ...(hasCombiner ? { 'combiner.cjs': combinerScript(job) } : {}),
+      'combiner.cjs': hasCombiner ? combinerScript(job) : undefined,
       'reducer.cjs': reducerScript(job),
-    }
+    }) as ExportedJob['files']
     const folder = jobs.length === 1 ? '.' : toShellSafeName(`job${i + 1} ${name ?? ''}`)
     return { folder, reducers, rounds: repeat, hasCombiner, files }
   })

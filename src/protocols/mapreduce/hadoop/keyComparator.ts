@@ -1,3 +1,4 @@
+import { compareByteStrings } from '../data/pairs.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import {
   endOfKeyRange,
@@ -24,7 +25,7 @@ export interface KeyComparator {
 export function createKeyComparator(keyFields: KeyFieldOptions | undefined): KeyComparator {
   const ranges = parseKeyFieldRanges(keyFields?.options ?? '')
   if (keyFields === undefined || ranges.length === 0) {
-    return { isByteOrder: true, sortKeyOf: (key) => key, compare: compareSortKeys }
+    return { isByteOrder: true, sortKeyOf: (key) => key, compare: compareByteStrings }
   }
   const { separator } = keyFields
   const sortKeyOf = (key: ByteString): ByteString => {
@@ -38,10 +39,10 @@ export function createKeyComparator(keyFields: KeyFieldOptions | undefined): Key
     })
     return parts.join('')
   }
-  return { isByteOrder: false, sortKeyOf, compare: (a, b) => compareSortKeys(sortKeyOf(a), sortKeyOf(b)) }
+  return { isByteOrder: false, sortKeyOf, compare: (a, b) => compareByteStrings(sortKeyOf(a), sortKeyOf(b)) }
 }
 
-const compareSortKeys = (a: ByteString, b: ByteString): number => (a < b ? -1 : a > b ? 1 : 0)
+
 
 // No encoded field is a prefix of another. Encoded fields can therefore be joined, and inverting their bytes reverses
 // their order. The first byte gives the kind of field, and a missing field sorts first.

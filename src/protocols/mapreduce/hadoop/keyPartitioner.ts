@@ -31,10 +31,7 @@ export function createPartitioner(
     let hash = 0
     for (const range of ranges) {
       const end = Math.min(key.length, endOfKeyRange(offsets, range, separator))
-      for (let at = startOfKeyRange(key, offsets, range) ?? end; at < end; at++) {
-        const signedByte = (key.charCodeAt(at) << 24) >> 24
-        hash = (Math.imul(31, hash) + signedByte) | 0
-      }
+      hash = hadoopTextHash(key.slice(startOfKeyRange(key, offsets, range) ?? end, end), hash)
     }
     return reducerOfHash(hash)
   }

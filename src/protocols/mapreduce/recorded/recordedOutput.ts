@@ -1,3 +1,4 @@
+import { getOrCompute } from '../../collections.ts'
 import {
   type Property,
   type PropertyVerdict,
@@ -5,11 +6,9 @@ import {
   VERDICT_HOLDS,
   VERDICT_NOT_APPLICABLE,
 } from '../../../engine/checker/property.ts'
-import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { BlockInfo } from '../../hdfs/state.ts'
 import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
-import { splitOutputLines } from './replay.ts'
-import { type RecordedPair, recordedJobOf } from './schema.ts'
+import { recordedJobOf } from './schema.ts'
 
 export const RECORDED_OUTPUT_PROPERTY: Property = {
   name: 'OutputIsRecordedOutput',
@@ -31,22 +30,9 @@ export function checkRecordedOutput({ client, master, namenode, workers }: MapRe
   if (master.job === null) return undecidedVerdict('no job yet')
   const holds = client.recordedOutput.every((expected, task) => {
     const blocks = blocksOfOutputFile(namenode, task)
-    if (blocks === undefined) return false
-    if (!fileMatches.has(blocks)) fileMatches.set(blocks, readHdfsFileContent(blocks, workers) === expected)
-    return fileMatches.get(blocks)
+    return blocks && getOrCompute(fileMatches, blocks, () => readHdfsFileContent(blocks, workers) === expected)
   })
   return holds ? VERDICT_HOLDS : { holds: false }
 }
 
-/** Returns the lines of each complete output file in HDFS, divided at their first tab. Values are always text. */
-export function readRecordedJobOutput({
-  client,
-  namenode,
-  workers,
-}: MapReduceCluster): { reducer: number; pairs: RecordedPair[] }[] {
-  return (client.recordedOutput ?? []).flatMap((_, reducer) => {
-    const blocks = blocksOfOutputFile(namenode, reducer)
-    const content = blocks && readHdfsFileContent(blocks, workers)
-    return content === undefined ? [] : [{ reducer, pairs: splitOutputLines(decodeUtf8(content)) }]
-  })
-}
+

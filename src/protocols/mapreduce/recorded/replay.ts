@@ -1,18 +1,16 @@
 // Replays a recorded job: a task's recorded output takes the place of running its command.
 
+import { partitionFromPairs } from '../data/taskExecution.ts'
+import { createReduceTaskResult } from '../data/taskExecution.ts'
+import { createMapTaskResult } from '../data/taskExecution.ts'
+import { countEmittedPair } from '../data/taskExecution.ts'
+import type { ReduceTaskResult } from '../data/taskExecution.ts'
+import type { MapTaskResult } from '../data/taskExecution.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { STRING_TYPE_PREFIX } from '../data/byteStrings.ts'
-import { sumOverItems } from '../data/collections.ts'
-import {
-  type KeyWithValues,
-  PARTITION_FILE_OVERHEAD_BYTES,
-  payloadSizeOfPair,
-  serializedSizeOfPair,
-  serializePairs,
-  sizeOfPairInPartitionFile,
-} from '../data/pairs.ts'
-import type { KeyValuePair, MapOutputPartition, MapTaskReport, ReduceTaskReport, ValueOfPair } from '../state.ts'
+import { type KeyWithValues, serializePairs } from '../data/pairs.ts'
+import type { KeyValuePair, MapOutputPartition, ValueOfPair } from '../state.ts'
 import type { RecordedJob, RecordedMapTask, RecordedPair, RecordedReduceTask } from './schema.ts'
 import { partitionRecordedMapOutput } from './shuffle.ts'
 
@@ -27,8 +25,7 @@ const toTextPair = ([key, value]: RecordedPair): KeyValuePair => [
 
 const toSimulatedPair = ([key, value]: RecordedPair): KeyValuePair => toTextPair([escapeRecordedKey(key), value])
 
-const totalSize = (pairs: readonly RecordedPair[], sizeOf: (pair: KeyValuePair) => number): number =>
-  sumOverItems(pairs, (pair) => sizeOf(toTextPair(pair)))
+
 
 /** Returns the pairs that the mapper wrote. The recording does not say which input line gave a pair. */
 export function recordedMapperOutput(job: RecordedJob, task: number): KeyValuePair[] {
@@ -40,24 +37,16 @@ export function replayMapTask(
   job: RecordedJob,
   task: number,
   inputRecords: number,
-): { readonly output: MapOutputPartition[]; readonly report: MapTaskReport } {
+): MapTaskResult {
   const recorded = job.maps[task] as RecordedMapTask
+  const counts = { inputRecords, outputRecords: 0, outputBytes: 0, pairBytes: 0 }
+  for (const pair of recorded.output) countEmittedPair(counts, toTextPair(pair))
+  // The sizes are those of the real keys, but the data has escaped keys.
   const output = partitionRecordedMapOutput(job, recorded).map((pairs) => ({
-    records: pairs.length,
-    bytes: totalSize(pairs, payloadSizeOfPair),
-    fileBytes: totalSize(pairs, sizeOfPairInPartitionFile) + PARTITION_FILE_OVERHEAD_BYTES,
+    ...partitionFromPairs(pairs.map(toTextPair)),
     data: serializePairs(pairs.map(toSimulatedPair)),
   }))
-  const report: MapTaskReport = {
-    inputRecords,
-    outputRecords: recorded.output.length,
-    outputBytes: totalSize(recorded.output, serializedSizeOfPair),
-    pairBytes: totalSize(recorded.output, payloadSizeOfPair),
-    combineInputRecords: recorded.combined === undefined ? 0 : recorded.output.length,
-    combineOutputRecords: recorded.combined?.flat().length ?? 0,
-    partitions: output.map(({ records, bytes, fileBytes }) => ({ records, bytes, fileBytes })),
-  }
-  return { output, report }
+  return createMapTaskResult(counts, output, recorded.combined !== undefined)
 }
 
 /** Returns the lines of each output file. Without reducers, the map tasks write the files. */
@@ -73,37 +62,21 @@ export function recordedOutputFile(job: RecordedJob, task: number): ByteString {
 export const splitOutputLines = (content: string): RecordedPair[] =>
   content.split('\n').slice(0, -1).map(splitAtFirstTab)
 
-interface ReplayedReduceTask {
-  readonly groups: readonly KeyWithValues[]
-  readonly output: readonly KeyValuePair[]
-  readonly report: ReduceTaskReport
-}
+
 
 /** Returns the result of a reduce task that has fetched `pieces`, the partitions that are not empty. */
 export function replayReduceTask(
   job: RecordedJob,
   task: number,
   pieces: readonly MapOutputPartition[],
-): ReplayedReduceTask {
+): ReduceTaskResult {
   const recorded = job.reduces[task] as RecordedReduceTask
   const input = recorded.input.map(toSimulatedPair)
   // Validation rules out every known cause. The check remains, because the recorded output is true only for this input.
   if (sortLines(pieces.map(({ data }) => data).join('')) !== sortLines(serializePairs(input)))
     throw new Error(`Reducer ${task} has fetched other pairs than in the recording.`)
-  const groups = groupAdjacentKeys(input)
-  const emptyPartitions = job.maps.length - pieces.length
-  const report: ReduceTaskReport = {
-    inputGroups: groups.length,
-    inputRecords: input.length,
-    outputRecords: recorded.output.length,
-    shuffledBytes: pieces.reduce(
-      (sum, { fileBytes }) => sum + fileBytes,
-      emptyPartitions * PARTITION_FILE_OVERHEAD_BYTES,
-    ),
-    pairBytes: sumOverItems(pieces, ({ bytes }) => bytes),
-  }
   const output = recorded.output.map((line) => toSimulatedPair(splitAtFirstTab(line)))
-  return { groups, output, report }
+  return createReduceTaskResult(pieces, job.maps.length, groupAdjacentKeys(input), output)
 }
 
 const sortLines = (data: ByteString): ByteString => data.split('\n').sort().join('\n')
@@ -123,3 +96,4 @@ function groupAdjacentKeys(pairs: readonly KeyValuePair[]): KeyWithValues[] {
   }
   return groups
 }
+

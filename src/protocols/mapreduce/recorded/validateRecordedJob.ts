@@ -1,7 +1,9 @@
+import { validateAtMost } from '../../formatChecks.ts'
+import { sumOverItems } from '../../collections.ts'
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
-import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { type ValidationError } from '../../../engine/scenario/validationError.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
@@ -25,7 +27,7 @@ export function measureRecordedJob(job: RecordedJob): { records: number; bytes: 
     ...reduces.flatMap(({ input }) => input),
   ]
   const lines = [...pairs.map(([key, value]) => key + value), ...recordedOutputLines(job).flat()]
-  return { records: lines.length, bytes: lines.reduce((sum, line) => sum + encodeUtf8(line).length + 1, 0) }
+  return { records: lines.length, bytes: sumOverItems(lines, (line) => encodeUtf8(line).length + 1) }
 }
 
 /**
@@ -44,11 +46,9 @@ export function validateRecordedJob(config: MapReduceConfig): ValidationError[] 
 
 function checkSize(job: RecordedJob): ValidationError[] {
   const { records, bytes } = measureRecordedJob(job)
-  if (records > RECORDED_JOB_LIMITS.records)
-    return [validationError(PATH, `at most ${RECORDED_JOB_LIMITS.records} pairs and lines`, records)]
-  if (bytes > RECORDED_JOB_LIMITS.bytes)
-    return [validationError(PATH, `at most ${RECORDED_JOB_LIMITS.bytes} bytes of pairs and lines`, bytes)]
-  return []
+  return records > RECORDED_JOB_LIMITS.records
+    ? validateAtMost(PATH, RECORDED_JOB_LIMITS.records, 'pairs and lines', records)
+    : validateAtMost(PATH, RECORDED_JOB_LIMITS.bytes, 'bytes of pairs and lines', bytes)
 }
 
 function checkSettings(job: RecordedJob, { input, reducers, combiner }: MapReduceConfig): ValidationError[] {

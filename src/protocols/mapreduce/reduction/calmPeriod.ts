@@ -2,6 +2,7 @@
 // arrives, no node is marked dead, no request is retried and no backup task starts. The tests in this file rule out the
 // remaining events that could disturb a running attempt during that period.
 
+import { cacheByIdentity } from '../../collections.ts'
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
 import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
@@ -22,7 +23,6 @@ import {
   type TrackedWorker,
 } from '../state.ts'
 import { runTasksDirectly } from '../user-functions/runTasks.ts'
-import { cacheByIdentity } from './cacheByIdentity.ts'
 
 export type JobAmpleSetContext = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer>
 
@@ -140,3 +140,4 @@ export function areFailureDetectorsIdle(
     return alive === isUp && !isOverdue && namenode.datanodes[name]?.alive === isUp
   })
 }
+

@@ -1,5 +1,6 @@
 // Removes data that no later step and no property reads, so that states that differ only in this data count as one.
 
+import { mapRecordValues } from '../../collections.ts'
 import type { NodeStatus } from '../../../engine/kernel/world.ts'
 import type { JobMessage, MapReduceMessage } from '../messages.ts'
 import type {
@@ -14,10 +15,8 @@ import type {
 export function withoutDeadJobData(state: MapReduceState, status?: NodeStatus | 'absent'): MapReduceState {
   if (state.role === 'master') return withoutDeadMasterData(state)
   if (state.role !== 'worker') return state
-  const reduces = Object.entries(state.reduces)
-  if (status !== 'crashed')
-    return { ...state, reduces: Object.fromEntries(reduces.map(([id, a]) => [id, withoutDeadReducerData(a)])) }
-  return withoutVolatileData(state)
+  if (status === 'crashed') return withoutVolatileData(state)
+  return { ...state, reduces: mapRecordValues(state.reduces, withoutDeadReducerData) }
 }
 
 /** A crashed worker does nothing until it recovers, and recovery discards this data. */

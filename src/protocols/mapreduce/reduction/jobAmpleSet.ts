@@ -5,6 +5,7 @@
 // Two block allocations commute up to the numbers of the new blocks, which no property reads. Closing an output file
 // is visible only to liveness properties. Their verdict depends on where runs end, and reordering does not change that.
 
+import { cacheByIdentity } from '../../collections.ts'
 import type { PendingMessage, PendingTimer } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isFileDataSentViaNamenode } from '../../hdfs/checks/invariants.ts'
@@ -21,7 +22,6 @@ import {
   type MapReduceWorkerState,
   type TaskAttemptId,
 } from '../state.ts'
-import { cacheByIdentity } from './cacheByIdentity.ts'
 import { areFailureDetectorsIdle, isCalmPeriod, type JobAmpleSetContext } from './calmPeriod.ts'
 
 type Pending = PendingMessage<MapReduceMessage>
@@ -220,3 +220,4 @@ function isReducerEventIndependent(
       return true
   }
 }
+

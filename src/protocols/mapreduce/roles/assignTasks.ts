@@ -1,3 +1,4 @@
+import type { MapTask } from '../state.ts'
 import type { MapReduceOperation } from '../messages.ts'
 import type { MapReduceContext } from '../settings.ts'
 import {
@@ -15,7 +16,7 @@ import {
 } from '../state.ts'
 
 /** The master's decisions about a new task attempt. */
-interface AttemptPlan {
+export interface AttemptPlan {
   readonly kind: MapReduceTaskKind
   readonly task: number
   readonly worker: string
@@ -74,7 +75,9 @@ export function sendAssignment(job: MapReduceJob, id: TaskAttemptId, worker: str
  * is not available.
  */
 export function mapOutputLocations(job: MapReduceJob, reduce: number): (MapOutputLocation | null)[] {
-  return job.maps.map(({ output, report }, map) =>
-    output === null || report === null ? null : { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 },
-  )
+  return job.maps.map((task, map) => findMapOutputLocation(task, map, reduce))
 }
+
+/** Returns where a reducer can fetch its partition of one map task's output, or null if the task has no output. */
+export const findMapOutputLocation = ({ output, report }: MapTask, map: number, reduce: number): MapOutputLocation | null =>
+  output && report && { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 }

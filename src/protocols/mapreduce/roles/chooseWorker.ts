@@ -1,3 +1,4 @@
+import type { AttemptPlan } from './assignTasks.ts'
 import type {
   DataLocality,
   MapReduceJob,
@@ -22,52 +23,40 @@ export function attemptsOfTask(
  * should reuse the result.
  */
 export function workersWithFreeSlot(m: MapReduceMasterState, kind: MapReduceTaskKind): Set<string> {
-  return new Set(Object.keys(m.workers).filter((name) => isFree(m.workers[name], kind)))
+  return new Set(Object.keys(m.workers).filter((name) => hasFreeTaskSlot(m.workers[name], kind)))
 }
 
-/** Returns the least loaded free worker that has the given locality to a map task's input split. */
-export function chooseWorkerForMap(
+/** Returns the least loaded free worker that has the given locality to the task's input split. */
+export function chooseWorker(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  task: number,
+  { kind, task, locality }: Pick<AttemptPlan, 'kind' | 'task' | 'locality'>,
+  free: ReadonlySet<string>,
+): string | undefined {
+  // A reduce task has no locality, because its input comes from all map tasks.
+  const candidates =
+    locality === null || locality === 'remote' ? [...free] : workersNearSplit(m, job.maps[task] as MapTask, locality, free)
+  return leastLoaded(m, eligibleWorkers(m, attemptsOfTask(job, kind, task), candidates))
+}
+
+function workersNearSplit(
+  m: MapReduceMasterState,
+  { split: { hosts } }: MapTask,
   locality: DataLocality,
   free: ReadonlySet<string>,
-): string | undefined {
-  if (locality === 'remote') return leastLoaded(m, eligibleWorkers(m, job, 'map', task, [...free]))
-  const { hosts } = (job.maps[task] as MapTask).split
-  if (locality === 'node') {
-    const onHosts = hosts.filter((host) => free.has(host))
-    return leastLoaded(m, eligibleWorkers(m, job, 'map', task, onHosts))
-  }
+): string[] {
+  if (locality === 'node') return hosts.filter((host) => free.has(host))
   const racks = new Set(hosts.map((host) => m.workers[host]?.rack))
-  const inRack = [...free].filter((name) => racks.has(m.workers[name]?.rack))
-  return leastLoaded(m, eligibleWorkers(m, job, 'map', task, inRack))
-}
-
-/**
- * Returns the least loaded free worker for a reduce task. Locality does not matter, because the input comes from all
- * map tasks.
- */
-export function chooseWorkerForReduce(
-  m: MapReduceMasterState,
-  job: MapReduceJob,
-  task: number,
-  free: ReadonlySet<string>,
-): string | undefined {
-  return leastLoaded(m, eligibleWorkers(m, job, 'reduce', task, [...free]))
+  return [...free].filter((name) => racks.has(m.workers[name]?.rack))
 }
 
 /** Returns the free workers on which no attempt at this task is running or has failed. */
 function eligibleWorkers(
   m: MapReduceMasterState,
-  job: MapReduceJob,
-  kind: MapReduceTaskKind,
-  task: number,
+  attempts: readonly TrackedTaskAttempt[],
   free: readonly string[],
 ): readonly string[] {
-  if (free.length === 0) return free
-  const attempts = attemptsOfTask(job, kind, task)
-  if (attempts.length === 0) return free
+  if (free.length === 0 || attempts.length === 0) return free
   const hasAttempt = (name: string, ...states: TrackedTaskAttempt['state'][]) =>
     attempts.some(({ worker, state }) => worker === name && states.includes(state))
   const fresh = free.filter((name) => !hasAttempt(name, 'running', 'failed'))
@@ -77,17 +66,9 @@ function eligibleWorkers(
   return allTried ? free.filter((name) => !hasAttempt(name, 'running')) : fresh
 }
 
-/** Removes a worker from `free` if its last slot has just been filled. */
-export function markWorkerBusyIfFull(
-  m: MapReduceMasterState,
-  worker: string,
-  kind: MapReduceTaskKind,
-  free: Set<string>,
-): void {
-  if (!isFree(m.workers[worker], kind)) free.delete(worker)
-}
 
-function isFree(w: TrackedWorker | undefined, kind: MapReduceTaskKind): boolean {
+
+export function hasFreeTaskSlot(w: TrackedWorker | undefined, kind: MapReduceTaskKind): boolean {
   return w?.alive === true && (kind === 'map' ? w.maps : w.reduces).length < w.slots
 }
 

@@ -1,8 +1,10 @@
+import { startReplyTimer } from '../requestTimers.ts'
+import { endFileOperation } from '../../hdfs/client/endOperation.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
-import { handleFileWriteEvent, startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
+import { handleFileWriteEvent, startFileWrite } from '../../hdfs/client/writer.ts'
 import type { HdfsMessage, HdfsTimer } from '../../hdfs/messages.ts'
 import { inputFileNames } from '../chain/files.ts'
-import { clearTimer } from '../clearTimer.ts'
+import { clearTimer } from '../requestTimers.ts'
 import type { JobMessageOf } from '../messages.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import {
@@ -66,7 +68,6 @@ const positionInChain = ({ chain }: MapReduceClientState): ChainPosition | undef
 function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   if (c.phase !== 'idle') return ctx.note?.({ kind: 'alreadySubmitted' })
   ctx.note?.({ kind: 'inputWriteStarted', fileCount: c.input.length })
-  c.phase = 'writing'
   writeNext(c, settings, ctx)
 }
 
@@ -99,11 +100,11 @@ function resubmit(c: MapReduceClientState, settings: MapReduceSettings, ctx: Map
   c.why = null
   ctx.note?.({ kind: 'jobResubmitted', chain: positionInChain(c) })
   if (c.written === c.input.length) return submit(c, settings, ctx)
-  c.phase = 'writing'
   writeNext(c, settings, ctx)
 }
 
 function writeNext(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  c.phase = 'writing'
   const { name, data } = c.input[c.written] as JobInputFile
   c.write = startFileWrite(MAPREDUCE_CLIENT, name, data, settings, ctx)
 }
@@ -140,7 +141,7 @@ function submit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapRe
   const { run, chain } = c
   const files = inputFileNames(c, chain?.job ?? 1)
   ctx.send(MAPREDUCE_MASTER, { kind: 'submit', run, files, ...(chain && { chain: { run, job: chain.job } }) })
-  c.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
+  c.timer = startReplyTimer(settings, ctx)
   ctx.note?.({ kind: 'jobSubmitted', chain: positionInChain(c) })
 }
 
@@ -183,7 +184,7 @@ function onJobEnded(
 
 function fail(c: MapReduceClientState, cause: JobFailure, ctx: MapReduceContext): void {
   clearTimer(c, ctx)
-  if (c.write !== null) stopFileWrite(c.write, ctx)
+  if (c.write !== null) endFileOperation(c.write, 'failed', ctx)
   c.write = null
   c.phase = 'failed'
   c.why = freezeFailure(failureInChain(cause, positionInChain(c)))

@@ -1,22 +1,13 @@
+import { startReplyTimer } from '../requestTimers.ts'
+import { sumOverItems } from '../../collections.ts'
+import { sumOfField } from '../../collections.ts'
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { hdfsBytesOfJob } from '../chain/files.ts'
 import { findExceededChainLimit } from '../chain/limits.ts'
-import { clearTimer } from '../clearTimer.ts'
-import { sumOverItems } from '../data/collections.ts'
+import { clearTimer } from '../requestTimers.ts'
 import type { FileBlockLocations, JobMessageOf, MapReduceOperation } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
-import {
-  type InputSplit,
-  MAPREDUCE_CLIENT,
-  type MapReduceJob,
-  type MapReduceMasterState,
-  type MapReduceTask,
-  type MapReduceTaskId,
-  type MapTask,
-  NAMENODE,
-  type ReduceTask,
-  type TrackedWorker,
-} from '../state.ts'
+import { type InputSplit, MAPREDUCE_CLIENT, type MapReduceJob, type MapReduceMasterState, type MapReduceTask, type MapReduceTaskId, type MapTask, NAMENODE, type ReduceTask } from '../state.ts'
 import { failureInChain, freezeFailure, type JobFailure } from '../text/failures.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
@@ -40,7 +31,7 @@ export function onJobSubmitted(
     phase: 'splitting',
     why: null,
     run,
-    ...(chain === undefined ? {} : { chain: { ...chain } }),
+    ...(chain && { chain: { ...chain } }),
     files: [...files],
     operation: ctx.begin({ do: 'job' } satisfies MapReduceOperation),
     tick: 0,
@@ -57,7 +48,7 @@ export function onJobSubmitted(
     reduceTicks: { sum: 0, count: 0 },
     version: 0,
     tries: 0,
-    timer: ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground'),
+    timer: startReplyTimer(settings, ctx),
   }
   ctx.note?.({ kind: 'jobAccepted', fileCount: files.length, chain })
 }
@@ -111,11 +102,11 @@ function newTask(id: MapReduceTaskId, previous: MapReduceTask | undefined): MapR
   return { id, state: 'waiting', attempts, earlier: attempts.length }
 }
 
-const sizeOfFile = ({ blocks }: FileBlockLocations): number => sumOverItems(blocks, ({ bytes }) => bytes)
+const sizeOfFile = ({ blocks }: FileBlockLocations): number => sumOfField(blocks, 'bytes')
 
 function splitsOf(
   files: readonly FileBlockLocations[],
-  { splitBytes, blockBytes }: Pick<MapReduceSettings, 'splitBytes' | 'blockBytes'>,
+  { splitBytes, blockBytes }: MapReduceSettings,
 ): InputSplit[] {
   return files.flatMap(({ file, blocks }) => {
     const fileBytes = sizeOfFile({ file, blocks })
@@ -146,15 +137,14 @@ export function endJob(
       ctx.reply(record.operation, { state: 'killed' })
     }
   }
-  for (const name of Object.keys(m.workers)) {
-    const w = m.workers[name] as TrackedWorker
+  for (const [name, w] of Object.entries(m.workers)) {
     for (const attempt of [...w.maps, ...w.reduces]) ctx.send(name, { kind: 'kill', attempt })
     w.maps = []
     w.reduces = []
   }
   ctx.reply(job.operation, { state: job.phase })
   ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why })
-  job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
+  job.timer = startReplyTimer(settings, ctx)
   ctx.note?.({ kind: 'jobEnded', why, chain: settings.chain })
 }
 
@@ -176,3 +166,4 @@ export function onJobEndAcknowledged(
     reports: job.reduces.flatMap(({ winner }) => (winner ? { ...winner.report } : [])),
   })
 }
+

@@ -1,9 +1,11 @@
+import { endFileOperation } from '../../hdfs/client/endOperation.ts'
+import { sumOfField } from '../../collections.ts'
+import { failAttempt } from './reportAttemptFailure.ts'
+import { cloneMapTaskReport } from '../state.ts'
 import { isLastRecordIncomplete, readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
-import { extendFileRead, startFileRead, stopFileRead } from '../../hdfs/client/reader.ts'
-import { stopFileWrite } from '../../hdfs/client/writer.ts'
+import { extendFileRead, startFileRead } from '../../hdfs/client/reader.ts'
 import { contentsOfFileData } from '../../hdfs/fileData.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
-import { sumOverItems } from '../data/collections.ts'
 import { executeMapTask, type JobProcessingOptions, mapEachRecord } from '../data/taskExecution.ts'
 import type { JobMessageOf } from '../messages.ts'
 import { startMapOutputFile } from '../recorded/recordedAttempts.ts'
@@ -17,10 +19,9 @@ import {
   type MapReduceWorkerState,
   type MapTaskReport,
 } from '../state.ts'
-import { freezeFailure, type JobFailure } from '../text/failures.ts'
+import { type JobFailure } from '../text/failures.ts'
 import { checkMapOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
-import { reportAttemptFailure } from './reportAttemptFailure.ts'
 
 /** The number of bytes that a map task requests at a time to finish its last record: Hadoop's `io.file.buffer.size`. */
 const BUFFER_BYTES = 4096
@@ -31,11 +32,10 @@ const BUFFER_BYTES = 4096
  */
 export function startMapAttempt(
   w: MapReduceWorkerState,
-  message: JobMessageOf<'assignMap'>,
+  { task, attempt, split }: JobMessageOf<'assignMap'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { task, attempt, split } = message
   const id = formatAttemptId('map', task, attempt)
   if (Object.hasOwn(w.maps, id)) return ctx.note?.({ kind: 'duplicateAssignmentIgnored', attempt: id })
   ctx.note?.({ kind: 'mapStarted', task, file: split.file, bytes: split.length })
@@ -142,7 +142,7 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
     kind: 'mapOutputWritten',
     task: a.task,
     emitted: report.outputRecords,
-    written: sumOverItems(output, (partition) => partition.records),
+    written: sumOfField(output, 'records'),
     hasCombiner: combiner,
     canCombinerEmitSeveral: own?.combine?.includes('emit') === true,
     hasOwnPartitioner: own?.partition !== undefined && reducers > 1,
@@ -166,15 +166,13 @@ export function continueMapOutputFile(a: MapAttempt, ctx: MapReduceContext): voi
  */
 export function reportMapDone(a: MapAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
-  ctx.send(MAPREDUCE_MASTER, { kind: 'mapDone', task, attempt, report: cloneReport(a.report as MapTaskReport) })
+  ctx.send(MAPREDUCE_MASTER, { kind: 'mapDone', task, attempt, report: cloneMapTaskReport(a.report as MapTaskReport) })
   ctx.note?.({ kind: 'mapDoneReported', task })
 }
 
 function failMap(a: MapAttempt, failure: JobFailure, ctx: MapReduceContext): void {
   stopMap(a, ctx)
-  a.phase = 'failed'
-  a.why = freezeFailure(failure)
-  reportAttemptFailure(a.id, a.why, ctx)
+  failAttempt(a, failure, ctx)
 }
 
 /** Stops a running map attempt that the master no longer needs. */
@@ -185,11 +183,10 @@ export function killMapAttempt(a: MapAttempt, ctx: MapReduceContext): void {
 }
 
 function stopMap(a: MapAttempt, ctx: MapReduceContext): void {
-  stopFileRead(a.read, ctx)
-  if (a.write !== undefined) stopFileWrite(a.write, ctx)
+  endFileOperation(a.read, 'failed', ctx)
+  if (a.write !== undefined) endFileOperation(a.write, 'failed', ctx)
   for (const timer of a.timers) ctx.cancelTimer(timer)
 }
 
-function cloneReport(report: MapTaskReport): MapTaskReport {
-  return { ...report, partitions: report.partitions.map((partition) => ({ ...partition })) }
-}
+
+

@@ -1,3 +1,5 @@
+import { startReplyTimer } from '../requestTimers.ts'
+import { isJobRunning } from '../cluster.ts'
 import type { JobMessageOf } from '../messages.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import {
@@ -81,7 +83,7 @@ export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<
       if (job === null) return
       job.timer = null
       // "Our current implementation aborts the MapReduce computation if the master fails" (section 3.3).
-      if (job.phase === 'splitting' || job.phase === 'running')
+      if (isJobRunning({ master: m }))
         endJob(m, job, { kind: 'crashed', node: ctx.self }, settings, ctx)
     },
   }
@@ -205,5 +207,5 @@ function onRequestTimeout(
     ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
     ctx.note?.({ kind: 'jobEndResent' })
   }
-  job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
+  job.timer = startReplyTimer(settings, ctx)
 }

@@ -1,7 +1,11 @@
+import { endFileOperation } from '../../hdfs/client/endOperation.ts'
+import { sumOfField } from '../../collections.ts'
+import { ownEntryOf } from '../../collections.ts'
+import { failAttempt } from './reportAttemptFailure.ts'
+import type { FetchedPartition } from '../state.ts'
 import { forReading } from '../../../engine/record/draft.ts'
-import { startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
-import { clearTimer } from '../clearTimer.ts'
-import { ownEntryOf, sumOverItems } from '../data/collections.ts'
+import { startFileWrite } from '../../hdfs/client/writer.ts'
+import { clearTimer } from '../requestTimers.ts'
 import { formatOutputFile, linesWithNumberLikeStrings } from '../data/outputFile.ts'
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import { executeReduceTask } from '../data/taskExecution.ts'
@@ -20,19 +24,17 @@ import {
   type ReduceAttempt,
   type ReduceTaskReport,
 } from '../state.ts'
-import { freezeFailure, type JobFailure } from '../text/failures.ts'
+import { type JobFailure } from '../text/failures.ts'
 import { checkReduceOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
-import { reportAttemptFailure } from './reportAttemptFailure.ts'
 
 /** Starts a reduce task that the master has assigned to this worker. */
 export function startReduceAttempt(
   w: MapReduceWorkerState,
-  message: JobMessageOf<'assignReduce'>,
+  { task, attempt, version, sources }: JobMessageOf<'assignReduce'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { task, attempt, version, sources } = message
   const id = formatAttemptId('reduce', task, attempt)
   if (Object.hasOwn(w.reduces, id)) return ctx.note?.({ kind: 'duplicateAssignmentIgnored', attempt: id })
   ctx.note?.({ kind: 'reducerStarted', task, mapCount: sources.length })
@@ -74,8 +76,7 @@ export function onMapOutputUpdate(
     ctx.note?.({ kind: 'outdatedLocationsIgnored', task: a.task })
     return
   }
-  if (message.complete) a.version = message.version
-  else if (message.version === a.version + 1) a.version = message.version
+  if (message.complete || message.version === a.version + 1) a.version = message.version
   if (a.phase !== 'copying') return
   for (const source of message.sources) recordSource(a, source, ctx)
   ctx.note?.({ kind: 'outputLocationsReceived', task: a.task, sources: message.sources })
@@ -115,11 +116,10 @@ function fetchNextPartition(
     const piece = worker === ctx.self ? localMapOutput(w, map, attempt)?.output[a.task] : undefined
     if (worker === null) continue
     if (piece !== undefined) {
-      storePartition(a, map, attempt, worker, piece)
+      storePartition(a, { map, attempt, worker, ...piece })
       localPieces.push(piece)
       ctx.noteDetail?.({ kind: 'localPartitionRead', piece: { ...piece } })
     } else if (worker === ctx.self) {
-      a.stalled.push(map)
       reportFetchFailure(a, map, attempt, true, ctx)
     } else {
       const reducer = a.id
@@ -135,7 +135,7 @@ function fetchNextPartition(
   const needed = settings.lines.skipsBarrier ? 1 : a.sources.length
   if (a.phase !== 'copying' || a.fetching !== null || a.copied.length < needed) return
   a.phase = 'sorting'
-  const bytes = sumOverItems(a.pieces, (piece) => piece.bytes)
+  const bytes = sumOfField(a.pieces, 'bytes')
   const duration_us = settings.reduceTime(bytes, w.speed / w.slow)
   a.timer = ctx.setTimer({ kind: 'worked', attempt: a.id }, duration_us, 'background')
   ctx.send(MAPREDUCE_MASTER, { kind: 'copied', attempt: a.id })
@@ -148,15 +148,9 @@ function localMapOutput(w: MapReduceWorkerState, map: number, attempt: number): 
   return own?.phase === 'done' ? own : undefined
 }
 
-function storePartition(
-  a: ReduceAttempt,
-  map: number,
-  attempt: number,
-  worker: string,
-  piece: MapOutputPartition,
-): void {
-  a.copied.push(map)
-  a.pieces.push({ map, attempt, worker, ...piece })
+function storePartition(a: ReduceAttempt, partition: FetchedPartition): void {
+  a.copied.push(partition.map)
+  a.pieces.push(partition)
 }
 
 /**
@@ -165,11 +159,10 @@ function storePartition(
  */
 export function serveMapOutput(
   w: MapReduceWorkerState,
-  message: JobMessageOf<'fetch'>,
+  { map, attempt, partition, reducer }: JobMessageOf<'fetch'>,
   from: string,
   ctx: MapReduceContext,
 ): void {
-  const { map, attempt, partition, reducer } = message
   const found = localMapOutput(w, map, attempt)?.output[partition]
   const piece = found === undefined ? null : { ...found }
   ctx.send(from, { kind: 'piece', map, attempt, reducer, piece })
@@ -179,22 +172,20 @@ export function serveMapOutput(
 export function onPartitionFetched(
   w: MapReduceWorkerState,
   a: ReduceAttempt,
-  message: JobMessageOf<'piece'>,
+  { map, attempt, piece }: JobMessageOf<'piece'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { map, attempt, piece } = message
   const { fetching } = a
   if (fetching?.map !== map || fetching.attempt !== attempt)
     return ctx.note?.({ kind: 'latePartitionIgnored', task: a.task, map })
   const { worker } = fetching
   stopFetching(a, ctx)
   if (piece === null) {
-    a.stalled.push(map)
     ctx.note?.({ kind: 'partitionMissing', task: a.task, worker })
     reportFetchFailure(a, map, attempt, true, ctx)
   } else {
-    storePartition(a, map, attempt, worker, piece)
+    storePartition(a, { ...fetching, ...piece })
     ctx.note?.({ kind: 'partitionReceived', task: a.task, map, piece })
   }
   fetchNextPartition(w, a, settings, ctx)
@@ -211,7 +202,6 @@ export function onFetchTimeout(
   const { map, attempt, worker } = a.fetching
   a.fetching = null
   a.timer = null
-  a.stalled.push(map)
   ctx.note?.({ kind: 'fetchTimedOut', task: a.task, worker })
   reportFetchFailure(a, map, attempt, false, ctx)
   fetchNextPartition(w, a, settings, ctx)
@@ -230,6 +220,7 @@ export function retryFailedFetches(
   fetchNextPartition(w, a, settings, ctx)
 }
 
+/** Remembers a failed fetch for a later retry, and reports it to the master. */
 function reportFetchFailure(
   a: ReduceAttempt,
   map: number,
@@ -237,6 +228,7 @@ function reportFetchFailure(
   gone: boolean,
   ctx: MapReduceContext,
 ): void {
+  a.stalled.push(map)
   ctx.send(MAPREDUCE_MASTER, { kind: 'fetchFailed', map, attempt, reducer: a.id, gone })
   ctx.note?.({ kind: 'fetchFailureReported', map })
 }
@@ -325,9 +317,7 @@ export function reportReduceDone(a: ReduceAttempt, ctx: MapReduceContext): void 
 
 function failReduce(a: ReduceAttempt, failure: JobFailure, ctx: MapReduceContext): void {
   stopReduce(a, ctx)
-  a.phase = 'failed'
-  a.why = freezeFailure(failure)
-  reportAttemptFailure(a.id, a.why, ctx)
+  failAttempt(a, failure, ctx)
 }
 
 /** Stops a running reduce attempt that the master no longer needs. */
@@ -339,5 +329,6 @@ export function killReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): void
 
 function stopReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
   stopFetching(a, ctx)
-  if (a.write !== null) stopFileWrite(a.write, ctx)
+  if (a.write !== null) endFileOperation(a.write, 'failed', ctx)
 }
+

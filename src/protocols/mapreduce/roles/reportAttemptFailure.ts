@@ -1,8 +1,16 @@
+import { freezeFailure } from '../text/failures.ts'
+import type { ReduceAttempt } from '../state.ts'
+import type { MapAttempt } from '../state.ts'
 import type { MapReduceContext } from '../settings.ts'
 import { MAPREDUCE_MASTER, type TaskAttemptId } from '../state.ts'
 import type { JobFailure } from '../text/failures.ts'
 
-/** Reports a failed task attempt to the master. */
+/** Marks an attempt as failed, and reports the failure to the master. */
+export function failAttempt(a: MapAttempt | ReduceAttempt, failure: JobFailure, ctx: MapReduceContext): void {
+  a.phase = 'failed'
+  a.why = freezeFailure(failure)
+  reportAttemptFailure(a.id, a.why, ctx)
+}
 export function reportAttemptFailure(attempt: TaskAttemptId, why: JobFailure, ctx: MapReduceContext): void {
   ctx.send(MAPREDUCE_MASTER, { kind: 'attemptFailed', attempt, why })
   ctx.note?.({ kind: 'attemptFailureReported', attempt, why })

@@ -1,3 +1,6 @@
+import { hasFreeTaskSlot } from './chooseWorker.ts'
+import { chooseWorker } from './chooseWorker.ts'
+import type { AttemptPlan } from './assignTasks.ts'
 import { forReading } from '../../../engine/record/draft.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
@@ -9,13 +12,7 @@ import {
   type TaskAssignment,
 } from '../state.ts'
 import { assignTask } from './assignTasks.ts'
-import {
-  attemptsOfTask,
-  chooseWorkerForMap,
-  chooseWorkerForReduce,
-  markWorkerBusyIfFull,
-  workersWithFreeSlot,
-} from './chooseWorker.ts'
+import { attemptsOfTask, workersWithFreeSlot } from './chooseWorker.ts'
 
 /**
  * Where a map task may run, relative to its input, in order of preference. MapReduce moves the computation to the data
@@ -41,6 +38,23 @@ export function scheduleWaitingTasks(
   if (assigned.length > 0) ctx.note?.({ kind: 'tasksScheduled', assigned })
 }
 
+/**
+ * Assigns a task to the best of the `free` workers, if any is suitable. Removes a worker from `free` once it is full.
+ */
+function tryToAssign(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  plan: Omit<AttemptPlan, 'worker'>,
+  free: Set<string>,
+  ctx: MapReduceContext,
+): TaskAssignment | undefined {
+  const worker = free.size === 0 ? undefined : chooseWorker(m, job, plan, free)
+  if (worker === undefined) return undefined
+  const assignment = assignTask(m, job, { ...plan, worker }, ctx)
+  if (!hasFreeTaskSlot(m.workers[worker], plan.kind)) free.delete(worker)
+  return assignment
+}
+
 function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduceContext): TaskAssignment[] {
   if (job.waitingMaps.length === 0) return []
   const assigned: TaskAssignment[] = []
@@ -50,13 +64,9 @@ function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduce
     const waiting = [...forReading(job.waitingMaps)]
     const left: number[] = []
     for (const task of waiting) {
-      const worker = free.size === 0 ? undefined : chooseWorkerForMap(m, job, task, locality, free)
-      if (worker === undefined) {
-        left.push(task)
-        continue
-      }
-      assigned.push(assignTask(m, job, { kind: 'map', task, worker, locality, backup: false }, ctx))
-      markWorkerBusyIfFull(m, worker, 'map', free)
+      const assignment = tryToAssign(m, job, { kind: 'map', task, locality, backup: false }, free, ctx)
+      if (assignment === undefined) left.push(task)
+      else assigned.push(assignment)
     }
     if (left.length < waiting.length) job.waitingMaps = left
   }
@@ -80,11 +90,10 @@ function scheduleReduces(
   const free = workersWithFreeSlot(m, 'reduce')
   while (job.waitingReduces.length > 0) {
     const task = job.waitingReduces[0] as number
-    const worker = chooseWorkerForReduce(m, job, task, free)
-    if (worker === undefined) break
+    const assignment = tryToAssign(m, job, { kind: 'reduce', task, locality: null, backup: false }, free, ctx)
+    if (assignment === undefined) break
     job.waitingReduces.shift()
-    assigned.push(assignTask(m, job, { kind: 'reduce', task, worker, locality: null, backup: false }, ctx))
-    markWorkerBusyIfFull(m, worker, 'reduce', free)
+    assigned.push(assignment)
   }
   return assigned
 }
@@ -124,14 +133,9 @@ function startBackup(
   ctx: MapReduceContext,
 ): TaskAssignment | undefined {
   const free = workersWithFreeSlot(m, kind)
-  if (kind === 'reduce') {
-    const worker = chooseWorkerForReduce(m, job, task, free)
-    if (worker === undefined) return undefined
-    return assignTask(m, job, { kind: 'reduce', task, worker, locality: null, backup: true }, ctx)
-  }
-  for (const locality of LOCALITIES) {
-    const worker = chooseWorkerForMap(m, job, task, locality, free)
-    if (worker !== undefined) return assignTask(m, job, { kind: 'map', task, worker, locality, backup: true }, ctx)
+  for (const locality of kind === 'map' ? LOCALITIES : [null]) {
+    const assignment = tryToAssign(m, job, { kind, task, locality, backup: true }, free, ctx)
+    if (assignment !== undefined) return assignment
   }
   return undefined
 }

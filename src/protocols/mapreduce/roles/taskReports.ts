@@ -1,19 +1,10 @@
+import { idOfTrackedAttempt } from '../state.ts'
+import { findMapOutputLocation } from './assignTasks.ts'
+import { cloneMapTaskReport } from '../state.ts'
+import type { JobFailure } from '../text/failures.ts'
 import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
-import {
-  findTaskOfJob,
-  formatAttemptId,
-  type MapOutputLocation,
-  type MapReduceJob,
-  type MapReduceMasterState,
-  type MapReduceTask,
-  type MapReduceTaskKind,
-  type MapTask,
-  parseAttemptId,
-  type TaskAttemptId,
-  type TrackedTaskAttempt,
-  type TrackedWorker,
-} from '../state.ts'
+import { findTaskOfJob, formatAttemptId, type MapOutputLocation, type MapReduceJob, type MapReduceMasterState, type MapReduceTask, type MapReduceTaskKind, type MapTask, parseAttemptId, type TrackedTaskAttempt, type TrackedWorker } from '../state.ts'
 import { freezeFailure } from '../text/failures.ts'
 import { endJob } from './jobLifecycle.ts'
 
@@ -27,22 +18,21 @@ const MAX_FETCH_FAILURES = 2
 export function onMapDone(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  message: JobMessageOf<'mapDone'>,
+  { task, attempt, report }: JobMessageOf<'mapDone'>,
   ctx: MapReduceContext,
 ): void {
-  const { task, attempt, report } = message
   const found = job.maps[task]
   const record = found?.attempts[attempt]
   if (found === undefined || record?.state !== 'running' || job.phase !== 'running')
     return ctx.note?.({ kind: 'taskReportIgnored' })
   found.state = 'done'
   found.output = { worker: record.worker, attempt }
-  found.report = { ...report, partitions: report.partitions.map((partition) => ({ ...partition })) }
+  found.report = cloneMapTaskReport(report)
   found.fetchFailures = 0
   job.mapsDone++
   job.mapTicks.sum += job.tick - record.startedTick
   job.mapTicks.count++
-  endAttempt(m, record, formatAttemptId('map', task, attempt), 'done', ctx)
+  endAttempt(m, found, record, 'done', ctx)
   const isLast = job.mapsDone === job.maps.length
   if (isLast) job.barriers++
   ctx.note?.({
@@ -53,7 +43,7 @@ export function onMapDone(
     barrier: isLast ? job.barriers : null,
     hasReducers: job.reduces.length > 0,
   })
-  killOtherAttempts(m, found, 'map', task, ctx)
+  killOtherAttempts(m, found, ctx)
   notifyReducers(job, [task], ctx)
 }
 
@@ -61,11 +51,10 @@ export function onMapDone(
 export function onReduceDone(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  message: JobMessageOf<'reduceDone'>,
+  { task, attempt, report }: JobMessageOf<'reduceDone'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { task, attempt, report } = message
   const found = job.reduces[task]
   const record = found?.attempts[attempt]
   if (found === undefined || record?.state !== 'running' || job.phase !== 'running')
@@ -75,10 +64,10 @@ export function onReduceDone(
   job.reducesDone++
   job.reduceTicks.sum += job.tick - record.startedTick
   job.reduceTicks.count++
-  endAttempt(m, record, formatAttemptId('reduce', task, attempt), 'done', ctx)
+  endAttempt(m, found, record, 'done', ctx)
   const isLast = job.reducesDone === job.reduces.length
   ctx.note?.({ kind: 'reduceCompleted', task, attempt, isLast })
-  killOtherAttempts(m, found, 'reduce', task, ctx)
+  killOtherAttempts(m, found, ctx)
   if (isLast) endJob(m, job, null, settings, ctx)
 }
 
@@ -96,12 +85,10 @@ export function onAttemptFailed(
   if (found === undefined || record?.state !== 'running' || job.phase !== 'running')
     return ctx.note?.({ kind: 'taskReportIgnored' })
   record.why = message.why
-  endAttempt(m, record, message.attempt, 'failed', ctx)
+  endAttempt(m, found, record, 'failed', ctx)
   ctx.note?.({ kind: 'attemptFailureReceived', attempt: message.attempt, why: message.why })
-  if (countFailures(found) >= MAX_FAILURES) {
-    const cause = message.why
-    return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
-  }
+  const failure = findRepeatedFailure(found, message.why)
+  if (failure !== undefined) return endJob(m, job, failure, settings, ctx)
   requeueTask(job, kind, task)
   if (kind === 'reduce') requeueLostMaps(m, job, ctx)
 }
@@ -110,11 +97,10 @@ export function onAttemptFailed(
 export function onFetchFailed(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  message: JobMessageOf<'fetchFailed'>,
+  { map, attempt, gone }: JobMessageOf<'fetchFailed'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { map, attempt, gone } = message
   const found = job.maps[map]
   if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running')
     return ctx.note?.({ kind: 'taskReportIgnored' })
@@ -125,9 +111,8 @@ export function onFetchFailed(
   record.state = 'failed'
   const cause = { kind: 'outputUnavailable' } as const
   record.why = freezeFailure(cause)
-  if (countFailures(found) >= MAX_FAILURES) {
-    return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
-  }
+  const failure = findRepeatedFailure(found, cause)
+  if (failure !== undefined) return endJob(m, job, failure, settings, ctx)
   loseOutput(job, map)
   ctx.note?.({ kind: 'unfetchableMapRequeued', map })
   notifyReducers(job, [map], ctx)
@@ -152,7 +137,7 @@ export function handleWorkerFailure(
     const found = findTaskOfJob(job, kind, task)
     const record = found?.attempts[attempt]
     if (found === undefined || record === undefined) continue
-    endAttempt(m, record, id, 'lost', ctx)
+    endAttempt(m, found, record, 'lost', ctx)
     if (lines.reexecutesTasks && requeueTask(job, kind, task)) requeued.push(found.id)
   }
   if (lines.reexecutesTasks) requeued.push(...requeueLostMaps(m, job, ctx))
@@ -219,25 +204,20 @@ function notifyReducers(job: MapReduceJob, maps: readonly number[], ctx: MapRedu
 
 /** Returns the current location of a reducer's partition of one map output. */
 function outputLocation(job: MapReduceJob, map: number, reduce: number): MapOutputLocation {
-  const { output, report, attempts } = job.maps[map] as MapTask
-  if (output === null || report === null) {
-    return { map, attempt: attempts.length - 1, worker: null, bytes: 0 }
-  }
-  return { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 }
+  const task = job.maps[map] as MapTask
+  return findMapOutputLocation(task, map, reduce) ?? { map, attempt: task.attempts.length - 1, worker: null, bytes: 0 }
 }
 
 /** Kills the remaining attempts at a task after one attempt has finished. */
 function killOtherAttempts(
   m: MapReduceMasterState,
-  { attempts }: MapReduceTask,
-  kind: MapReduceTaskKind,
-  task: number,
+  task: MapReduceTask,
   ctx: MapReduceContext,
 ): void {
-  for (const record of attempts) {
+  for (const record of task.attempts) {
     if (record.state !== 'running') continue
-    const attempt = formatAttemptId(kind, task, record.attempt)
-    endAttempt(m, record, attempt, 'killed', ctx)
+    const attempt = idOfTrackedAttempt(task, record)
+    endAttempt(m, task, record, 'killed', ctx)
     ctx.send(record.worker, { kind: 'kill', attempt })
     ctx.note?.({ kind: 'attemptKilled', attempt, worker: record.worker })
   }
@@ -246,18 +226,21 @@ function killOtherAttempts(
 /** Records the end of an attempt and frees its slot. */
 function endAttempt(
   m: MapReduceMasterState,
+  task: MapReduceTask,
   record: TrackedTaskAttempt,
-  id: TaskAttemptId,
   state: Exclude<TrackedTaskAttempt['state'], 'running'>,
   ctx: MapReduceContext,
 ): void {
   record.state = state
   ctx.reply(record.operation, { state })
+  const id = idOfTrackedAttempt(task, record)
   const w = m.workers[record.worker] as TrackedWorker
   w.maps = w.maps.filter((other) => other !== id)
   w.reduces = w.reduces.filter((other) => other !== id)
 }
 
-function countFailures({ attempts, earlier }: MapReduceTask): number {
-  return attempts.slice(earlier).filter(({ state }) => state === 'failed').length
+/** Returns the failure that ends the job if the task has failed `MAX_FAILURES` times in this run of the job. */
+function findRepeatedFailure({ id, attempts, earlier }: MapReduceTask, cause: JobFailure): JobFailure | undefined {
+  const failed = attempts.slice(earlier).filter(({ state }) => state === 'failed')
+  return failed.length < MAX_FAILURES ? undefined : { kind: 'taskFailed', task: id, times: MAX_FAILURES, cause }
 }

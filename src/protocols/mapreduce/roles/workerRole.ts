@@ -1,3 +1,4 @@
+import { ownEntryOf } from '../../collections.ts'
 import { handleFileReadEvent } from '../../hdfs/client/reader.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import { handleFileWriteEvent } from '../../hdfs/client/writer.ts'
@@ -23,7 +24,6 @@ import {
   onSecondaryTimeout,
 } from '../../hdfs/datanode/recordAppend.ts'
 import type { HdfsMessage, HdfsTimer } from '../../hdfs/messages.ts'
-import { ownEntryOf } from '../data/collections.ts'
 import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import {
@@ -208,8 +208,7 @@ function onRegistered(
     w.watchdog = null
   }
   if (forget) {
-    for (const a of Object.values(w.maps)) killMapAttempt(a, ctx)
-    for (const a of Object.values(w.reduces)) killReduceAttempt(a, ctx)
+    killAllAttempts(w, ctx)
     forgetTasks(w)
   }
   ctx.note?.({ kind: 'registrationConfirmed', wasMarkedDead: forget })
@@ -242,6 +241,11 @@ function answerPing(
   }
   ctx.send(MAPREDUCE_MASTER, { kind: 'pong', epoch: w.epoch, unknown, versions })
   ctx.send(NAMENODE, { kind: 'heartbeat' })
+}
+
+export function killAllAttempts(w: MapReduceWorkerState, ctx: MapReduceContext): void {
+  for (const a of Object.values(w.maps)) killMapAttempt(a, ctx)
+  for (const a of Object.values(w.reduces)) killReduceAttempt(a, ctx)
 }
 
 function kill(w: MapReduceWorkerState, id: TaskAttemptId, ctx: MapReduceContext): void {
@@ -301,3 +305,4 @@ function withReduceAttempt(w: MapReduceWorkerState, id: TaskAttemptId, act: (a: 
   const a = ownEntryOf(w.reduces, id)
   if (a !== undefined) act(a)
 }
+

@@ -1,3 +1,4 @@
+import type { ChainPosition } from '../state.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../../hdfs/failures.ts'
 import { formatMapReduceTask } from './taskNames.ts'
 
@@ -95,6 +96,6 @@ export const rootCauseOfFailure = (failure: JobFailure): JobFailure =>
 /** Adds the position of the job to a failure, if the job is part of a chain. */
 export const failureInChain = (
   cause: JobFailure,
-  position: { job: number; jobCount: number } | undefined,
+  position: ChainPosition | undefined,
 ): JobFailure =>
   position === undefined ? cause : { kind: 'inChain', job: position.job, jobCount: position.jobCount, cause }

@@ -1,12 +1,12 @@
+import { sumOverItems } from '../../collections.ts'
+import { readOutputFile } from '../cluster.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
+import { type MapReduceCluster } from '../cluster.ts'
 import { pairValueForDisplay } from '../data/byteStrings.ts'
-import { sumOverItems } from '../data/collections.ts'
 import { findUnexpectedPairs } from '../data/compareOutput.ts'
 import { parsePairs } from '../data/pairs.ts'
 import { sequentialJobResult } from '../properties.ts'
-import type { KeyValuePair } from '../state.ts'
 import { formatQuotedKey, formatTruncatedList } from '../text/phrases.ts'
 
 /** Describes how a user-defined combiner changed the result of a job, and why that is wrong. */
@@ -21,13 +21,9 @@ const REASON =
 /**
  * Compares the job's output with a run without the combiner. Returns undefined if they match or the job is not done.
  */
-export function findCombinerOutputMismatch({
-  client,
-  master,
-  namenode,
-  workers,
-}: MapReduceCluster): CombinerOutputMismatch | undefined {
-  const { job } = master
+export function findCombinerOutputMismatch(cluster: MapReduceCluster): CombinerOutputMismatch | undefined {
+  const { client } = cluster
+  const { job } = cluster.master
   if (client.own === undefined || job?.phase !== 'done') return undefined
   if (!job.maps.some(({ report }) => report !== null && report.combineInputRecords > 0)) return undefined
   const { lines, groupCount } = sequentialJobResult(client)
@@ -36,10 +32,7 @@ export function findCombinerOutputMismatch({
   const groups = sumOverItems(job.reduces, ({ winner }) => winner?.report.inputGroups ?? 0)
   const { compare } = client.chain?.jobs.at(-1)?.functions ?? client.own
   if (compare !== undefined && groups > (groupCount ?? 0)) return undefined
-  const pairs = job.reduces.flatMap((_, reduce): KeyValuePair[] => {
-    const blocks = blocksOfOutputFile(namenode, reduce)
-    return parsePairs((blocks && readHdfsFileContent(blocks, workers)) ?? '')
-  })
+  const pairs = job.reduces.flatMap((_, reduce) => parsePairs(readOutputFile(cluster, reduce) ?? ''))
   const changed = findUnexpectedPairs(pairs, lines)
   const [first] = changed
   if (first === undefined) return undefined
@@ -54,3 +47,4 @@ export function findCombinerOutputMismatch({
     reason: REASON,
   }
 }
+

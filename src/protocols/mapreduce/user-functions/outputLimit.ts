@@ -1,11 +1,14 @@
-// Each task may keep only its share of the job's output. Without this limit, 2,000 tasks that each stay within the limits
+// Each task may keep only its share of the job's output. Without this limit, 2,000 tasks that each stay within the
+// limits
 // of the sandbox could exhaust the memory together.
 
+import { sumOverItems } from '../../collections.ts'
+import type { ReduceTaskResult } from '../data/taskExecution.ts'
+import type { MapTaskResult } from '../data/taskExecution.ts'
 import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { JOB_OUTPUT_LIMIT_BYTES } from '../../../sandbox/limits.ts'
-import { sumOverItems } from '../data/collections.ts'
 import type { MapReduceSettings } from '../settings.ts'
-import type { InputSplit, KeyValuePair, MapOutputPartition, ReduceTaskReport } from '../state.ts'
+import type { InputSplit } from '../state.ts'
 import type { JobFunctionName } from '../text/failures.ts'
 import { UserFunctionError } from './sandbox.ts'
 
@@ -15,11 +18,11 @@ function check(name: JobFunctionName, outputBytes: number, inputBytes: number, t
 }
 
 /** Returns the result of a map task, or throws a `UserFunctionError` if user functions made it too large. */
-export function checkMapOutputSize<T extends { readonly output: readonly MapOutputPartition[] }>(
-  result: T,
+export function checkMapOutputSize(
+  result: MapTaskResult,
   { length, fileBytes }: Pick<InputSplit, 'length' | 'fileBytes'>,
   { shape, fileCount, splitBytes }: Pick<MapReduceSettings, 'shape' | 'fileCount' | 'splitBytes'>,
-): T {
+): MapTaskResult {
   if (shape.own === undefined) return result
   const bytes = sumOverItems(result.output, ({ data }) => data.length)
   check('map', bytes, length, fileCount * countInputSplits(fileBytes, splitBytes))
@@ -28,10 +31,11 @@ export function checkMapOutputSize<T extends { readonly output: readonly MapOutp
 
 /** Returns the result of a reduce task, or throws a `UserFunctionError` if user functions made it too large. */
 export function checkReduceOutputSize<
-  T extends { readonly output: readonly KeyValuePair[]; readonly report: ReduceTaskReport },
+  T extends ReduceTaskResult,
 >(result: T, { shape }: Pick<MapReduceSettings, 'shape'>): T {
   if (shape.own === undefined) return result
-  const bytes = result.output.reduce((sum, [key, value]) => sum + key.length + String(value).length, 0)
+  const bytes = sumOverItems(result.output, ([key, value]) => key.length + String(value).length)
   check('reduce', bytes, result.report.shuffledBytes, shape.reducers)
   return result
 }
+

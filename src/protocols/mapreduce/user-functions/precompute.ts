@@ -1,3 +1,4 @@
+import { sumOverItems } from '../../collections.ts'
 import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
 import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
@@ -5,7 +6,6 @@ import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 import { jobsOf, userJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
-import { sumOverItems } from '../data/collections.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { mapEachRecord } from '../data/taskExecution.ts'
 import { sequentialJobResult } from '../properties.ts'
@@ -96,3 +96,4 @@ export const mapReduceUserCodeRunner: UserCodeRunner = {
     return difference === undefined ? [] : [`${difference} ${advice}`]
   },
 }
+

@@ -1,3 +1,5 @@
+import { sumOverItems } from '../../collections.ts'
+import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import type { SandboxInterpreter } from '../../../sandbox/interpreter.ts'
 import {
   limitForInputSize,
@@ -10,7 +12,6 @@ import {
   SANDBOX_WORK_LIMIT,
   WORK_UNITS_PER_SANDBOX_RESET,
 } from '../../../sandbox/limits.ts'
-import { sumOverItems } from '../data/collections.ts'
 import {
   formatJobFailure,
   type JobFunctionName,
@@ -50,8 +51,9 @@ export function catchUserFunctionError<T>(work: () => T): T | UserFunctionError 
   }
 }
 
-let interpreter: SandboxInterpreter | undefined
-let loading: Promise<SandboxInterpreter> | undefined
+const lazyInterpreter = createLazyInterpreter(async () =>
+  (await import('../../../sandbox/interpreter.ts')).loadInterpreter(SANDBOX_SETUP_SCRIPT),
+)
 let clock: (() => number) | undefined
 /** The remaining time budget of each user function in milliseconds, keyed by the function's source code. */
 const timeLeft = new Map<string, number>()
@@ -68,15 +70,7 @@ let trialFuel = Number.POSITIVE_INFINITY
  */
 export async function loadSandbox(now?: () => number): Promise<void> {
   clock = now ?? clock
-  loading ??= import('../../../sandbox/interpreter.ts').then(({ loadInterpreter }) =>
-    loadInterpreter(SANDBOX_SETUP_SCRIPT),
-  )
-  try {
-    interpreter = await loading
-  } catch (error) {
-    loading = undefined
-    throw error
-  }
+  await lazyInterpreter.load()
 }
 
 class TrialExceeded extends Error {}
@@ -103,7 +97,7 @@ export function finishesWithinWorkLimit(fuel: number, work: () => void): boolean
  * alone. Throws a `UserFunctionError`.
  */
 export function runFunctionInSandbox(name: JobFunctionName, source: string, inputs: readonly unknown[]): unknown[] {
-  if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
+  const interpreter = lazyInterpreter.get()
   refuseBigInts(name, source)
   const batches = toSandboxBatches(name, inputs)
   const characters = sumOverItems(batches, ({ json }) => json.length)
@@ -240,3 +234,4 @@ function lineIn(stack: string, name: JobFunctionName): number | null {
   const digits = new RegExp(`\\b${name}:(\\d{1,9})`).exec(stack)?.[1]
   return digits === undefined ? null : Number(digits)
 }
+

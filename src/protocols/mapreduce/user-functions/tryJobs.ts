@@ -1,3 +1,4 @@
+import { withoutUndefinedFields } from '../../collections.ts'
 import { splitTextIntoLines } from '../../../engine/input/lineEndings.ts'
 import { firstRecordOffset } from '../../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
@@ -43,16 +44,15 @@ export function tryJobs(
   for (const task of runTasksDirectly(settingsOfEachJob(config), jobInputFiles(config, texts))) {
     if (task.error === undefined) continue
     const { failure } = task.error
-    const round = jobsOf(config)[task.job]?.round
-    const record = findFailedRecord(task.error, task)
-    return {
+    
+    return withoutUndefinedFields({
       job: listIndexes[task.job] ?? 0,
-      ...(round !== undefined && { round }),
+      round: jobsOf(config)[task.job]?.round,
       function: failure.name,
       line: failure.line,
       message: formatFunctionFailureReason(failure),
-      ...(record && { record }),
-    }
+      record: findFailedRecord(task.error, task),
+    })
   }
   return undefined
 }

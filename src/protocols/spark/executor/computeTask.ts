@@ -1,3 +1,4 @@
+import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import { computeWithSparkCache, identifySparkRecords } from '../program/resultCache.ts'
@@ -12,7 +13,7 @@ import {
   shuffleFileId,
   type TaskReport,
 } from '../state.ts'
-import { SHUFFLE_BLOCK_OVERHEAD_BYTES, sizeOfSparkRecords } from './recordBytes.ts'
+import { sizeOfSparkRecords } from './recordBytes.ts'
 
 const MAX_SAMPLE_RECORDS = 20
 
@@ -69,7 +70,7 @@ function computeOutputs(
     if (block === null) partitions.set(id, records)
     else {
       shuffleBlocks.set(`${id}_${block}`, records)
-      bytesShuffled += SHUFFLE_BLOCK_OVERHEAD_BYTES + sizeOfSparkRecords(records)
+      bytesShuffled += PARTITION_FILE_OVERHEAD_BYTES + sizeOfSparkRecords(records)
     }
   })
 

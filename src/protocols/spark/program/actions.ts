@@ -1,3 +1,5 @@
+import { sumOverItems } from '../../collections.ts'
+import { sumOfField } from '../../collections.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SparkFunctionRunner } from './transformations.ts'
 import type { RddAction, SparkRecord, SparkRecords } from './types.ts'
@@ -7,7 +9,9 @@ const TAKE_SCALE_UP_FACTOR = 4
 /** Spark overestimates the partitions that `take` still needs by this factor. */
 const TAKE_OVERESTIMATE = 1.5
 
-/** `take` tries one partition first, and estimates from the records so far how many more it needs (Spark's `RDD.take`). */
+/**
+ * `take` tries one partition first, and estimates from the records so far how many more it needs (Spark's `RDD.take`).
+ */
 export function choosePartitionsOfJob(
   { count }: RddAction,
   partitions: number,
@@ -16,7 +20,7 @@ export function choosePartitionsOfJob(
   const scanned = taskResults.length
   const next = (wanted: number) => Array.from({ length: Math.min(wanted, partitions - scanned) }, (_, i) => scanned + i)
   if (count === undefined) return next(partitions)
-  const found = taskResults.reduce((sum, { length }) => sum + length, 0)
+  const found = sumOfField(taskResults, 'length')
   if (found >= count) return []
   if (scanned === 0) return next(1)
   const estimate = Math.ceil((TAKE_OVERESTIMATE * (count - found) * scanned) / found)
@@ -39,7 +43,7 @@ export function mergeActionResults(
   run: SparkFunctionRunner,
 ): SparkRecord {
   const records = ([] as SparkRecords).concat(...taskResults)
-  if (action.operation === 'count') return (records as number[]).reduce((sum, count) => sum + count, 0)
+  if (action.operation === 'count') return sumOverItems(records, Number)
   if (action.operation !== 'reduce') return records.slice(0, action.count)
   if (records.length === 0) throw new UserCodeError('reduce needs at least one record, but the RDD is empty.', action)
   return applyActionToPartition(action, records, run)[0] as SparkRecord

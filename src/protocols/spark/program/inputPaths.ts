@@ -1,3 +1,4 @@
+import { withoutUndefinedFields } from '../../collections.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { DEFAULT_INPUT_NAME } from '../../textInput.ts'
 import { spendQuickWork } from './workBudget.ts'
@@ -39,7 +40,7 @@ export function matchInputFiles(path: string, names: readonly string[], line: nu
       warning: `No input file matches the path "${path}", so textFile reads the only file, ${names[0]}.`,
     }
   }
-  return warning === undefined ? { files } : { files, warning }
+  return withoutUndefinedFields({ files, warning })
 }
 
 /** Turns `{a,b}.txt` into `a.txt` and `b.txt`. Stops as soon as there are too many alternatives. */

@@ -1,3 +1,4 @@
+import { sumOverItems } from '../../collections.ts'
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { matchInputFiles } from './inputPaths.ts'
@@ -143,10 +144,12 @@ function defaultPartitioning(parents: readonly Rdd[]): Partitioning {
     : { partitions: largest, partitioner: 'hash' }
 }
 
-/** Like Hadoop's `FileInputFormat.getSplits`, this rounds the split size down, so there may be more splits than asked. */
+/**
+ * Like Hadoop's `FileInputFormat.getSplits`, this rounds the split size down, so there may be more splits than asked.
+ */
 function splitFiles(files: SparkProgram['files'], chosen: readonly number[], minSplits: number) {
   const sizeOf = (file: number) => files[file]?.data.length ?? 0
-  const bytes = chosen.reduce((sum, file) => sum + sizeOf(file), 0)
+  const bytes = sumOverItems(chosen, sizeOf)
   const splitBytes = Math.max(1, Math.floor(bytes / minSplits))
   return chosen.flatMap((file) => inputSplitRanges(sizeOf(file), splitBytes).map((range) => ({ file, ...range })))
 }

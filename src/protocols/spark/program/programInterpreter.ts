@@ -1,4 +1,6 @@
-import type { QuickJSHandle } from 'quickjs-emscripten-core'
+import type { SandboxEntryPoint } from '../../../sandbox/interpreter.ts'
+import type { SandboxErrorFactory } from '../../../sandbox/failures.ts'
+import { SNAPSHOT_BYTES_PER_WORK_UNIT } from '../../../sandbox/limits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
 import {
@@ -20,8 +22,7 @@ import { adviseOnProgramError } from './source/errorAdvice.ts'
 import type { Rdd, RddAction, SparkRecords, SparkWarning } from './types.ts'
 import { remainingQuickWork, spendQuickWork } from './workBudget.ts'
 
-/** The same rate as for the interpreter's own copying: see sandbox/metering.ts. */
-const SNAPSHOT_BYTES_PER_WORK_UNIT = 16
+
 /** The work that the interpreter may still do until it notices an interrupt. */
 const INTERRUPT_RESERVE = 10_000_000
 /** The real cost of preparing the memory, for a run of the driver and for a call of a function. */
@@ -43,12 +44,12 @@ export type SparkFunctionMode = 'map' | 'flatMap' | 'test' | 'fold' | 'partition
 
 /** The sandbox reports a position as a stack trace. */
 type WithStack<T> = Omit<T, 'line' | 'column' | 'name'> & { readonly stack: string }
-type ErrorFactory = (failure: SandboxFailure) => UserCodeError
+
 
 /** Runs Spark programs and their functions. All methods throw a `UserCodeError` for bad code. */
 export class SparkInterpreter {
   readonly #interpreter: SandboxInterpreter
-  readonly #entryPoint: QuickJSHandle
+  readonly #enter: SandboxEntryPoint
   readonly #withoutProgram: SandboxSnapshot
   #isPausing = false
   #isInDriverCode = false
@@ -72,7 +73,7 @@ export class SparkInterpreter {
       this.#isPausing = true
     })
     const setUp = context.unwrapResult(context.evalCode(SPARK_SETUP_SCRIPT, 'setup', { type: 'global' }))
-    this.#entryPoint = context.unwrapResult(context.callFunction(setUp, context.undefined, requestInterrupt))
+    this.#enter = interpreter.wrapEntryPoint(context.unwrapResult(context.callFunction(setUp, context.undefined, requestInterrupt)))
     this.#interpreter = interpreter
     this.#withoutProgram = interpreter.takeSnapshot()
   }
@@ -83,7 +84,7 @@ export class SparkInterpreter {
     spendQuickWork(QUICK_WORK.perReplay)
     if (this.#checked?.source !== source) this.#checked = { ...checkSparkSource(source), source }
     const { code, variableNames, nextLoopLine, toSourceColumn, warnings } = this.#checked
-    const toError: ErrorFactory = (failure) => {
+    const toError: SandboxErrorFactory = (failure) => {
       const error = toSparkCodeError(failure, source)
       // For the jump back to the start of a loop, the interpreter may name the statement before the loop.
       if (failure.problem === 'InternalError: interrupted')
@@ -151,11 +152,11 @@ export class SparkInterpreter {
   }
 
   /** Inside `finishesQuickly`, a limit is no error of the program: a worker then runs it with the real limits. */
-  #runWithinLimits(budget: SandboxWorkBudget, toError: ErrorFactory, work: () => string): string {
+  #runWithinLimits(budget: SandboxWorkBudget, toError: SandboxErrorFactory, work: () => string): string {
     const allowed = remainingQuickWork()
     if (allowed >= budget.remaining) return runWithinSandboxLimits(this.#interpreter, budget, toError, work)
     const quick = { remaining: allowed }
-    const giveUp: ErrorFactory = (failure) => {
+    const giveUp: SandboxErrorFactory = (failure) => {
       spendQuickWork(allowed + 1)
       return toError(failure)
     }
@@ -165,11 +166,7 @@ export class SparkInterpreter {
     return reply
   }
 
-  #enter(operation: string, json: string, value?: QuickJSHandle): string {
-    const { context } = this.#interpreter
-    const values = [context.newString(operation), context.newString(json), value ?? context.undefined]
-    return context.getString(context.unwrapResult(context.callFunction(this.#entryPoint, context.undefined, values)))
-  }
+  
 }
 
 interface SparkFailure extends SandboxFailure {

@@ -1,3 +1,6 @@
+import { isSameSparkProgram } from './types.ts'
+import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
+import { catchUserCodeError } from '../../../sandbox/failures.ts'
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
@@ -5,7 +8,7 @@ import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { applyActionToPartition, choosePartitionsOfJob, mergeActionResults } from './actions.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { buildLineage } from './lineage.ts'
-import type { PausedSparkProgram, SparkInterpreter } from './programInterpreter.ts'
+import type { PausedSparkProgram } from './programInterpreter.ts'
 import { checkRecordLimits, divideIntoBuckets, type SparkFunctionRunner, transformRecords } from './transformations.ts'
 import type { Rdd, RddAction, SparkProgram, SparkProgramState, SparkRecords } from './types.ts'
 import { chargeSparkWork, spendQuickWork } from './workBudget.ts'
@@ -17,22 +20,13 @@ const HOST_WORK = { perPartition: 10_000, perCharacter: 10 } as const
 
 type Pause = PausedSparkProgram & Pick<SparkProgramState, 'rdds'>
 
-let interpreter: SparkInterpreter | undefined
-let loading: Promise<SparkInterpreter> | undefined
+const interpreter = createLazyInterpreter(async () => (await import('./programInterpreter.ts')).SparkInterpreter.load())
 /** Errors are cached too, because finding an infinite loop takes time. */
 const cache: { program: SparkProgram; resultsJson: string; outcome: Pause | UserCodeError }[] = []
 const jsonByResults = new WeakMap<SparkRecords, string>()
 
 /** Loads the interpreter. `runSparkProgram` is synchronous, so this must finish first. */
-export async function loadSparkSandbox(): Promise<void> {
-  loading ??= import('./programInterpreter.ts').then(({ SparkInterpreter }) => SparkInterpreter.load())
-  try {
-    interpreter = await loading
-  } catch (error) {
-    loading = undefined
-    throw error
-  }
-}
+export const loadSparkSandbox = interpreter.load
 
 /**
  * Runs the program up to its first action that has no result in `results`. The outcome is cached, so every task can
@@ -55,7 +49,7 @@ export function runSparkProgram(
     (owner: Rdd | RddAction): SparkFunctionRunner =>
     (mode, items) => {
       if (items.length === 0) return []
-      const applied = getInterpreter().apply(pause, owner, mode, items)
+      const applied = interpreter.get().apply(pause, owner, mode, items)
       charge(owner, applied.work)
       warnings.push(...applied.warnings)
       return applied.output
@@ -102,36 +96,28 @@ function readSource(rdd: Rdd, partition: number, { files }: SparkProgram, collec
   return readRecordsOfSplit({ ...split, fileBytes: data.length }, data.slice(split.offset)).map(decodeUtf8)
 }
 
-function getInterpreter(): SparkInterpreter {
-  if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
-  return interpreter
-}
 
-/** The lineage depends on the sizes of the files, but not on their contents. */
-const hasSameLineage = (a: SparkProgram, b: SparkProgram) =>
-  a.source === b.source &&
-  a.defaultParallelism === b.defaultParallelism &&
-  a.files.length === b.files.length &&
-  a.files.every(({ name, data }, i) => name === b.files[i]?.name && data.length === b.files[i].data.length)
+
+/** The lineage depends on the sizes of the input files, but not on their contents. */
+const hasSameLineage = (a: SparkProgram, b: SparkProgram) => isSameSparkProgram(a, b, (data) => data.length)
 
 function getPause(program: SparkProgram, resultsJson: string): Pause {
   let entry = cache.find((other) => other.resultsJson === resultsJson && hasSameLineage(other.program, program))
   if (entry === undefined) {
-    entry = { program, resultsJson, outcome: runToPause(program, resultsJson) }
+    entry = { program, resultsJson, outcome: catchUserCodeError(() => runToPause(program, resultsJson)) }
     if (cache.push(entry) > MAX_CACHED_PAUSES) cache.shift()
   }
   if (entry.outcome instanceof UserCodeError) throw entry.outcome
   return entry.outcome
 }
 
-function runToPause(program: SparkProgram, resultsJson: string): Pause | UserCodeError {
+function runToPause(program: SparkProgram, resultsJson: string): Pause {
   const { sourceCharacters, charactersPerPartition } = SPARK_PROGRAM_LIMITS
   if (program.source.length > sourceCharacters)
-    return new UserCodeError(`The program is longer than ${sourceCharacters} characters.`)
+    throw new UserCodeError(`The program is longer than ${sourceCharacters} characters.`)
   if (resultsJson.length > charactersPerPartition)
-    return new UserCodeError(`The results of the actions are larger than ${charactersPerPartition} characters of JSON.`)
-  try {
-    const paused = getInterpreter().runToNextAction(program.source, resultsJson)
+    throw new UserCodeError(`The results of the actions are larger than ${charactersPerPartition} characters of JSON.`)
+  const paused = interpreter.get().runToNextAction(program.source, resultsJson)
     const { rdds, warnings } = buildLineage(paused.calls, program)
     const isFinished = paused.action === null && resultsJson !== '[]'
     const unused = paused.calls.filter(({ isUsed, name }) => isFinished && !isUsed && name === null)
@@ -140,8 +126,4 @@ function runToPause(program: SparkProgram, resultsJson: string): Pause | UserCod
       warnings.push({ code: 'unusedRdd', line, text })
     }
     return { ...paused, rdds, warnings: [...paused.warnings, ...warnings] }
-  } catch (error) {
-    if (error instanceof UserCodeError) return error
-    throw error
-  }
 }

@@ -1,3 +1,4 @@
+import { isSameSparkProgram } from './types.ts'
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
@@ -34,14 +35,10 @@ const origins = new WeakMap<object, string>()
 
 const hashText = (text: string): string => bytesToHex(sha1(utf8ToBytes(text)))
 
-const isSameProgram = (a: SparkProgram, b: SparkProgram) =>
-  a.source === b.source &&
-  a.defaultParallelism === b.defaultParallelism &&
-  a.files.length === b.files.length &&
-  a.files.every(({ name, data }, i) => name === b.files[i]?.name && data === b.files[i].data)
+
 
 export function sparkCacheOf(program: SparkProgram): ProgramCache {
-  let cache = cachesByProgram.get(program) ?? recentCaches.find((other) => isSameProgram(other.program, program))
+  let cache = cachesByProgram.get(program) ?? recentCaches.find((other) => isSameSparkProgram(other.program, program))
   if (cache === undefined) {
     cache = { program, entries: new Map(), completeRuns: new Set() }
     if (recentCaches.push(cache) > MAX_RECENT_PROGRAMS) recentCaches.shift()

@@ -17,6 +17,15 @@ export interface SparkProgram {
   readonly defaultParallelism: number
 }
 
+/**
+ * Whether two programs have the same code, settings and files. `keyOfData` selects what is compared of a file's data.
+ */
+export const isSameSparkProgram = (a: SparkProgram, b: SparkProgram, keyOfData: (data: string) => unknown = String): boolean =>
+  a.source === b.source &&
+  a.defaultParallelism === b.defaultParallelism &&
+  a.files.length === b.files.length &&
+  a.files.every(({ name, data }, i) => name === b.files[i]?.name && keyOfData(data) === keyOfData(b.files[i].data))
+
 /** A probable mistake in a program that still runs. */
 export interface SparkWarning {
   /** The kind of mistake. A run reports each kind once for each line. */

@@ -1,10 +1,7 @@
-import {
-  createAtomicAddAccess,
-  createMemoryReadAccess,
-  createSynchronizationCallLine,
-  numberedThreadNames,
-  type ThreadProgram,
-} from '../program.ts'
+import { createFixedAccess } from '../program.ts'
+import { UNLOCK_MUTEX_LINE } from '../program.ts'
+import { LOCK_MUTEX_LINE } from '../program.ts'
+import { createAtomicAddAccess, createSynchronizationCallLine, numberedThreadNames, type ThreadProgram } from '../program.ts'
 
 const CHAIRS = 2
 
@@ -39,15 +36,15 @@ export const sleepingBarberProgram: ThreadProgram = {
         lines: {
           look: hasBell && {
             text: 'while seated = 0',
-            access: createMemoryReadAccess('seated'),
+            access: createFixedAccess('read', 'seated'),
             test: { holds: (_, { value }) => value === 0, otherwise: 'fetch' },
           },
           sleep: hasBell
-            ? { text: '  wait(bell)', access: () => ({ op: 'wait', on: 'bell' }), goto: 'look', isIdle: true }
-            : { text: 'down(guests)', access: () => ({ op: 'down', on: 'guests' }), isIdle: true },
-          lock: !hasBell && createSynchronizationCallLine('lock', 'm'),
+            ? { text: '  wait(bell)', access: createFixedAccess('wait', 'bell'), goto: 'look', isIdle: true }
+            : { text: 'down(guests)', access: createFixedAccess('down', 'guests'), isIdle: true },
+          lock: !hasBell && LOCK_MUTEX_LINE,
           fetch: { text: 'seated = seated − 1', access: createAtomicAddAccess('seated', -1) },
-          unlock: !hasBell && createSynchronizationCallLine('unlock', 'm'),
+          unlock: !hasBell && UNLOCK_MUTEX_LINE,
           call: createSynchronizationCallLine('up', 'turn'),
           cut: {
             text: 'cut hair',
@@ -62,15 +59,15 @@ export const sleepingBarberProgram: ThreadProgram = {
         threads: numberedThreadNames('C', threads),
         rounds,
         lines: {
-          lock: !hasBell && createSynchronizationCallLine('lock', 'm'),
+          lock: !hasBell && LOCK_MUTEX_LINE,
           look: {
             text: `if seated ≥ ${CHAIRS}`,
-            access: createMemoryReadAccess('seated'),
+            access: createFixedAccess('read', 'seated'),
             test: { holds: (_, { value }) => value >= CHAIRS, otherwise: 'sit' },
           },
           leave: hasBell
             ? { text: '  leave', fact: () => ({ kind: 'customerLeft' }), goto: 'end' }
-            : { text: '  unlock(m); leave', access: () => ({ op: 'unlock', on: 'm' }), goto: 'end' },
+            : { text: '  unlock(m); leave', access: createFixedAccess('unlock', 'm'), goto: 'end' },
           sit: {
             text: 'seated = seated + 1',
             access: createAtomicAddAccess('seated', 1),
@@ -79,7 +76,7 @@ export const sleepingBarberProgram: ThreadProgram = {
           ring: hasBell
             ? createSynchronizationCallLine('notify', 'bell')
             : createSynchronizationCallLine('up', 'guests'),
-          unlock: !hasBell && createSynchronizationCallLine('unlock', 'm'),
+          unlock: !hasBell && UNLOCK_MUTEX_LINE,
           wait: createSynchronizationCallLine('down', 'turn'),
         },
       },

@@ -39,5 +39,5 @@ export const barrierProgram: ThreadProgram = {
       },
     ]
   },
-  outcome: (_, violation) => ({ kind: violation ?? 'allPartsRead' }),
+  outcome: 'allPartsRead',
 }

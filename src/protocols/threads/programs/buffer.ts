@@ -1,3 +1,5 @@
+import { UNLOCK_MUTEX_LINE } from '../program.ts'
+import { LOCK_MUTEX_LINE } from '../program.ts'
 import {
   createAtomicAddAccess,
   createSynchronizationCallLine,
@@ -24,7 +26,7 @@ export const boundedBufferProgram: ThreadProgram = {
     items: { kind: 'semaphore', signaledBy: 'produce' },
   }),
   routines({ variant, threads, rounds }) {
-    const lock = createSynchronizationCallLine('lock', 'm')
+    const lock = LOCK_MUTEX_LINE
     const entry = (on: string) =>
       variant === 'lockFirst'
         ? { lock, down: createSynchronizationCallLine('down', on) }
@@ -43,7 +45,7 @@ export const boundedBufferProgram: ThreadProgram = {
             fact: (_, { value }) => ({ kind: 'bufferChanged', isAdded: true, count: value, capacity: SLOTS }),
             violation: (_, { value }) => value > SLOTS && 'bufferOverflow',
           },
-          unlock: createSynchronizationCallLine('unlock', 'm'),
+          unlock: UNLOCK_MUTEX_LINE,
           up: createSynchronizationCallLine('up', 'items'),
         },
       },
@@ -60,11 +62,11 @@ export const boundedBufferProgram: ThreadProgram = {
             fact: (_, { value }) => ({ kind: 'bufferChanged', isAdded: false, count: value, capacity: SLOTS }),
             violation: (_, { value }) => value < 0 && 'bufferUnderflow',
           },
-          unlock: createSynchronizationCallLine('unlock', 'm'),
+          unlock: UNLOCK_MUTEX_LINE,
           up: createSynchronizationCallLine('up', 'slots'),
         },
       },
     ]
   },
-  outcome: (_, violation) => ({ kind: violation ?? 'allItemsConsumed' }),
+  outcome: 'allItemsConsumed',
 }

@@ -1,10 +1,7 @@
-import {
-  createAtomicAddAccess,
-  createMemoryReadAccess,
-  createSynchronizationCallLine,
-  numberedThreadNames,
-  type ThreadProgram,
-} from '../program.ts'
+import { createFixedAccess } from '../program.ts'
+import { UNLOCK_MUTEX_LINE } from '../program.ts'
+import { LOCK_MUTEX_LINE } from '../program.ts'
+import { createAtomicAddAccess, createSynchronizationCallLine, numberedThreadNames, type ThreadProgram } from '../program.ts'
 
 /**
  * Consumers wait on a condition variable for items. As in pthreads, a notified consumer must first get the lock again.
@@ -31,10 +28,10 @@ export const conditionVariableProgram: ThreadProgram = {
       threads: ['G'],
       rounds: threads * rounds,
       lines: {
-        lock: createSynchronizationCallLine('lock', 'm'),
+        lock: LOCK_MUTEX_LINE,
         put: { text: 'items = items + 1', access: createAtomicAddAccess('items', 1) },
         notify: createSynchronizationCallLine('notify', 'filled'),
-        unlock: createSynchronizationCallLine('unlock', 'm'),
+        unlock: UNLOCK_MUTEX_LINE,
       },
     },
     {
@@ -43,15 +40,15 @@ export const conditionVariableProgram: ThreadProgram = {
       threads: numberedThreadNames('T', threads),
       rounds,
       lines: {
-        lock: createSynchronizationCallLine('lock', 'm'),
+        lock: LOCK_MUTEX_LINE,
         look: {
           text: `${variant} items ≤ 0`,
-          access: createMemoryReadAccess('items'),
+          access: createFixedAccess('read', 'items'),
           test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
         },
         wait: {
           text: '  wait(filled, m)',
-          access: () => ({ op: 'wait', on: 'filled' }),
+          access: createFixedAccess('wait', 'filled'),
           goto: variant === 'while' ? 'look' : 'take',
         },
         take: {
@@ -59,9 +56,9 @@ export const conditionVariableProgram: ThreadProgram = {
           access: createAtomicAddAccess('items', -1),
           violation: (_, { value }) => value < 0 && 'missingItem',
         },
-        unlock: createSynchronizationCallLine('unlock', 'm'),
+        unlock: UNLOCK_MUTEX_LINE,
       },
     },
   ],
-  outcome: (_, violation) => ({ kind: violation ?? 'allItemsTaken' }),
+  outcome: 'allItemsTaken',
 }

@@ -1,9 +1,7 @@
-import {
-  alphabeticThreadNames,
-  createMemoryReadAccess,
-  createSynchronizationCallLine,
-  type ThreadProgram,
-} from '../program.ts'
+import { createFixedAccess } from '../program.ts'
+import { UNLOCK_MUTEX_LINE } from '../program.ts'
+import { LOCK_MUTEX_LINE } from '../program.ts'
+import { alphabeticThreadNames, type ThreadProgram } from '../program.ts'
 
 /** Threads increment a shared counter. Without a lock, an update can be lost. */
 export const sharedCounterProgram: ThreadProgram = {
@@ -23,10 +21,10 @@ export const sharedCounterProgram: ThreadProgram = {
       threads: alphabeticThreadNames(threads),
       rounds,
       lines: {
-        lock: variant === 'lock' && createSynchronizationCallLine('lock', 'm'),
+        lock: variant === 'lock' && LOCK_MUTEX_LINE,
         read: {
           text: 'r = counter',
-          access: createMemoryReadAccess('counter'),
+          access: createFixedAccess('read', 'counter'),
           sets: (_, { value }) => ({ r: value }),
         },
         add: {
@@ -39,7 +37,7 @@ export const sharedCounterProgram: ThreadProgram = {
           access: ({ locals: { r = 0 } }) => ({ op: 'write', on: 'counter', value: r }),
           violation: (_, { before, value }) => value <= before && 'lostUpdate',
         },
-        unlock: variant === 'lock' && createSynchronizationCallLine('unlock', 'm'),
+        unlock: variant === 'lock' && UNLOCK_MUTEX_LINE,
       },
     },
   ],

@@ -61,5 +61,5 @@ export const masterWorkerProgram: ThreadProgram = {
       },
     ]
   },
-  outcome: (_, violation) => ({ kind: violation ?? 'resultsInPlace' }),
+  outcome: 'resultsInPlace',
 }

@@ -47,5 +47,5 @@ export const philosophersProgram: ThreadProgram = {
       },
     ]
   },
-  outcome: () => ({ kind: 'allAte' }),
+  outcome: 'allAte',
 }

@@ -1,10 +1,5 @@
-import {
-  alphabeticThreadNames,
-  createAtomicAddAccess,
-  createMemoryReadAccess,
-  createSynchronizationCallLine,
-  type ThreadProgram,
-} from '../program.ts'
+import { createFixedAccess } from '../program.ts'
+import { alphabeticThreadNames, createAtomicAddAccess, createSynchronizationCallLine, type ThreadProgram } from '../program.ts'
 
 const CAPACITY = 2
 
@@ -33,7 +28,7 @@ export const semaphoreProgram: ThreadProgram = {
         lines: {
           look: isPlain && {
             text: 'if free ≤ 0: return',
-            access: createMemoryReadAccess('free'),
+            access: createFixedAccess('read', 'free'),
             test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
             goto: 'end',
           },
@@ -56,5 +51,5 @@ export const semaphoreProgram: ThreadProgram = {
       },
     ]
   },
-  outcome: (_, violation) => ({ kind: violation ?? 'withinCapacity' }),
+  outcome: 'withinCapacity',
 }

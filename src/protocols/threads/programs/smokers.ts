@@ -1,11 +1,7 @@
-import {
-  createMemoryReadAccess,
-  createSynchronizationCallLine,
-  numberedThreadNames,
-  type ProgramLine,
-  type ThreadProgram,
-  type ThreadRoutine,
-} from '../program.ts'
+import { createFixedAccess } from '../program.ts'
+import { UNLOCK_MUTEX_LINE } from '../program.ts'
+import { LOCK_MUTEX_LINE } from '../program.ts'
+import { createSynchronizationCallLine, numberedThreadNames, type ProgramLine, type ThreadProgram, type ThreadRoutine } from '../program.ts'
 
 const INGREDIENTS = ['tobacco', 'paper', 'matches'] as const
 
@@ -22,24 +18,25 @@ const smoke: ProgramLine = {
   fact: () => ({ kind: 'smoked' }),
 }
 
+const putIngredient = (text: string, which: 0 | 1): ProgramLine => ({
+  text,
+  access: ({ round }) => ({ op: 'up', on: missingIngredient(smokerInRound(round), which) }),
+})
+
+const takeIngredient = (text: string, which: 0 | 1): ProgramLine => ({
+  text,
+  access: ({ i }) => ({ op: 'down', on: missingIngredient(i, which) }),
+})
+
 const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', ThreadRoutine['lines']>> = {
   agent: {
-    first: {
-      text: 'up(first ingredient)',
-      access: ({ round }) => ({ op: 'up', on: missingIngredient(smokerInRound(round), 0) }),
-    },
-    second: {
-      text: 'up(second ingredient)',
-      access: ({ round }) => ({ op: 'up', on: missingIngredient(smokerInRound(round), 1) }),
-    },
+    first: putIngredient('up(first ingredient)', 0),
+    second: putIngredient('up(second ingredient)', 1),
     wait: createSynchronizationCallLine('down', 'smoked'),
   },
   smoker: {
-    first: { text: 'down(first missing ingredient)', access: ({ i }) => ({ op: 'down', on: missingIngredient(i, 0) }) },
-    second: {
-      text: 'down(second missing ingredient)',
-      access: ({ i }) => ({ op: 'down', on: missingIngredient(i, 1) }),
-    },
+    first: takeIngredient('down(first missing ingredient)', 0),
+    second: takeIngredient('down(second missing ingredient)', 1),
     smoke,
     tell: createSynchronizationCallLine('up', 'smoked'),
   },
@@ -48,30 +45,30 @@ const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', ThreadRoutine['lines']>> =
 /** `table` holds the number of the smoker whose two missing ingredients are on the table. */
 const BOTH: typeof ONE_BY_ONE = {
   agent: {
-    lock: createSynchronizationCallLine('lock', 'm'),
+    lock: LOCK_MUTEX_LINE,
     lay: {
       text: 'table = next pair',
       access: ({ round }) => ({ op: 'write', on: 'table', value: smokerInRound(round) }),
       fact: (_, { value }) => ({ kind: 'ingredientsLaid', pair: value, ingredients: missingPair(value) }),
     },
     call: createSynchronizationCallLine('broadcast', 'laid'),
-    unlock: createSynchronizationCallLine('unlock', 'm'),
+    unlock: UNLOCK_MUTEX_LINE,
     wait: createSynchronizationCallLine('down', 'smoked'),
   },
   smoker: {
-    lock: createSynchronizationCallLine('lock', 'm'),
+    lock: LOCK_MUTEX_LINE,
     look: {
       text: 'while table ≠ pair i',
-      access: createMemoryReadAccess('table'),
+      access: createFixedAccess('read', 'table'),
       test: { holds: ({ i }, { value }) => value !== i, otherwise: 'take' },
     },
-    wait: { text: '  wait(laid, m)', access: () => ({ op: 'wait', on: 'laid' }), goto: 'look' },
+    wait: { text: '  wait(laid, m)', access: createFixedAccess('wait', 'laid'), goto: 'look' },
     take: {
       text: 'table = 0',
       access: () => ({ op: 'write', on: 'table', value: 0 }),
       fact: ({ i }) => ({ kind: 'ingredientsTaken', ingredients: missingPair(i) }),
     },
-    unlock: createSynchronizationCallLine('unlock', 'm'),
+    unlock: UNLOCK_MUTEX_LINE,
     smoke,
     tell: createSynchronizationCallLine('up', 'smoked'),
   },
@@ -102,5 +99,5 @@ export const cigaretteSmokersProgram: ThreadProgram = {
       { name: 'smoker', signature: 'smoker(i)', threads: numberedThreadNames('S', 3), rounds, lines: smoker },
     ]
   },
-  outcome: () => ({ kind: 'allSmoked' }),
+  outcome: 'allSmoked',
 }

@@ -1,9 +1,7 @@
-import {
-  createMemoryReadAccess,
-  createSynchronizationCallLine,
-  numberedThreadNames,
-  type ThreadProgram,
-} from '../program.ts'
+import { createFixedAccess } from '../program.ts'
+import { UNLOCK_MUTEX_LINE } from '../program.ts'
+import { LOCK_MUTEX_LINE } from '../program.ts'
+import { numberedThreadNames, type ThreadProgram } from '../program.ts'
 
 const JOBS = 3
 
@@ -28,10 +26,10 @@ export const workQueueProgram: ThreadProgram = {
       signature: 'worker()',
       threads: numberedThreadNames('W', threads),
       lines: {
-        lock: variant === 'lock' && createSynchronizationCallLine('lock', 'm'),
-        read: { text: 'j = next', access: createMemoryReadAccess('next'), sets: (_, { value }) => ({ j: value }) },
+        lock: variant === 'lock' && LOCK_MUTEX_LINE,
+        read: { text: 'j = next', access: createFixedAccess('read', 'next'), sets: (_, { value }) => ({ j: value }) },
         write: { text: 'next = j + 1', access: ({ locals: { j = 0 } }) => ({ op: 'write', on: 'next', value: j + 1 }) },
-        unlock: variant === 'lock' && createSynchronizationCallLine('unlock', 'm'),
+        unlock: variant === 'lock' && UNLOCK_MUTEX_LINE,
         look: {
           text: `if j > ${JOBS}: stop`,
           test: { holds: ({ locals: { j = 0 } }) => j > JOBS, otherwise: 'job' },
@@ -47,5 +45,5 @@ export const workQueueProgram: ThreadProgram = {
       },
     },
   ],
-  outcome: (_, violation) => ({ kind: violation ?? 'eachJobOnce' }),
+  outcome: 'eachJobOnce',
 }
