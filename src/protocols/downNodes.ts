@@ -17,7 +17,10 @@ export class DownNodeTracker {
     this.#down.add(name)
   }
 
-  /** Records that some of these nodes may be down from now on. Only running the scenario would show which ones. */
+  /**
+   * Records that any of these nodes may be down from now on. Validation cannot tell which, because it runs no
+   * simulation.
+   */
   crashSomeOf(names: Iterable<unknown>): void {
     for (const name of names) this.#uncertain.add(name)
   }

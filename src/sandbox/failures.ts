@@ -33,7 +33,7 @@ const LIMIT_FAILURES = {
 
 /** Rewords the messages with which the interpreter reports its own limits. */
 function explainLimit(failure: SandboxFailure): Omit<SandboxFailure, 'stack'> {
-  // The interpreter knows no line for some instructions, such as those of an empty loop.
+  // The reported line may be before the loop, because the interpreter has no line numbers for some instructions.
   if (failure.problem === 'InternalError: interrupted')
     return { ...LIMIT_FAILURES.work, advice: 'Look for an infinite loop in this line or after it.' }
   if (/^(Internal|Syntax)Error: stack overflow/.test(failure.problem)) return LIMIT_FAILURES.nesting
@@ -48,9 +48,10 @@ export function findPositionInStack(stack: string, file: string): { line?: numbe
 }
 
 /**
- * @param file is the name of the user's code in stack traces.
- * @param location says which function ran, for example "at node A in onStart".
- * @param fallbackLine is used if the stack trace has no line of the user's code.
+ * Converts a failure in the sandbox to an error for the user.
+ * @param file The name of the user's code in stack traces.
+ * @param location Says which function ran, for example "at node A in onStart".
+ * @param fallbackLine The line to report if the stack trace has no line of the user's code.
  */
 export function toUserCodeError(
   failure: SandboxFailure,

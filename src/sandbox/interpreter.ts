@@ -5,7 +5,7 @@ import { readQuickJsBinary } from './interpreterFile.ts'
 import { addWasmUsageCounters, type WasmUsageCounters } from './metering.ts'
 
 const PAGE_BYTES = 65_536
-/** The module declares 16 MB as its minimum. */
+/** 256 pages are 16 MB, the minimum memory that the WebAssembly module of QuickJS requires. */
 const INITIAL_PAGES = 256
 const MAX_PAGES = 32_768
 /** QuickJS limits the recursion of JavaScript functions by the size of the C stack. */
@@ -179,7 +179,7 @@ function refill(meters: WasmUsageCounters, pages: number): void {
   meters.pages.value = pages
 }
 
-/** The end of the last word that is not zero in the first `pages` pages. */
+/** Returns how many bytes of the first `pages` pages are in use, by skipping the zeros at their end. */
 function usedBytesOf({ buffer }: WebAssembly.Memory, pages: number): number {
   const words = new Uint32Array(buffer, 0, (pages * PAGE_BYTES) / Uint32Array.BYTES_PER_ELEMENT)
   let length = words.length

@@ -51,7 +51,9 @@ const HEADER_BYTES = 8
 const MUTABLE = 1
 const GLOBAL_EXPORT = 3
 
-/** Emscripten's only global is the stack pointer. The others are appended. */
+/**
+ * The indexes of the module's globals. The original module has only the stack pointer, and metering adds the others.
+ */
 const GLOBAL = { stackPointer: 0, fuel: 1, frames: 2, pages: 3, byteCount: 4 } as const
 const EXPORTED_GLOBALS = ['stackPointer', 'fuel', 'frames', 'pages'] as const
 /**
@@ -105,7 +107,9 @@ class Reader {
     return byte
   }
 
-  /** An unsigned LEB128 number. Also skips a signed one. */
+  /**
+   * Reads an unsigned LEB128 number. For a signed number, the result is wrong, but the reader still advances correctly.
+   */
   number(): number {
     let value = 0
     for (let weight = 1; ; weight *= 128) {
@@ -115,14 +119,14 @@ class Reader {
     }
   }
 
-  /** A run of bytes that is preceded by its length. */
+  /** Reads a length, and then that many bytes. */
   sized(): Uint8Array {
     const length = this.number()
     this.offset += length
     return this.bytes.subarray(this.offset - length, this.offset)
   }
 
-  /** A list that is preceded by its length. */
+  /** Reads a length, and then that many items. */
   list<T>(readItem: () => T): T[] {
     return Array.from({ length: this.number() }, readItem)
   }
@@ -163,7 +167,7 @@ const IMMEDIATES = [
 
 function immediateCount(opcode: number): number {
   for (const { from, to, count } of IMMEDIATES) if (from <= opcode && opcode <= to) return count
-  // An unknown instruction could loop or call without being counted.
+  // Refuse an unknown instruction, because it could loop or call a function without using fuel.
   throw new Error(`The sandbox cannot count the cost of the WebAssembly instruction 0x${opcode.toString(16)}`)
 }
 

@@ -19,7 +19,7 @@ import type { CustomCommand, CustomNodeState, CustomTimer } from '../../protocol
 import { joinSentences } from '../joinSentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 
-/** A sentence names at most this many fields, messages, receivers or timers. It only counts the others. */
+/** A sentence lists at most this many fields, messages, receivers or timers, and says only how many more there are. */
 const MAX_NAMED_ITEMS = 3
 const MAX_VALUE_CHARACTERS = 40
 const MAX_MESSAGE_FIELD_CHARACTERS = 60
@@ -48,7 +48,9 @@ export const customSentences: FactSentences<CustomFact> = {
 /** Removes the final period of a user's text, because the step's narration adds one. */
 const toClause = (text: string): string => text.trim().replace(/\.$/, '')
 
-/** The text beside a line shows the values that the code does not: the messages sent and the results of choices. */
+/**
+ * Highlights a line of the user's code, and shows next to it the messages that it sent and the options that it chose.
+ */
 function explainLine(line: number, effects: readonly ProtocolEffect[]): StepExplanation {
   const texts = effects
     .filter((effect) => effect.line === line)
@@ -60,7 +62,7 @@ function explainLine(line: number, effects: readonly ProtocolEffect[]): StepExpl
   return { line: customSourceLineId(line), ...(value && { value }) }
 }
 
-/** Describes the events that have a name from the user's module, for the timeline. */
+/** Returns the timeline's text for a timer or a command that the user's module has named, and otherwise undefined. */
 export function describeCustomEvent({ kind, node, input }: StepEvent): string | undefined {
   if (kind === 'timer') return `the timer “${(input as CustomTimer).kind}” fires at ${node}`
   const command = input as CustomCommand
@@ -139,7 +141,10 @@ function describeReceivers(nodes: readonly string[]): Sentence {
   return say`nodes ${nodesInSentence(nodes)}`
 }
 
-/** Only the last call for each timer counts, because it replaces the earlier calls. */
+/**
+ * Returns one clause for each timer. Only the last call that sets or clears a timer matters, because it replaces the
+ * earlier calls.
+ */
 function describeTimers(effects: readonly ProtocolEffect[]): readonly Sentence[] {
   const clauses = new Map<string, Sentence>()
   for (const effect of effects) {

@@ -31,7 +31,10 @@ export function explainStoppedRun(end: World<CustomNodeState>, { until_ms }: Sce
   ]
 }
 
-/** The command line passes the kernel, and the page passes the last frame of the recording. */
+/**
+ * Returns how far a run got. `end` is the simulation kernel on the command line, and the last recorded frame on the
+ * page.
+ */
 function progressOf(end: World<CustomNodeState>): { steps: number; hasPendingEvents: boolean; isCutOff: boolean } {
   if (end instanceof Kernel) return { steps: end.steps, hasPendingEvents: end.pending > 0, isCutOff: end.isCutOff }
   const { cursor, inFlight, timers, recording } = end as Frame<CustomNodeState>

@@ -25,7 +25,7 @@ const returnsErrorTo = (client: Address) => say`returns an error to ${nodeAsSent
 const recordsReplica = (block: BlockId, datanode: string) =>
   say`The ${namenode} records ${changedValueInSentence(`the new replica of ${block} on ${datanode}`)}`
 
-/** Phrases that follow the name of the datanode that deletes its replica. */
+/** The reasons why a datanode was chosen to delete its surplus replica. Each phrase follows the datanode's name. */
 const DELETION_REASONS: Readonly<Record<ReplicaDeletionReason, string>> = {
   overdue: 'whose heartbeat is overdue',
   leastFreeSpace: 'which has the least free space',
@@ -160,7 +160,7 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
 
   replicasMissing: () => explanation`The ${namenode} finds that replicas are missing`,
   reReplicationStarted({ transfers }) {
-    // The other transfers appear in the list of under-replicated blocks.
+    // The sentence names only the first transfer. The page shows the others in its list of under-replicated blocks.
     const { block, from, to, live, wanted } = transfers[0] as ReplicaTransfer
     const first = `${block} (${live} of ${wanted} replicas left)`
     return {

@@ -4,11 +4,11 @@ import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../protocols/ma
 const isRoleName = (address: Address) =>
   address === MAPREDUCE_CLIENT || address === MAPREDUCE_MASTER || address === NAMENODE
 
-/** A node at the start of a sentence: "The client", "Node w1". */
+/** Names a node at the start of a sentence: "The client", "Node w1". */
 export const nodeAsSentenceSubject = (address: Address): Sentence =>
   isRoleName(address) ? say`The ${nodeInSentence(address)}` : say`Node ${nodeInSentence(address)}`
 
-/** A node inside a sentence: "the client", "w1". */
+/** Names a node in the middle of a sentence: "the client", "w1". */
 export const nodeAsSentenceObject = (address: Address): Sentence =>
   isRoleName(address) ? say`the ${nodeInSentence(address)}` : [nodeInSentence(address)]
 

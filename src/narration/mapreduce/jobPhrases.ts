@@ -2,7 +2,7 @@ import type { ChainPosition } from '../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { mapReduceTaskNoun, mapReduceTaskNumber } from '../../protocols/mapreduce/text/taskNames.ts'
 
-/** "map tasks 0 and 2", "map task 1 and reducer 0". */
+/** Formats task ids for a sentence, such as "map tasks 0 and 2" or "map task 1 and reducer 0". */
 export function formatMapReduceTasks(ids: readonly string[], shown = 3): string {
   return [...new Set(ids.map(mapReduceTaskNoun))]
     .map((noun) => {

@@ -30,7 +30,7 @@ const LOCALITY_LABELS: Readonly<Record<DataLocality, string>> = {
 /** The maximum number of assignments that a sentence lists. */
 const MAX_NAMED_ASSIGNMENTS = 4
 
-/** "map tasks 0 and 1 to workers w1 and w2", or only their number if there are many. */
+/** Returns a phrase such as "map tasks 0 and 1 to workers w1 and w2". For many tasks, it gives only their number. */
 function formatAssignments(assigned: readonly TaskAssignment[]): Sentence {
   if (assigned.length > MAX_NAMED_ASSIGNMENTS) return say`${assigned.length} tasks to idle workers`
   const tasks = formatMapReduceTasks(

@@ -2,7 +2,6 @@ import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { JobFact } from '../../protocols/mapreduce/facts.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 
-/** The milestones of a MapReduce job. */
 export const mapReduceMilestones = defineMilestones({
   inputWritten: () => 'Input in HDFS',
   backupTask: (task: string) => `Backup of ${task}`,
@@ -11,7 +10,8 @@ export const mapReduceMilestones = defineMilestones({
   mapsDoneAgain: () => 'Maps done again',
   shuffleDone: () => 'Shuffle done',
   reduceDone: (reducer: number) => `r${reducer} done`,
-  // Only a recorded job has the next four. Its key steps need names that stay the same if a task changes workers.
+  // The next four milestones occur only when a recorded Hadoop Streaming job is replayed. Its key steps refer to them
+  // by task number, which stays the same if the task runs on another worker.
   mapperRan: (task: number) => `Map task ${task} ran`,
   mapOutputWritten: (task: number) => `Map output ${task} written`,
   reducerFetched: (reducer: number) => `Reducer ${reducer} fetched`,

@@ -29,7 +29,8 @@ function lookUpIn(lineage: readonly Rdd[]) {
 }
 
 /**
- * Returns the last partition that a task computes again because it was lost, and the last because it was not cached.
+ * Finds the partitions that a task computes for a second time. `lost` is one whose stored copy was lost in a crash, and
+ * `uncached` is one that was never cached.
  */
 export function findRecomputedPartitions({ computes }: SparkTask) {
   const cached = computes.findLast(({ isCached }) => isCached)

@@ -44,10 +44,13 @@ export const sparkMarks: FactMarks<SparkFact> = {
 }
 
 const MAX_OUTLINE_LENGTH = 10
-/** The kinds of milestones that an outline omits, from the most detailed outline to the shortest. */
+/** If a run has too many milestones to be key steps, some kinds are omitted. These lists are tried in order. */
 const OMITTED_KINDS: readonly (readonly string[])[] = [[], ['rddDefined'], ['rddDefined', 'stageDone']]
 
-/** Chooses the key steps of an edited program. Returns undefined if the run has too few or too many milestones. */
+/**
+ * Chooses the key steps for a program that the user has edited. Returns undefined if there are too few or too many
+ * milestones.
+ */
 export function outlineSparkRun<Item extends { readonly kind: string }>(
   milestones: readonly Item[],
 ): Item[] | undefined {

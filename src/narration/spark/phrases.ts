@@ -3,7 +3,7 @@ import { formatCount } from '../../engine/text/plural.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import { SPARK_DRIVER, type SparkTask } from '../../protocols/spark/state.ts'
 
-/** Returns the id in the listing of a line of the program. The first line is line 1. */
+/** Returns the id that the code listing uses for a line of the user's program. Lines are numbered from 1. */
 export const sparkProgramLineId = (line: number): string => `program.${line}`
 
 export const THE_DRIVER: Sentence = say`The ${nodeInSentence(SPARK_DRIVER)}`

@@ -13,7 +13,10 @@ export function describeWhatThreadWaitsFor({ memory }: ThreadsSnapshot, { waitsA
   return holder == null ? `“${waitsAt}”` : `${waitsAt} (held by ${holder})`
 }
 
-/** Returns why a run ended with work left. A run that is only waiting for the user to pick a thread is not stuck. */
+/**
+ * Explains why a run ended before all threads had finished. Returns nothing if the user only has to pick the next
+ * thread.
+ */
 export function findStuckThreads(world: World<ThreadsNodeState>): StuckWork[] {
   const snapshot = new ThreadsSnapshot(world)
   const { deadlocked, deadlockCycle, blockedByKilled, killed, ready } = snapshot

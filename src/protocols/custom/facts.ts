@@ -5,7 +5,7 @@ import type { CustomNodeState } from './state.ts'
 /** One call of a user's handler, with its outcome. */
 export interface CustomHandlerRun {
   readonly input: ProtocolHandlerInput
-  /** The handler's first line in the user's module. Undefined if the module has no handler for the input. */
+  /** The number of the line at which the handler starts in the user's code. Undefined if the input has no handler. */
   readonly sourceLine: number | undefined
   readonly before: CustomNodeState
   readonly after: CustomNodeState

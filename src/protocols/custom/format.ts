@@ -32,7 +32,10 @@ const actionSchema = v.variant('do', [
   ...commonActionSchemas(nodeSchema),
 ])
 
-/** The valid names of nodes, commands and invariants come from the user's module, so validation evaluates it. */
+/**
+ * The format of a scenario with a user's protocol. Validation runs the user's module, because the module defines the
+ * valid names of nodes, commands and invariants.
+ */
 export const customScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('custom', configSchema, actionSchema),
   supportsFifo: true,

@@ -1,7 +1,7 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { createSourceListing } from '../sourceListing.ts'
 
-/** Returns the id in the listing of a line of the user's module. The first line is line 1. */
+/** Returns the id that the code listing uses for a line of the user's module. Lines are numbered from 1. */
 export const customSourceLineId = (line: number): string => `protocol.${line}`
 
 export const customSourceLineNumber = (id: string): number => Number(id.split('.')[1])

@@ -3,9 +3,12 @@ import { formatProtocolValue } from './formatValue.ts'
 import type { ProtocolJson } from './runtime/types.ts'
 import type { CustomMessage } from './state.ts'
 
-/** A label must fit on an arrow of the figure. */
+/** A message's label is shortened to this length, so that it fits on an arrow in the figure. */
 const MAX_LABEL_CHARACTERS = 24
-/** An event name contains a message's kind, and scenario files limit the length of event names. */
+/**
+ * A message's kind is shortened to this length, because it becomes part of event names, whose length scenario files
+ * limit.
+ */
 const MAX_KIND_CHARACTERS = 80
 
 /** Returns the `type` field of a message. A message that is only a string is its own type. */

@@ -6,7 +6,10 @@ import { findCustomVerdictWarnings } from './verdictWarnings.ts'
 
 const DEFAULT_BOUNDS: Partial<ModelCheckBounds> = { timeouts: 2 }
 
-/** These actions pick one order of events or refer to the messages of one run. The search tries every order. */
+/**
+ * The model checker ignores these actions. They only select one order of events, and the model checker tries every
+ * order.
+ */
 const ORDERING_ACTIONS = ['advance', 'deliver', 'delay', 'drop', 'duplicate', 'fire', 'steady']
 
 const isCommand = (action: ScenarioAction): boolean => action.do === 'command'
@@ -20,7 +23,8 @@ function customModelCheckSpec(
   const scripted = scenario.actions.filter(({ at_step }) => at_step === undefined)
   const module = loadProtocolModule((scenario.config as unknown as CustomConfig).source)
   const { commands } = module
-  // Without this default, a protocol that only reacts to commands would hold because nothing ever happens.
+  // If the scenario lists no commands, the model checker tries all of them. Otherwise nothing would ever happen in a
+  // protocol that only reacts to commands, and every invariant would hold.
   const triesAllCommands = scenario.may === undefined && !scripted.some(isCommand)
   const hasClicks = scenario.actions.some((action) => isCommand(action) && action.at_step !== undefined)
   const extraActions = triesAllCommands
@@ -58,13 +62,16 @@ function customModelCheckSpec(
   }
 }
 
-/** The search ignores the scenario's faults of single messages, so its bounds must allow as many. */
+/**
+ * Warns if the scenario loses or duplicates more messages than the model checker's bounds allow. The model checker does
+ * not replay those faults, so it could miss a violation that the scenario shows.
+ */
 function warnOfUnsearchedFaults({ actions, network }: Scenario, { losses, duplicates }: ModelCheckBounds): string[] {
   const faults = [
     { verb: 'drop', probability: network.loss, bound: losses, does: 'loses', noun: 'lost' },
     { verb: 'duplicate', probability: network.duplication, bound: duplicates, does: 'duplicates', noun: 'duplicated' },
   ]
-  // Without FIFO channels, the search covers every loss as a message that has not arrived yet.
+  // Without FIFO channels, a loss needs no warning: a lost message has the same effect as one that has not arrived yet.
   return faults
     .filter(({ verb }) => verb !== 'drop' || network.fifo)
     .filter(

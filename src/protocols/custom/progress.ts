@@ -9,13 +9,18 @@ import { PROTOCOL_LIMITS } from './runtime/limits.ts'
 import type { ProtocolModule } from './runtime/types.ts'
 import type { CustomCommand, CustomNodeState } from './state.ts'
 
-/** A periodic timer never lets a run settle, so the run waits only this long after an action. */
+/**
+ * A protocol with a periodic timer never runs out of events, so a run continues only this long after the last action.
+ */
 export const MAX_CUSTOM_RUN_WAIT_s = 5
-/** A short run keeps waiting, so that a protocol with slow timers still reaches its end. */
+/** The time limit applies only after this many steps, so that a protocol with slow timers can still reach its end. */
 const MIN_STEPS_BEFORE_STOPPING = 200
 /** Ends a run in which little or no simulated time passes, such as that of a node that keeps messaging itself. */
 export const MAX_CUSTOM_RUN_STEPS = 10_000
-/** The counted work can differ slightly between a browser and Node.js. Rounding up lets both stop at the same step. */
+/**
+ * A run that has used up its work limit stops at the next multiple of this many steps. The measured work can differ
+ * slightly between a browser and Node.js, and the rounding makes both stop at the same step.
+ */
 const CUT_OFF_INTERVAL_STEPS = 50
 
 /** A user's protocol may run forever. These limits end its run. */
@@ -25,7 +30,7 @@ export const customProgress: NonNullable<Protocol<CustomNodeState, never, never,
     steps >= MIN_STEPS_BEFORE_STOPPING && waited_us >= fromSeconds(MAX_CUSTOM_RUN_WAIT_s),
 }
 
-/** Counts the work of one run's handlers and invariants. The counts are the same in every driver. */
+/** Measures the computation that the user's handlers and invariants do in one run, and decides when to stop the run. */
 export function createCustomRunLimit(module: ProtocolModule) {
   let [handlerWork, invariantWork, checkedJson] = [0, 0, '']
   return {
@@ -37,7 +42,7 @@ export function createCustomRunLimit(module: ProtocolModule) {
       if (statesJson !== checkedJson) invariantWork += work
       checkedJson = statesJson
       const isWorkUsedUp = Math.max(handlerWork, invariantWork) > PROTOCOL_LIMITS.workPerRun
-      // The network may duplicate each message of the next step.
+      // Leave room for twice as many events as one handler can create, because the network may duplicate each message.
       const isQueueFull = pendingEvents + 2 * PROTOCOL_LIMITS.effectsPerCall > maxPendingEvents(module.nodes.length)
       if (isQueueFull || (isWorkUsedUp && pendingEvents > MAX_CUSTOM_RUN_STEPS))
         throw messageStormError(module, pendingEvents)

@@ -7,7 +7,10 @@ import type { CustomNodeState } from './state.ts'
 
 
 type InvariantCheck = ReturnType<typeof checkProtocolInvariants> & { readonly statesJson: string }
-/** Callers ask for the invariants one by one, but a single call of the sandbox evaluates all of them. */
+/**
+ * The latest result for each module. It is cached because callers ask for one invariant at a time, whereas a single
+ * call into the sandbox evaluates all of them.
+ */
 const lastChecks = new WeakMap<ProtocolModule, InvariantCheck>()
 
 export function checkCustomInvariants(module: ProtocolModule, world: World<CustomNodeState>): InvariantCheck {

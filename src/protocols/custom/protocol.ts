@@ -33,7 +33,7 @@ const customProtocol: CustomProtocol = {
   },
   initialNodes({ config }) {
     const { nodes, initialStates } = moduleOf(config)
-    // A run replaces fields in place, and all runs of a module share its initial states.
+    // Copy each state, because a run modifies it and all runs of the module share `initialStates`.
     return nodes.map((node, i) => [node, { ...initialStates[i] }])
   },
   // The engine handles the common actions, such as crash, so the action is always a command.
@@ -49,7 +49,7 @@ const customProtocol: CustomProtocol = {
   script: {
     startupInstructions: ({ config }) =>
       nodesToStart(config).map((node) => createCommandInstruction(node, { do: 'start', handler: 'onStart' })),
-    // The model checker runs every onStart first, so no run may do otherwise.
+    // No other event may come between the onStart handlers, because the model checker assumes that they all run first.
     uninterruptedSteps: ({ config }) => nodesToStart(config).length,
     checkPreconditions: ({ do: verb, node }, world) =>
       verb === 'command' && world.status(node as string) === 'crashed'
@@ -61,7 +61,7 @@ const customProtocol: CustomProtocol = {
   checking: customModelChecking,
 }
 
-/** Fields that a handler added come last in a state. Sorting makes the result independent of that history. */
+/** Sorts a state's fields by name, so that the result does not depend on the order in which the handlers added them. */
 function sortedCopyOf(state: CustomNodeState): CustomNodeState {
   return Object.fromEntries(Object.entries(state).sort(([a], [b]) => (a < b ? -1 : 1)))
 }

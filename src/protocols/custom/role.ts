@@ -62,7 +62,9 @@ export function createCustomRole(
   }
 }
 
-/** Nested values are never modified, so a fact can share them with the state. */
+/**
+ * Returns a shallow copy of a state. A deep copy is unnecessary, because nested values are replaced and never modified.
+ */
 const snapshotOf = (state: CustomNodeState): CustomNodeState =>
   Object.fromEntries(
     Object.entries(state).map(([field, value]) => [

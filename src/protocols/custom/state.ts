@@ -5,7 +5,9 @@ export interface CustomConfig {
   readonly source: string
 }
 
-/** A node's state is exactly the object that the user's handlers change. The engine keeps the timers. */
+/**
+ * A node's state is the object that the user's handlers change. It holds no timers, because the engine stores those.
+ */
 export type CustomNodeState = ProtocolNodeState
 
 export interface CustomMessage {
@@ -15,7 +17,7 @@ export interface CustomMessage {
   readonly body: ProtocolJson
 }
 
-/** `kind` is the name that the handler passed to `ctx.setTimer`. */
+/** A timer of a user's protocol. `kind` is the name that the handler passed to `ctx.setTimer`. */
 export interface CustomTimer {
   readonly kind: string
 }

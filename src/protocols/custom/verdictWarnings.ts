@@ -4,7 +4,10 @@ import { checkProtocolInvariants, traceProtocolInvariants } from './runtime/prot
 import type { InvariantRead, ProtocolModule } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
 
-/** An invariant may read a field only in some states, so it is traced on this many combinations of node states. */
+/**
+ * To find the fields that an invariant reads, it is run on this many combinations of node states. One combination is
+ * not enough, because an invariant may read a field only in some states.
+ */
 const TRACED_COMBINATIONS = 16
 const MAX_LISTED_FIELDS = 4
 
@@ -60,8 +63,8 @@ function describeUnknownField(reads: readonly InvariantRead[], statesByNode: Sta
 }
 
 /**
- * An invariant is deterministic. If the values that it reads in the initial states never change, it reads the same
- * values in every state.
+ * Returns a warning if an invariant reads only values that never change. Checking the values that it reads in the
+ * initial states is enough: while those stay the same, the invariant runs the same code and reads nothing else.
  */
 function describeConstantReads(reads: readonly InvariantRead[], statesByNode: StatesByNode, module: ProtocolModule) {
   const ofNodes = reads.filter(({ path }) => path.length > 0 && statesByNode[Number(path[0])] !== undefined)
@@ -77,7 +80,10 @@ function describeConstantReads(reads: readonly InvariantRead[], statesByNode: St
   return `reads only values that never change (${list}). If they should change, this result proves nothing.`
 }
 
-/** Returns all that one read reveals about a node's state. The contents of an object need further reads. */
+/**
+ * Returns what an invariant learns from one read of a node's state. For an object, that is only its type, and its keys
+ * if the invariant listed them, because each access to a field counts as a separate read.
+ */
 function observe(state: unknown, { path, isKeys }: InvariantRead): unknown {
   const value = path.slice(1).reduce((outer, key) => (isContainer(outer) ? outer[key] : undefined), state)
   if (!isContainer(value)) return JSON.stringify(value)

@@ -6,7 +6,9 @@ import type { FileData } from './fileData.ts'
 import type { ReplicaChoice } from './namenode/replicaPlacement.ts'
 import type { BalancerOutcome, BlockId, ReplicaDeletionReason } from './state.ts'
 
-/** A copy of a block that the namenode has ordered. The block has `live` of its `wanted` replicas. */
+/**
+ * A re-replication that the namenode has started. The block currently has `live` replicas, and should have `wanted`.
+ */
 export interface ReplicaTransfer {
   readonly block: BlockId
   readonly from: string
@@ -19,10 +21,15 @@ type Block = { block: BlockId }
 type Replica = { block: BlockId; datanode: string }
 type BlockData = { block: BlockId; data: FileData }
 type FileRequest = { client: Address; file: string }
-/** If `isFull` is true, the record does not fit, and the block is padded from `offset` to its end. */
+/**
+ * The write of a record at `offset`. If `isFull` is true, the record does not fit, and padding fills the block instead.
+ */
 type RecordWrite = { block: BlockId; offset: number; isFull: boolean }
 
-/** `isMaintaining` is false while a job runs without block reports and re-replication. */
+/**
+ * The facts that the namenode reports. In these, `isMaintaining` says whether block reports and re-replication are
+ * active.
+ */
 export type NamenodeFact = FactOf<{
   blockAllocated: FileRequest &
     Block & { placements: readonly ReplicaChoice[]; isFileCreated: boolean; isHdfsOnly: boolean }
@@ -70,7 +77,7 @@ export type NamenodeFact = FactOf<{
 
   balancerAlreadyRunning: NoFields
   balancerRoundPlanned: { round: number; moveCount: number }
-  /** The first of the moves that start together. `moreMovesStarted` counts the others. */
+  /** When several moves start in one step, only the first has this fact. `moreMovesStarted` counts the others. */
   blockMoveStarted: Block & { from: string; to: string; sourceUse: number; targetUse: number }
   moreMovesStarted: { count: number }
   blockMoved: Block & { from: string; to: string }

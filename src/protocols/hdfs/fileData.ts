@@ -9,7 +9,7 @@ export type FileData = string | { readonly length: number }
 
 export const hasFileContents = (data: FileData): data is string => typeof data === 'string'
 
-/** The result is frozen, so that states and messages can share it like a string. */
+/** Returns file data that has only a size. It is frozen, so states and messages can safely share it. */
 export const createDataWithoutContents = (length: number): FileData => (length > 0 ? Object.freeze({ length }) : '')
 
 /** Returns the contents, or an empty string if the data has only a size. */

@@ -7,9 +7,7 @@ import { type FileData, formatDataSizeLabel } from './fileData.ts'
 import type { BlockId, BlockInfo, BlockSegment } from './state.ts'
 import { formatBlockPositionInFile } from './text/blockOrdinal.ts'
 
-/**
- * The messages of HDFS. Messages that carry file data never pass through the namenode (claim H2 in docs/lectures.md).
- */
+/** The messages of HDFS. Messages that carry file data never pass through the namenode. */
 export type HdfsMessage = FileAndBlockMessage | RecordAppendMessage
 
 /** `writer` identifies a write or an append, and `index` is the position of a block in `file`. */
@@ -29,7 +27,10 @@ writer: string
        * The size of the block. Only a user's write sets it. A job omits it, and the namenode then assumes a full block.
        */
       bytes?: number
-      /** Set for a file without contents. Such a file can fill a disk before it is complete. */
+      /**
+       * True for a large file, of which only the size is simulated. The namenode then reserves disk space for each
+       * block, because such a file can fill a disk before it is closed.
+       */
       isLarge?: true
     }
   allocated: BlockOfWrite & { pipeline: readonly string[]
@@ -52,20 +53,25 @@ writer: string
     }
   /** Writer to namenode: the file is complete. The first writer to complete a name wins. Answered by `completed`. */
   complete: { writer: string; file: string; blocks: readonly BlockInfo[] }
-  /** `taken` is set if another file already has this name. The namenode has then discarded the user's file. */
+  /** The reply to `complete`. `taken` is true if another file already has this name, so the new file was discarded. */
   completed: {
 writer: string
       file: string
       taken?: true
-      /** Set if the writer was silent for so long that its blocks were discarded. */
+      /** True if the writer took so long that the namenode has already discarded its blocks. */
       late?: true
     }
   /** User to namenode: delete a file. Answered by `deleted`. */
   delete: { user: string; file: string }
   deleted: { user: string; file: string }
-  /** Reader to namenode: (file name, block id). Answered by `located`: (block id, block location). */
+  /**
+   * Reader to namenode: asks for the id and the locations of the file's block number `index`. Answered by `located`.
+   */
   locate: { reader: string; file: string; index: number }
-  /** `block` is null when the file has no such block; `locations` are the live datanodes that hold it. */
+  /**
+   * The reply to `locate`. `block` is null if the file has no such block. `locations` are the live datanodes that have
+   * it.
+   */
   located: {
 reader: string
       index: number
@@ -81,18 +87,18 @@ reader: string
        * some records.
        */
       grows?: true
-      /** Set if the file does not exist. */
+      /** True if the file does not exist. */
       gone?: true
-      /** The file is still being written, so it may get more blocks. */
+      /** True if the file is still being written, so it may get more blocks. */
       isOpen?: true
     }
-  /** Reader to datanode: (block id, byte range `from` .. `to`). Answered by `data`. */
+  /** Reader to datanode: asks for the block's bytes from offset `from` up to offset `to`. Answered by `data`. */
   read: { reader: string
       block: BlockId
       from: number
       to: number
     }
-  /** `data` is null when the datanode does not have the block. */
+  /** The reply to `read`. `data` is null if the datanode does not have the block. */
   data: { reader: string
       block: BlockId
       from: number
@@ -159,8 +165,8 @@ type RecordAppendMessage = UnionByKind<{
       stamp: number
     }
   /**
-   * `replicas` lists the datanodes that have the block, with the primary first. If it is empty, `wait_us` may give the
-   * time until a retry.
+   * The reply to `findPrimary`. `replicas` lists the datanodes that have the block, with the primary first. If the old
+   * primary's lease must expire first, the list is empty and `wait_us` says how long to wait.
    */
   primary: {
 writer: string
@@ -169,7 +175,7 @@ writer: string
       stamp: number
       replicas: readonly string[]
       wait_us: number | null
-      /** The user who is still writing the file. */
+      /** The node that is still writing the file. If this field is present, the append is refused. */
       leaseHolder?: Address
     }
   /** A record that is forwarded along the chain of replicas. Each replica confirms to the user with `pushed`. */
@@ -221,8 +227,8 @@ block: BlockId
     }
   applied: { writer: string; block: BlockId; ok: boolean }
   /**
-   * `offset` is relative to the block, or null if the append failed. `isFull` means that the record must go to the next
-   * block.
+   * The reply to `append`. `offset` is the record's position in the block, or null if the append failed. If `isFull` is
+   * true, the record did not fit and must go to the next block.
    */
   appended: { writer: string
       block: BlockId

@@ -2,7 +2,7 @@ import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { FileData } from './fileData.ts'
 
-/** `blk_1`, `blk_2`, … in the order in which the namenode allocated the blocks. */
+/** A block's id: `blk_1`, `blk_2`, …, in the order in which the namenode allocated the blocks. */
 export type BlockId = string
 
 /**
@@ -87,7 +87,7 @@ export type BalancerOutcome =
   | { readonly kind: 'noProgress'; readonly rounds: number }
   | { readonly kind: 'crashed'; readonly node: Address }
 
-/** The placement rule that chose a datanode. `fallback`: no datanode with free space satisfied the rule. */
+/** The placement rule that chose a datanode. `fallback` means that no usable datanode satisfied the intended rule. */
 export type PlacementReason =
   | { readonly kind: 'writer' | 'roundRobin' | 'otherRack' | 'fewestReplicas' | 'fallback' }
   | { readonly kind: 'sameRack'; readonly node: Address }
@@ -103,7 +103,10 @@ export interface BlockMove {
   readonly bytes: number
   readonly from: string
   readonly to: string
-  /** The used fractions of the disks when the move was planned. */
+  /**
+   * The fraction of each disk that was in use when the move was planned. The page shows this as the reason for the
+   * move.
+   */
   readonly reason: {
     readonly sourceUse: number
     readonly targetUse: number
@@ -124,9 +127,7 @@ export interface UnderReplicatedBlock {
   readonly index: number
   readonly live: number
   readonly wanted: number
-  /**
-   * The HDFS priority queue: 0 is the most urgent (one replica left), and 4 cannot be re-replicated (no replica left).
-   */
+  /** The priority of the repair, from 0 (most urgent: one replica is left) to 4 (impossible: no replica is left). */
   readonly queue: number
   /** The re-replication in progress, or null while the block is waiting. */
   readonly copy: {
@@ -177,7 +178,7 @@ export interface WriteLease {
   reserved?: Record<string, number>
 }
 
-/** `bytes` is the length at which the namenode closed the file. */
+/** Why a write lease ended early. After an expired lease, the namenode closed the file at a length of `bytes`. */
 type RevokedLease = { readonly cause: 'expired'; readonly bytes: number } | { readonly cause: 'deleted' }
 
 interface TrackedDatanode {

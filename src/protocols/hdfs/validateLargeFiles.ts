@@ -19,7 +19,7 @@ export const JOB_ON_LARGE_FILE_REASON = `a file of more than ${MAX_BYTES_WITH_CO
 
 /** Checks that the large files can be simulated in reasonable time, and that no job reads a large file. */
 export function validateLargeFiles(config: MapReduceConfig, actions: readonly Action[]): ValidationError[] {
-  // The schema reports a size above the limit.
+  // Writes above the size limit are skipped here, because the schema already reports them.
   const writes = actions.flatMap((action, index) => {
     const bytes = numberOrZero(action?.bytes)
     return isLargeFileWrite(action) && bytes <= LARGE_FILE_LIMITS.bytes ? [{ index, file: action?.file, bytes }] : []

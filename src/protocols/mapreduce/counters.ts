@@ -13,8 +13,8 @@ export function hadoopTaskCounters(maps: readonly MapTaskReport[], reduces: read
     REDUCE_INPUT_RECORDS: sumOfField(reduces, 'inputRecords'),
     REDUCE_OUTPUT_RECORDS: sumOfField(reduces, 'outputRecords'),
     REDUCE_SHUFFLE_BYTES: sumOfField(reduces, 'shuffledBytes'),
-    // Not a Hadoop counter: the bytes of keys and values only. It is kept because the first version of Clusterscope
-    // printed it, and scripts may rely on it.
+    // This counter does not exist in Hadoop. It counts only the bytes of keys and values, and users' scripts may rely
+    // on it.
     SHUFFLED_BYTES: sumOfField(reduces, 'pairBytes'),
   }
 }

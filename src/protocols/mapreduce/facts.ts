@@ -17,7 +17,7 @@ import type { JobFailure } from './text/failures.ts'
 type Task = { task: number }
 type Attempt = { attempt: TaskAttemptId }
 type Worker = { worker: string }
-/** `chain` is undefined for a single job. */
+/** The job's position in a chain of jobs. Undefined if the scenario has a single job. */
 type InChain = { chain: ChainPosition | undefined }
 /** `isLate` is true if the master was no longer waiting for the client's acknowledgment. */
 type Acknowledged = { isLate: boolean }
@@ -81,18 +81,21 @@ export type JobWorkerFact = FactOf<{
   registrationSent: NoFields
   registrationConfirmed: { wasMarkedDead: boolean }
   workerRecovered: { isHdfsOnly: boolean }
-  /** The slowdown factors; 1 is normal speed. */
+  /** `from` and `to` are the old and the new slowdown factor. A factor of 1 is normal speed. */
   speedChanged: { from: number; to: number }
   duplicateAssignmentIgnored: Attempt
   attemptStopped: Attempt
   attemptFailureReported: Attempt & { why: JobFailure }
-  /** The master also reports this fact. */
+  /** In a chain of jobs, a worker or the master has ignored a delayed message of an earlier job. */
   earlierJobMessageIgnored: NoFields
 
   mapStarted: Task & { file: string; bytes: number }
   lastLineIncomplete: NoFields
   mapFunctionStarted: { bytes: number; isRecorded: boolean }
-  /** `pairs` come from the first `PREVIEW_LINE_LIMITS.counted` lines, and are null if the function fails on these. */
+  /**
+   * `pairs` is the output for the first `PREVIEW_LINE_LIMITS.counted` lines, or null if the map function fails on those
+   * lines.
+   */
   mapFunctionRan: Task & { lineCount: number; pairs: readonly KeyValuePair[] | null }
   recordedMapperRan: Task & { pairs: readonly KeyValuePair[] }
   /** `emitted` and `written` count the pairs before and after the combiner. */

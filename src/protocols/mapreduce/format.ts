@@ -139,7 +139,10 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   return errors
 }
 
-/** Checks that users' writes with contents and appends stay within the limits. Each record may start a new block. */
+/**
+ * Checks the total bytes and blocks of the users' appends and writes, except for large files. In the worst case, each
+ * append starts a new block.
+ */
 function validateWriteSizes({ block_bytes }: MapReduceConfig, actions: readonly Fields[]): ValidationError[] {
   const writes = actions.filter((action) => (action?.do === 'write' || action?.do === 'append') && !isLargeFileWrite(action))
   const sizes = writes.flatMap(({ bytes }) => (typeof bytes === 'number' ? [bytes] : []))

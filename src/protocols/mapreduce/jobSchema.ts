@@ -10,7 +10,10 @@ import {
 } from '../../engine/scenario/schemaHelpers.ts'
 import { recordedJobSchema } from './recorded/schema.ts'
 
-/** `source` limits the characters of one function. `chainedJobs` counts each round of a repeated job. */
+/**
+ * The limits of a user's job. `source` is the length of one function. In `chainedJobs`, each round of a repeated job
+ * counts.
+ */
 export const JOB_LIMITS = { source: 20_000, reducers: 100, chainedJobs: 30, jobName: 40 } as const
 
 const source = v.pipe(

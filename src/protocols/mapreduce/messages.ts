@@ -30,7 +30,7 @@ type UntaggedJobMessage = UnionByKind<{
   submitted: { run: number }
   /** Master to namenode: requests the block locations of the input. Answered by `blocks`. */
   listBlocks: { files: readonly string[] }
-  /** `files` is null if one of the files does not exist. */
+  /** The reply to `listBlocks`. `files` is null if one of the files does not exist. */
   blocks: { files: readonly FileBlockLocations[] | null }
   /**
    * Master to worker: checks that the worker is alive, every `heartbeat_s` (MapReduce paper, section 3.3). Lists the
@@ -55,8 +55,8 @@ epoch: number
   /** Worker to master: sent after the worker has recovered, or if it has received no pings. */
   register: { epoch: number }
   /**
-   * `forget`: the master had marked the worker dead, so the worker must discard its tasks. `pings`: a job is running,
-   * so the worker should expect pings.
+   * The reply to `register`. If `forget` is true, the master had marked the worker dead, so the worker must discard its
+   * tasks. If `pings` is true, a job is running, so the worker should expect pings.
    */
   registered: { epoch: number; forget: boolean; pings: boolean }
   /** Master to worker: assigns a task. This is step (2) in figure 1 of the MapReduce paper. */
@@ -91,14 +91,15 @@ map: number
       /** The reduce attempt that sends the request. */
       reducer: TaskAttemptId
     }
-  /** `piece` is null when the worker has no such output. */
+  /** The reply to `fetch`. `piece` is the requested partition, or null if the worker does not have that map output. */
   piece: { map: number
       attempt: number
       reducer: TaskAttemptId
       piece: MapOutputPartition | null
     }
   /**
-   * Reducer to master: a map output could not be fetched. `gone`: the worker replied that it does not have the output.
+   * Reducer to master: a map output could not be fetched. `gone` is true if its worker has lost it, and false after a
+   * timeout.
    */
   fetchFailed: { map: number
       attempt: number

@@ -106,7 +106,9 @@ function canonicalNamenode(n: NamenodeState, { patience }: MapReduceSettings): N
   return { ...n, tick: 0, datanodes }
 }
 
-/** Drops the data that attempts no longer need in their current phase. */
+/**
+ * Drops the data that a worker's task attempts no longer need, so that the model checker treats more states as equal.
+ */
 function canonicalWorker(w: MapReduceWorkerState): MapReduceWorkerState {
   
   return {

@@ -51,15 +51,17 @@ import { callsGlobalEmit } from './user-functions/sourceChecks.ts'
 interface SequentialResult {
   /** The value of each key. If a key has several lines, this is its last value. */
   readonly counts: ReadonlyMap<string, ValueOfPair>
-  /** All lines of a job with user-defined functions, whose reduce may write a key more than once. */
+  /**
+   * How often each output pair occurs. Present only for user-defined functions, which may write a key more than once.
+   */
   readonly lines?: OutputLineCounts
   readonly lineCount: number
   /** The number of groups that a user-defined reduce function received. */
   readonly groupCount?: number
   readonly sum: number
-  /** Set if no value is a number, so that equal totals would prove nothing. */
+  /** True if no output value is a number. The total is then always 0, so comparing totals would prove nothing. */
   readonly hasNoTotal?: boolean
-  /** A user function failed on the whole input, so there is nothing to compare the output with. */
+  /** True if a user's function failed in the sequential run, so there is no expected output. */
   readonly hasFailed?: boolean
 }
 
@@ -91,7 +93,8 @@ function runSequentially(own: UserJobFunctions, { input, map }: JobWithInput): S
   // An output file is plain text, so the string "3" is read back as the number 3. Format and parse the expected pairs
   // too, so that both sides are converted in the same way.
   const pairs = parsePairs(formatOutputFile(done.output))
-  // Released results report "holds" for the total of a job that only returns its values, even if none is a number.
+  // For a job without emit(), partition() or compare(), the check of the total must pass even if no value is a number.
+  // Earlier releases gave that verdict, and results must not change.
   const isReleasedForm =
     own.partition === undefined && own.compare === undefined && ![own.map, own.reduce].some(callsGlobalEmit)
   return {
@@ -147,7 +150,7 @@ interface OutputFileCheck {
   readonly sum: number
   /** The keys that have a wrong value or appear too often. */
   readonly wrong: readonly string[]
-  /** Kept only for user-defined functions, which may write the same key to several files. */
+  /** The file's pairs. Present only for user-defined functions, which may write the same key to several files. */
   readonly pairs?: readonly KeyValuePair[]
 }
 
@@ -181,7 +184,10 @@ const jointChecks = new WeakMap<
   { readonly files: readonly OutputFileCheck[]; readonly wrong: readonly string[] }
 >()
 
-/** Checks the files together, because a pair that is expected once could be in two of them. The result is cached. */
+/**
+ * Returns the keys of the wrong pairs in all output files. The files are checked together, because a pair that is
+ * expected once could appear in two files. The result is cached.
+ */
 function wrongPairsOfAllFiles(files: readonly OutputFileCheck[], expected: SequentialResult): readonly string[] {
   const [first, second] = files
   if (first?.pairs === undefined || second === undefined) return files.flatMap(({ wrong }) => wrong)
@@ -198,14 +204,14 @@ function wrongPairsOfAllFiles(files: readonly OutputFileCheck[], expected: Seque
 /** All output files, compared with the sequential result. */
 interface OutputCheck extends Omit<OutputFileCheck, 'pairs'> {
   readonly expected: SequentialResult
-  /** The number of complete output files, and the number expected (0 before a job exists). */
+  /** `files` is the number of complete output files. `reducers` is the expected number, or 0 before the job exists. */
   readonly files: number
   readonly reducers: number
 }
 
 /**
- * Checks the output so far. The files and the input are cached, so repeated checks do not slow down with the size of
- * the text.
+ * Compares the output files that are complete so far with the sequential result. Both are cached, so checking after
+ * every step stays fast for a large input.
  */
 function checkOutput(cluster: MapReduceCluster): OutputCheck {
   const expected = sequentialJobResult(cluster.client)
@@ -228,7 +234,9 @@ function checkOutput(cluster: MapReduceCluster): OutputCheck {
 interface Survey {
   readonly world: World<MapReduceState>
   readonly cluster: MapReduceCluster
-  /** Undefined in a recorded job, whose commands cannot be run sequentially. */
+  /**
+   * Undefined for a recorded Hadoop Streaming job, because its commands cannot be run again to get the expected output.
+   */
   readonly output: OutputCheck | undefined
   readonly search: UnderReplicationSearch
 }

@@ -111,7 +111,7 @@ export function readJobOutput(
   })
 }
 
-/** Each key with its values in the order in which they were reduced. */
+/** Returns each key with the values that reduce received for it, in order. */
 function grouped({ reduces }: MapReduceJob, { workers }: MapReduceCluster): Record<string, readonly ValueOfPair[]> {
   const groups = reduces.flatMap(({ winner }, task) => {
     if (winner === null) return []

@@ -20,7 +20,7 @@ export { MAX_REQUEST_TRIES } from './constants.ts'
 /** The parameters of a scenario, in the form that the roles use. */
 export interface MapReduceSettings {
   readonly shape: JobProcessingOptions
-  /** Absent for a single job. */
+  /** The job's position in a chain of jobs. Absent if the scenario has a single job. */
   readonly chain?: ChainPosition
   /** The number of input files. */
   readonly fileCount: number
@@ -79,7 +79,7 @@ const PACKET_BYTES = 64 * 1024
 /** The rate at which a datanode sends blocks for the balancer (`dfs.datanode.balance.bandwidthPerSec`). */
 const BALANCER_mb_s = 1
 
-/** @param job the position of the job in a chain, starting at 1. */
+/** Returns the settings of one job. In a chain of jobs, `job` is the job's position, starting at 1. */
 export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantOf({}), job = 1): MapReduceSettings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   const jobs = jobsOf(config)

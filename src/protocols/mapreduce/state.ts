@@ -19,7 +19,7 @@ export const MAPREDUCE_CLIENT = 'client'
 export const MAPREDUCE_MASTER = 'master'
 export { NAMENODE } from './constants.ts'
 
-/** `m0`, `m1`, … for map tasks, and `r0`, `r1`, … for reduce tasks. */
+/** A task's id: `m0`, `m1`, … for map tasks, and `r0`, `r1`, … for reduce tasks. */
 export type MapReduceTaskId = string
 /** One execution of a task: `m2.0` is the first attempt at m2, `m2.1` the second. */
 export type TaskAttemptId = string
@@ -130,7 +130,7 @@ export interface MapReduceMasterState {
   role: 'master'
   /** The workers by name. */
   workers: Record<string, TrackedWorker>
-  /** Null until a job is submitted. */
+  /** The current or most recent job. Null until a job is submitted. */
   job: MapReduceJob | null
   /** The earlier jobs of a chain, in order. */
   finishedJobs?: MapReduceJob[]
@@ -162,7 +162,7 @@ export interface MapReduceJob {
   why: JobFailure | null
   /** The run number of the client's job, starting at 1. */
   readonly run: number
-  /** Absent for a single job. */
+  /** The job's position in a chain of jobs. Absent if the scenario has a single job. */
   readonly chain?: ChainPosition
   readonly files: readonly string[]
   /** The operation that spans the whole job. Its duration is the makespan. */
@@ -330,7 +330,7 @@ interface WorkerAttempt {
 
 export interface MapAttempt extends WorkerAttempt {
   readonly split: InputSplit
-  /** `writing`: map has emitted its pairs, which are combined, partitioned and written next. */
+  /** In the phase `writing`, map has emitted its pairs, and the attempt combines, partitions and writes them. */
   phase: 'reading' | 'mapping' | 'writing' | 'done' | 'failed' | 'killed'
   /** The read of the input split, including the bytes received so far. */
   read: FileReadProgress
@@ -339,7 +339,9 @@ export interface MapAttempt extends WorkerAttempt {
   report: MapTaskReport | null
   /** The write of the output file to HDFS. Present only in a job without reducers. */
   write?: FileWriteProgress
-  /** The timers for the attempt's two steps: `mapped` and `worked`. */
+  /**
+   * The two timers that fire when the simulated computation ends: `mapped` emits the pairs, and `worked` writes them.
+   */
   timers: TimerId[]
 }
 
@@ -358,8 +360,8 @@ export interface ReduceAttempt extends WorkerAttempt {
   /** The location of each map output, indexed by map task. Null if not known yet. */
   sources: (MapOutputLocation | null)[]
   /**
-   * The number of the master's last update about map output locations. It does not advance past a missed update, so
-   * that the master notices the gap.
+   * The number of the last update about map output locations that the reducer has received in sequence. After a missed
+   * update it stops increasing, so the master notices and sends all locations again.
    */
   version: number
   /** The map tasks whose output is ready to be fetched, in order. */
@@ -382,8 +384,8 @@ export interface ReduceAttempt extends WorkerAttempt {
    */
   output: ByteString | null
   /**
-   * The number of output pairs of each group, separated by commas. Absent if every group gives at most one pair, under
-   * its own key.
+   * How many output pairs reduce produced for each key, as comma-separated numbers. Absent in the usual case, in which
+   * reduce produces at most one pair and keeps the key.
    */
   rowsPerGroup?: string
   /** The write of the output file to HDFS. */

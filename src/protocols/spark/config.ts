@@ -12,5 +12,5 @@ export function sparkExecutorNames({ executors }: Pick<SparkConfig, 'executors'>
   return typeof executors === 'number' ? Array.from({ length: executors }, (_, i) => `E${i + 1}`) : executors
 }
 
-/** Also removes the line of a call that is on a line of its own. */
+/** Removes every call of `cache()` from a program. If a call is on a line of its own, that line disappears too. */
 export const withoutCacheCalls = (program: string): string => program.replace(/\s*\.cache\(\s*\)/g, '')

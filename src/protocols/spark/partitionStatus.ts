@@ -17,9 +17,9 @@ export interface RddPartitionStatus {
    * shuffle file, on an executor that has crashed since.
    */
   readonly status: 'computing' | 'computed' | 'cached' | 'lost'
-  /** The latest task that computes the partition. It names the executor and the stage. */
+  /** The task that most recently computed the partition, or is computing it now. */
   readonly task: SparkTask
-  /** Null until the partition has been computed once. */
+  /** The partition's size and first records. Null until the partition has been computed once. */
   readonly records: RecordSample | null
   readonly recomputed: PlannedPartition['recomputed']
   /** The executor that lost the partition. It stays set after the recomputation. */
@@ -34,18 +34,22 @@ interface ShuffleFileStatus {
   readonly status: 'stored' | 'lost'
   readonly task: SparkTask
   readonly blocks: readonly RecordSample[]
-  /** The same as for a partition. */
+  /** The executor that lost the file. It stays set after the file has been written again. */
   readonly lostOn: string | null
 }
 
 export interface SparkDataStatus {
-  /** By `rddBlockId`. A partition that no task has started has no entry. */
+  /**
+   * The status of each partition, keyed by `rddBlockId`. A partition has no entry until a task starts to compute it.
+   */
   readonly partitions: ReadonlyMap<string, RddPartitionStatus>
-  /** By `shuffleFileId`. */
+  /** The status of each shuffle file, keyed by `shuffleFileId`. */
   readonly shuffleFiles: ReadonlyMap<string, ShuffleFileStatus>
 }
 
-/** Returns the true status of all data. The driver learns of a loss only later. */
+/**
+ * Returns the actual status of all partitions and shuffle files, including losses that the driver has not noticed yet.
+ */
 export function sparkDataStatusOf(world: World<SparkState>): SparkDataStatus {
   const partitions = new Map<string, RddPartitionStatus>()
   const shuffleFiles = new Map<string, ShuffleFileStatus>()

@@ -15,7 +15,7 @@ import { formatSparkWarning, type SparkDriverState, type SparkState, sparkDriver
 
 /** Simulating one step takes about as long as this many units of work in the sandbox. */
 const WORK_PER_STEP = 10_000
-/** A word count over more input than this is too slow for the page, so the page does not even try. */
+/** A program with more input than this always runs in a Web Worker, because even a word count would block the page. */
 const MAX_QUICK_INPUT_BYTES = 20_000
 
 const programOf = ({ config, files }: Scenario) => sparkProgramOf(config as SparkConfig, files)
@@ -28,7 +28,10 @@ function formatProgress({ activeJob, tasks }: SparkDriverState): string {
   return `${job}${formatCount(finished, 'task')} finished so far.`
 }
 
-/** Fills the result cache by simulating the run, because the tasks depend on the scenario's faults. */
+/**
+ * Returns the runner that computes a program's results in advance. It simulates the whole scenario, because the
+ * scenario's faults decide which tasks run.
+ */
 export function createSparkUserCodeRunner(
   getProtocol: () => Protocol<SparkState, SparkMessage, SparkTimer, SparkCommand>,
 ): UserCodeRunner {
@@ -54,7 +57,7 @@ export function createSparkUserCodeRunner(
       return isQuick
     },
     precompute(scenario, report) {
-      // Each entry is posted on its own, because receiving all of them at once would block the page.
+      // The Web Worker posts each cache entry separately, because receiving all of them at once would block the page.
       const entries: SparkCacheEntry[] = []
       const cache = sparkCacheOf(programOf(scenario))
       cache.onEntry = (entry) => entries.push(entry)

@@ -5,7 +5,7 @@ import type { Protocol } from '../../engine/run/protocol.ts'
 import { lostSparkExecutors } from './driver/role.ts'
 import { SPARK_DRIVER, type SparkState, sparkDriverOf } from './state.ts'
 
-/** If the network loses nearly every message, no executor ever registers again. */
+/** A run waits only this long for a lost executor to register again. On a very lossy network, that may never happen. */
 const MAX_WAIT_FOR_EXECUTOR_us = fromSeconds(120)
 
 export function isWaitingForExecutors(world: World<SparkState>): boolean {

@@ -57,7 +57,8 @@ function directResultOf(program: SparkProgram, action: number): SparkRecord | un
   
   return computeWithSparkCache(program, ['direct', action], undefined, () => {
     const direct = directRunOf(program)
-    // After a wrong result, the program may call more actions than it does without failures.
+    // The second condition stops at the program's end. If the simulated run got a wrong result, it may have called more
+    // actions than this run does.
     while (direct.results.length <= action && runSparkProgram(program, direct.results).action !== null)
       direct.results = [...direct.results, evaluateNextAction(program, direct)]
     return { result: direct.results[action] }

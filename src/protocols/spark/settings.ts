@@ -16,13 +16,16 @@ export interface SparkSettings {
   readonly timeout_us: Microseconds
   /** A node gives up after this many requests without a reply. */
   readonly maxRequests: number
-  /** Shared by all nodes, so that no program keeps the computer busy for long. Read it with `sparkRunBudgetOf`. */
+  /** The computation that all nodes together may still do, which keeps a run short. Read it with `sparkRunBudgetOf`. */
   readonly runBudget: SandboxWorkBudget
 }
 
 const DELAY_SAMPLES = 100
 
-/** An operator would tune these values to the network, so that a slow or lossy network does not look like a crash. */
+/**
+ * Derives the timeout and the number of retries from the scenario's network, so that a slow or lossy network does not
+ * look like a crash.
+ */
 export function sparkSettingsOf({ network }: Scenario): SparkSettings {
   const [sample, random] = [createLatencySampler(network.latency_ms), new RandomStream(1, 'workload')]
   const longestDelay_us = Math.max(...Array.from({ length: DELAY_SAMPLES }, () => sample(random)))
@@ -33,17 +36,20 @@ export function sparkSettingsOf({ network }: Scenario): SparkSettings {
   }
 }
 
-/** The narration and the model checker repeat handlers any number of times, so only a real run has a total limit. */
+/**
+ * Returns the budget that a handler's work is subtracted from. Only the simulation uses the shared budget. The
+ * narration and the model checker get a fresh one, because they run handlers again and again.
+ */
 export const sparkRunBudgetOf = ({ runBudget }: SparkSettings, ctx: SparkHandlerContext): SandboxWorkBudget =>
   ctx instanceof KernelContext ? runBudget : createSparkWorkBudget()
 
-/** Encoding a large input takes time. */
+/** Caches the program of each config, because encoding a large input as UTF-8 is slow. */
 const programsByConfig = new WeakMap<
   SparkConfig,
   { readonly texts: Scenario['files']; readonly program: SparkProgram }
 >()
 
-/** `texts` holds the contents of the scenario's external files, by path. */
+/** Returns a scenario's program with its input files. `texts` holds the contents of the built-in texts, by path. */
 export function sparkProgramOf(config: SparkConfig, texts?: Scenario['files']): SparkProgram {
   const known = programsByConfig.get(config)
   if (known !== undefined && known.texts === texts) return known.program
@@ -57,6 +63,6 @@ export function sparkProgramOf(config: SparkConfig, texts?: Scenario['files']): 
   return program
 }
 
-/** A fixed time to start the task, plus a fixed time for each partition that it computes. */
+/** Returns a task's simulated duration: 400 ms to start, plus 100 ms for each partition that it computes. */
 export const sparkTaskDuration = ({ computes }: SparkTask): Microseconds =>
   fromMilliseconds(400 + 100 * computes.length)

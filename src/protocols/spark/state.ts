@@ -25,7 +25,10 @@ export interface SparkStage {
   readonly partitions: readonly number[]
   /** The stages that read this stage's shuffle files. */
   children: number[]
-  /** `waiting`: for a parent stage or a free executor. `skipped`: the job does not need the stage, unless data is lost. */
+  /**
+   * A `waiting` stage needs a parent stage to finish, or a free executor. A `skipped` stage is not needed unless data
+   * is lost.
+   */
   status: 'skipped' | 'waiting' | 'running' | 'done' | 'failed'
   /** How often the driver submitted the stage's missing tasks: 0 if it never ran, 2 or more if it ran again. */
   attempts: number
@@ -58,7 +61,10 @@ export interface TaskInput extends ExecutorLocation {
   /** The RDD partition that is cached, or from which the shuffle file was written. */
   readonly rdd: number
   readonly partition: number
-  /** The block of the shuffle file, which is the partition that reads it. Null for a cached partition. */
+  /**
+   * The index of the block within the shuffle file. It equals the number of the reading partition. Null for a cached
+   * partition.
+   */
   readonly block: number | null
 }
 
@@ -71,12 +77,14 @@ export interface SparkTask extends ExecutorLocation {
   readonly sequence: number
   readonly stage: number
   readonly partition: number
-  /** Starts at 0. */
+  /** The number of earlier attempts at this partition of the stage. */
   readonly attempt: number
-  /** The same as in the stage. */
+  /** `rdd` is the stage's last RDD. `shuffle` is the shuffle that the task writes, or null in a result stage. */
   readonly rdd: number
   readonly shuffle: number | null
-  /** Parents come before their children. Empty if the stage's last RDD is cached. */
+  /**
+   * The partitions that the task computes, parents before children. Empty if the stage's last RDD is already cached.
+   */
   readonly computes: readonly PlannedPartition[]
   readonly inputs: readonly TaskInput[]
   /** The results of the program's earlier actions, which the task's functions may use. */
@@ -101,7 +109,7 @@ export interface TaskReport {
   readonly bytesShuffled: number
   /** The value for the driver. Null in a shuffle map stage. */
   readonly result: SparkRecords | null
-  /** Omitted if there are none. */
+  /** Probable mistakes that the task found in the user's functions. Omitted if there are none. */
   readonly warnings?: readonly SparkWarning[]
 }
 
@@ -140,9 +148,9 @@ export interface SparkDriverState {
   activeJob: SparkJob | null
   /** The task results of the current action, by partition. */
   taskResults: Record<number, SparkRecords>
-  /** Indexed by id. */
+  /** The stages of all jobs, indexed by stage id. */
   stages: SparkStage[]
-  /** The stages that have all their input, and tasks that wait for an executor. */
+  /** The ids of the stages whose input is complete, but which still have tasks that wait for a free executor. */
   queuedStages: number[]
   /** Every task of this application, by id, in launch order. The scheduler never reads it. */
   tasks: Record<string, LaunchedTask>
@@ -151,7 +159,10 @@ export interface SparkDriverState {
   mapOutputs: Record<string, string>
   /** The executor of each cached partition, by `rddBlockId`. */
   cacheLocations: Record<string, string>
-  /** Every partition and shuffle file that a task has reported. `lost`: its executor was lost, and it is still missing. */
+  /**
+   * Every partition and shuffle file that was ever computed. An entry is `lost` from the loss of its executor until it
+   * is computed again.
+   */
   blockHistory: Record<string, 'computed' | 'lost'>
   isProbingLostExecutors: boolean
 }
@@ -169,12 +180,12 @@ export interface SparkExecutorState {
   incarnation: number
   /** The application to which the cache, the files and the history belong. */
   application: number
-  /** The `sequence` of the latest task. */
+  /** The sequence number of the last task that this executor accepted. A task with a lower number is outdated. */
   sequence: number
   running: RunningSparkTask | null
-  /** By `rddBlockId`. */
+  /** The cached partitions, keyed by `rddBlockId`. */
   cache: Record<string, SparkRecords>
-  /** By `shuffleFileId`. */
+  /** The blocks of each shuffle file, keyed by `shuffleFileId`. */
   shuffleFiles: Record<string, readonly SparkRecords[]>
   /** The outcome of the latest task, which is sent again if the driver did not receive it. */
   outcome: TaskOutcome | null

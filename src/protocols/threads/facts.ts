@@ -4,7 +4,7 @@ import type { ThreadsConfig } from './config.ts'
 import type { ThreadViolation } from './releasedCodes.ts'
 import type { MemoryAccess, MemoryAccessResult, ThreadsCommand, ThreadsMessage, ThreadsTimer } from './state.ts'
 
-/** The meaning of a line in the terms of its program. */
+/** The facts that describe a line in the words of its example program, such as a haircut instead of an increment. */
 export type ThreadProgramFact = FactOf<{
   localIncremented: { value: number }
   /** `count` is the number of threads in the critical section afterward. */
@@ -37,7 +37,10 @@ export type ThreadsFact =
 
       accessStarted: { access: ThreadsMessage }
       accessPerformed: { access: ThreadsMessage; thread: Address }
-      /** `guard` is the lock of a condition variable. `lockNoun` is that of the program. */
+      /**
+       * `guard` is the lock that belongs to a condition variable. `lockNoun` is the program's word for a lock, such as
+       * "fork".
+       */
       accessAnswered: {
         access: MemoryAccess
         answer: MemoryAccessResult

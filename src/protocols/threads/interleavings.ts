@@ -13,7 +13,8 @@ export function threadInterleavingsOf(
   const question = createModelCheckQuery(threadsProtocol, { ...scenario, actions: [], may: [] }, 0, { settles: true })
   return new InterleavingCounter(question, (world) => {
     const outcome = new ThreadsSnapshot(world).outcome as NonNullable<ThreadsSnapshot['outcome']>
-    // Results are grouped and sorted by `words`, so it is the released code and not the text on the page.
+    // `words` is the outcome's fixed code and not its displayed text, because results are grouped and sorted by it and
+    // must not change.
     return { words: encodeThreadsOutcome(outcome), isWrong: outcome.isWrong }
   })
 }

@@ -13,7 +13,9 @@ export interface ThreadLocalContext {
   readonly locals: Record<string, number>
 }
 
-/** The result that a line gets from a shared memory access or from a message. */
+/**
+ * The value that a line gets from a shared memory access or from a message. `before` is the value before the access.
+ */
 export interface ReceivedValue {
   readonly value: number
   readonly before: number

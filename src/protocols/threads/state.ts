@@ -72,7 +72,10 @@ export interface ThreadState {
   round: number
   locals: Record<string, number>
   inbox: ThreadInboxMessage[]
-  /** The released code of the thread's latest safety violation, because a run's hash covers this field. Null if none. */
+  /**
+   * The code (see releasedCodes.ts) of the thread's latest safety violation, or null. The hash of a run includes this
+   * string.
+   */
   wrong: string | null
 }
 

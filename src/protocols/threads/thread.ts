@@ -100,7 +100,9 @@ function block(thread: ThreadState, fact: ThreadsFact | undefined, ctx: ThreadsC
   ctx.note?.({ kind: 'threadBlocked', line: thread.line as string })
 }
 
-/** @param fact The action of the line. The program's own fact for the line replaces it. */
+/**
+ * Completes the current line and moves to the next one. It reports `fact`, unless the line defines a fact of its own.
+ */
 function finishLine(
   code: ThreadProgramCode,
   thread: ThreadState,

@@ -6,7 +6,10 @@ export interface TiersRequest {
 }
 
 export interface TiersResponse {
-  /** For a page, the version of its oldest part. Null if no reply arrived. */
+  /**
+   * The version that was written or, for a page that was read, the version of its oldest part. Null if no reply
+   * arrived.
+   */
   readonly version: number | null
   /** The number of parts or acks that never arrived. */
   readonly missing: number

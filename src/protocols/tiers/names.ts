@@ -9,10 +9,13 @@ export const BACKGROUND_JOBS_NODE = 'jobs'
 
 export const rangeFromOne = (count: number): readonly number[] => integersBetween(1, count)
 
-/** Precomputed, because a load test looks up a name millions of times. */
+/**
+ * The replicas' names, such as "3a", by shard. They are precomputed because a load test looks them up millions of
+ * times.
+ */
 const REPLICA_NAMES = rangeFromOne(TIERS_LIMITS.shards).map((shard) => 'abc'.split('').map((letter) => shard + letter))
 
-/** Shards are numbered from 1, and their replicas from 0. */
+/** Returns a replica's name, such as "3a". Shards are numbered from 1, and their replicas from 0. */
 export const getShardReplicaName = (shard: number, replicaIndex: number): string =>
   REPLICA_NAMES[shard - 1]?.[replicaIndex] as string
 

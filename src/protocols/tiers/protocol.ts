@@ -28,8 +28,8 @@ import { loadBalancerRole, tiersUserRole } from './userAndBalancer.ts'
 import { createWebServerRole } from './webServer.ts'
 
 /**
- * For the model checker, the hedge timer races with the replies. Statistics counters are ignored, because they do not
- * affect a page.
+ * The model checker's settings. The hedge timer may fire before or after any reply. Statistics such as cache hits are
+ * ignored when states are compared, because they never affect a reply.
  */
 const tiersModelCheckSpec: ModelCheckSpec<TiersNodeState, TiersMessage, TiersTimer> = {
   classifyTimer: (timer) => (timer.do === 'timeout' ? 'timeout' : 'work'),

@@ -18,7 +18,7 @@ const HANDLER_NAMES = ['init', 'onStart', 'onMessage', 'onTimer', 'onRecover'] a
 const PROTOCOL_KEYS = ['nodes', 'durable', ...HANDLER_NAMES, 'commands', 'invariants']
 const NODE_NAME = new RegExp(`^[A-Za-z0-9][\\w-]{0,${PROTOCOL_LIMITS.nodeNameCharacters - 1}}$`)
 
-/** A mistake in the default export. `key` is the property at which the editor should mark it. */
+/** A mistake in the object that the user's module exports. The editor marks the error at the property named `key`. */
 class DescriptionError extends Error {
   readonly key: string
 
@@ -37,7 +37,10 @@ export function parseProtocolDescription(source: string, outline: SandboxValueOu
   }
 }
 
-/** A misspelled durable field would be lost in a crash without any sign of the cause. */
+/**
+ * Throws if `durable` lists a field that no initial state has. Without this check, a misspelled name would make a node
+ * lose the real field in a crash, with no hint why.
+ */
 export function assertDurableFieldsExist({ source, durable, fieldOrders }: ProtocolModule): void {
   const fields = [...new Set(fieldOrders.flat())]
   const unknown = durable.find((field) => !fields.includes(field))
@@ -141,7 +144,10 @@ function suggest(given: string, names: readonly string[]): string | undefined {
   return similar.length > 0 ? formatSuggestions(similar) : undefined
 }
 
-/** The interpreter knows no positions of properties, so search the source. The default export is the fallback. */
+/**
+ * Creates an error that points to a property of the exported object. The interpreter cannot report where a property is,
+ * so this searches the source text. If the property is not found, the error points to `export default`.
+ */
 function errorAtKey(source: string, key: string, reason: string): UserCodeError {
   const start = source.search(/\bexport\s+default\b/)
   const word = /^\w+/.exec(key)?.[0] ?? 'default'

@@ -7,11 +7,11 @@ export const PROTOCOL_FILE_NAME = 'protocol.js'
 export interface ProtocolCallFailure extends SandboxFailure {
   /** The index of the invariant that was running. */
   readonly invariant?: number
-  /** The variables outside the handlers that hold objects. */
+  /** The names of the variables that are declared outside the handlers and hold frozen objects. */
   readonly constants?: readonly string[]
 }
 
-/** The interpreter's errors for a change to a frozen object. */
+/** Matches the errors that the interpreter throws when code changes a frozen object. */
 export const READ_ONLY_ERROR = /^TypeError: .*(read-only|not extensible|could not delete)/
 
 /** Matches an expression that changes an object, such as `log.push(` or `config.count++`, and captures its variable. */
@@ -19,7 +19,10 @@ const OBJECT_CHANGE =
   /(?<![\w$.])(?:this\.(?=#))?(#?[\w$]+)(?:(?:\.[\w$]+|\[[^\]]*\])+\s*(?:\+\+|--|[-+*/|&?]*=(?!=))|(?:\.[\w$]+|\[[^\]]*\])*\.(?:push|pop|shift|unshift|splice|sort|reverse|fill)\()/g
 const MAX_SEARCHED_LINE_LENGTH = 500
 
-/** The interpreter's error for a frozen object does not say which variable holds the object. */
+/**
+ * If the code has changed a frozen object, adds the name of its variable to the failure. The interpreter's own message
+ * does not include the name.
+ */
 export function nameChangedConstant(failure: ProtocolCallFailure, source: string): ProtocolCallFailure {
   if (!READ_ONLY_ERROR.test(failure.problem)) return failure
   const { line = 0 } = findPositionInStack(failure.stack, PROTOCOL_FILE_NAME)

@@ -4,7 +4,7 @@
 import type { AnyNode, ClassBody } from 'acorn'
 import { assignmentTargetOf, isFunctionNode, namesInPattern, type SyntaxNode } from './syntaxTree.ts'
 
-/** A module with added calls. All its lines keep their numbers. */
+/** The user's module with the reporting calls inserted. No line breaks are inserted, so line numbers stay the same. */
 export interface InstrumentedModule {
   readonly code: string
   /** Converts a column of `code` to the column in the user's text. */
@@ -17,7 +17,10 @@ interface Insertion {
   readonly isClosing?: boolean
 }
 
-/** Returns the call that reports those of the variables that can outlive the function `owner`, or an empty string. */
+/**
+ * Returns the source of a call to `__watch` for the variables in `names` that a closure can still use after the
+ * function `owner` has returned. Returns an empty string if there are none.
+ */
 type WatchCallFormatter = (names: readonly string[], owner: AnyNode | undefined) => string
 
 export function instrumentProtocol(source: string, nodes: readonly SyntaxNode[]): InstrumentedModule {
@@ -42,7 +45,10 @@ export function instrumentProtocol(source: string, nodes: readonly SyntaxNode[])
 const formatWatchedVariable = (name: string, isAssigned: boolean): string =>
   `[${JSON.stringify(name)},${isAssigned},()=>${name.startsWith('#') ? 'this.' : ''}${name}]`
 
-/** Compares only names, so it may report too many variables. That costs time, but it cannot cause an error. */
+/**
+ * Finds captured variables by name and ignores scopes, so it may watch too many variables. That is slower, but
+ * harmless.
+ */
 function createWatchCallFormatter(nodes: readonly SyntaxNode[]): WatchCallFormatter {
   const assigned = new Set(nodes.flatMap(({ node }) => namesInPattern(assignmentTargetOf(node))))
   const users = new Map<string, Set<AnyNode>>()
@@ -103,7 +109,10 @@ function watchVariables({ node, owner }: SyntaxNode, format: WatchCallFormatter)
   }
 }
 
-/** A field's initializer runs for each instance, and it can read the private fields. */
+/**
+ * Returns two extra class fields whose initializers report the private fields. Only code inside the class can read
+ * those.
+ */
 function formatFieldWatchers({ body }: ClassBody): string {
   const format = (isStatic: boolean) => {
     const fields = body.flatMap((member) =>
@@ -118,7 +127,10 @@ function formatFieldWatchers({ body }: ClassBody): string {
 
 const MAY_BE_COPY = ['ObjectExpression', 'CallExpression', 'ConditionalExpression', 'Identifier']
 
-/** Reports `state = { ...state }`, and the unused result of `update(state)`. */
+/**
+ * Inserts calls that detect updates to a copy of the state, such as `state = { ...state }` or a call `update(state)`
+ * whose result is ignored.
+ */
 function reportCopies({ node, owner, line }: SyntaxNode, nodes: readonly SyntaxNode[]): Insertion[] {
   const isParameter = (item: AnyNode) =>
     item.type === 'Identifier' &&
@@ -130,7 +142,7 @@ function reportCopies({ node, owner, line }: SyntaxNode, nodes: readonly SyntaxN
   }
   if (node.type !== 'AssignmentExpression' || node.operator !== '=' || !isParameter(node.left)) return []
   const [name] = namesInPattern(node.left)
-  // The caller of such a function gets the copy, so the update is not lost yet.
+  // If the function returns the reassigned parameter, its caller may still store the copy, so the update is not lost.
   const isReturned = nodes.some(
     (other) =>
       other.owner === owner && other.node.type === 'ReturnStatement' && namesInPattern(other.node.argument)[0] === name,

@@ -2,11 +2,11 @@ export const PROTOCOL_LIMITS = {
   sourceCharacters: 50_000,
   nodes: 50,
   nodeNameCharacters: 16,
-  /** The names of timers, commands and invariants. */
+  /** The maximum length of the name of a timer, a command or an invariant. */
   nameCharacters: 80,
   commands: 20,
   invariants: 20,
-  /** Sizes are measured as JSON. */
+  /** The maximum size of a node's state. This size and the next are the length of the value as JSON. */
   stateCharacters: 20_000,
   messageCharacters: 10_000,
   nestingDepth: 32,
@@ -18,7 +18,7 @@ export const PROTOCOL_LIMITS = {
   /** The size of all messages and other effects of one call. */
   effectCharactersPerCall: 200_000,
   memoryBytes: 16 * 2 ** 20,
-  /** In units of work: see sandbox/metering.ts. */
+  /** The computation that one call of a handler may do, in the units of work that sandbox/metering.ts defines. */
   workPerCall: 10_000_000,
   workPerRun: 300_000_000,
 } as const

@@ -15,7 +15,7 @@ import { listSyntaxNodes, type SyntaxNode } from './syntaxTree.ts'
 import type { ProtocolModule, ProtocolNodeState } from './types.ts'
 
 
-/** Loading parses the module and runs `init` for every node. */
+/** Loading a module may do more work than one call, because it parses the module and runs `init` for every node. */
 const WORK_PER_LOAD = 4 * PROTOCOL_LIMITS.workPerCall
 const MAX_OUTLINE_CHARACTERS = 100_000
 
@@ -23,14 +23,14 @@ const MAX_OUTLINE_CHARACTERS = 100_000
 export interface EvaluatedProtocol {
   readonly module: ProtocolModule
   readonly snapshot: SandboxSnapshot
-  /** Makes a failure refer to the user's text instead of the instrumented code. */
+  /** Converts the positions in a failure from the instrumented code to the user's original code. */
   locate(failure: ProtocolCallFailure): ProtocolCallFailure
 }
 
 interface SandboxCall {
   readonly operation: 'init' | 'handle' | 'check' | 'trace'
   readonly json: string
-  /** The work that the call may do. The work that it did is subtracted. */
+  /** The remaining units of work. The call subtracts the units that it uses. */
   readonly budget: SandboxWorkBudget
   toError(failure: ProtocolCallFailure): UserCodeError
 }
@@ -105,7 +105,7 @@ export class ProtocolInterpreter {
     const { operation, json, budget } = call
     const toError = (failure: ProtocolCallFailure) => call.toError(locate(failure))
     this.#interpreter.reset(PROTOCOL_LIMITS.memoryBytes, snapshot)
-    // A module with large constants makes every reset slow, so it pays for them.
+    // Large constants in the module make the snapshot slow to restore, so that time counts toward the work limit.
     budget.remaining -= Math.ceil((snapshot.heap.length - this.#withoutModule.heap.length) / SNAPSHOT_BYTES_PER_WORK_UNIT)
     return runWithinSandboxLimits(this.#interpreter, budget, toError, () => {
       const reply = parseSandboxReply(this.#enter(operation, json), toError)
@@ -115,7 +115,10 @@ export class ProtocolInterpreter {
     })
   }
 
-  /** A syntax error has the interpreter's wording, as in jobs and Spark programs. */
+  /**
+   * Parses the module with Acorn. For a syntax error, it throws the interpreter's message instead of Acorn's, so that
+   * the wording is the same as in MapReduce jobs and Spark programs.
+   */
   #parse(source: string): SyntaxNode[] {
     try {
       return listSyntaxNodes(source)

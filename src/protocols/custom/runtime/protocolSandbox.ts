@@ -15,11 +15,11 @@ import type {
   SourceLineRange,
 } from './types.ts'
 
-/** Each entry holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
+/** The cache is small, because each module holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
 const MAX_CACHED_MODULES = 8
 
 const interpreter = createLazyInterpreter(async () => (await import('./protocolInterpreter.ts')).ProtocolInterpreter.load())
-/** Keyed by source. Errors are cached too, because finding an infinite loop takes time. */
+/** The evaluated modules, keyed by source code. Errors are cached too, because detecting an infinite loop is slow. */
 const cache = new Map<string, EvaluatedProtocol | UserCodeError>()
 
 /** Loads the interpreter. The other functions are synchronous, so this must finish first. */
@@ -38,8 +38,9 @@ export function runProtocolHandler(module: ProtocolModule, call: ProtocolHandler
     toProtocolCodeError(failure, `at node ${node} in ${name}`, lines.from)
   const evaluated = getEvaluated(module.source)
   const budget = { remaining: PROTOCOL_LIMITS.workPerCall }
-  // A handler stops at the first choice that has no answer yet, and then starts again. The driver's `choose` therefore
-  // never runs inside the interpreter, and it is free to throw or to call the sandbox itself.
+  // When the handler calls `ctx.choose` and `choices` has no answer yet, the sandbox stops it. We then get an answer
+  // from `call.choose` and run the handler again from the start. So `call.choose` never runs inside the interpreter,
+  // and may safely throw or use the sandbox itself.
   const choices: number[] = []
   for (;;) {
     const json = JSON.stringify(withSortedKeys([node, state, input, choices]))
@@ -75,7 +76,10 @@ export function traceProtocolInvariants(
   return outcome instanceof UserCodeError ? undefined : (outcome.reply as InvariantRead[][])
 }
 
-/** Throws a `UserCodeError` if an invariant fails on the initial states, or takes its argument for one node's state. */
+/**
+ * Throws a `UserCodeError` if an invariant throws on the initial states, or if it treats its argument (the array of all
+ * states) as the state of one node.
+ */
 export function validateProtocolInvariants(module: ProtocolModule): void {
   const traces = traceProtocolInvariants(module, module.initialStates) ?? []
   for (const [i, { name, lines }] of module.invariants.entries()) {
@@ -110,8 +114,8 @@ export function findHandlerLines(module: ProtocolModule, input: ProtocolHandlerI
 }
 
 /**
- * Code can observe the order of keys, but the model checker treats states that differ only in that order as one state.
- * Sorting makes them the same for the code too.
+ * Returns a deep copy with sorted keys. The model checker treats states that differ only in key order as equal, so the
+ * user's code must not be able to tell them apart.
  */
 function withSortedKeys<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value

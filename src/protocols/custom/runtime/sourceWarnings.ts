@@ -46,7 +46,10 @@ function warnOfUnusedValue({ node, line }: SyntaxNode): string | undefined {
     : undefined
 }
 
-/** Every comparison of the undefined result with a number is false. */
+/**
+ * Finds mistakes such as `list.filter(f).size` or `new Set(x).length`. The value is undefined, so comparisons fail
+ * silently.
+ */
 function warnOfWrongSize({ node, line }: SyntaxNode): string | undefined {
   const name = propertyNameOf(node)
   if (node.type !== 'MemberExpression' || name === undefined) return undefined
@@ -132,7 +135,10 @@ function warnOfUnstoredCopy({ node, owner, line }: SyntaxNode, nodes: readonly S
     : undefined
 }
 
-/** With the flag g or y, a regular expression remembers where its last match ended. The sandbox forgets this position. */
+/**
+ * Warns of a regular expression with the flag g or y that several calls share. In ordinary JavaScript, it continues
+ * after its last match. In the sandbox it starts again at position 0, because the memory is reset before each call.
+ */
 function warnOfSharedPattern({ node, parent, owner, line }: SyntaxNode, nodes: readonly SyntaxNode[]) {
   const isConstructor = 'callee' in node && namesInPattern(node.callee)[0] === 'RegExp'
   const flags = isConstructor ? (node.arguments[1] as { value?: unknown })?.value : 'regex' in node && node.regex?.flags

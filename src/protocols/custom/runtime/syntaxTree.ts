@@ -1,7 +1,7 @@
 import { type AnyNode, type Function as FunctionNode, type Pattern, parse } from 'acorn'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 
-/** A node of a module's syntax tree, with its surroundings. */
+/** A node of a module's syntax tree, with its line, its parent and the function that contains it. */
 export interface SyntaxNode {
   readonly node: AnyNode
   readonly line: number

@@ -43,7 +43,7 @@ export interface ProtocolModule {
 /** One access of an invariant to its argument. The path starts with the index of a node. */
 export interface InvariantRead {
   readonly path: readonly string[]
-  /** Set if the invariant listed the keys of the object at the path. */
+  /** True if the invariant listed the keys of the object at `path`, for example with `Object.keys`. */
   readonly isKeys?: true
 }
 
@@ -65,7 +65,7 @@ export interface ProtocolHandlerCall {
   readonly node: string
   readonly state: ProtocolNodeState
   readonly input: ProtocolHandlerInput
-  /** Answers one `ctx.choose` with an index into `options`, which is never empty. */
+  /** Decides one call of `ctx.choose`, and returns the index of the chosen option. `options` is never empty. */
   choose(options: readonly ProtocolJson[]): number
 }
 

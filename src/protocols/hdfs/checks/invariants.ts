@@ -62,8 +62,9 @@ export const findUnderReplicatedBlocks: UnderReplicationSearch = (cluster) => {
 }
 
 /**
- * Returns a search that reads only the changed files while all blocks are fully replicated and the same workers are
- * down. The file table must not be modified in place while the search is in use.
+ * Returns a faster version of `findUnderReplicatedBlocks` for use after every step. If all blocks were fully replicated
+ * last time and the same workers are down, it checks only the files that have changed. It finds them by comparing
+ * references, so the file table must not be modified in place.
  */
 export function createCachedUnderReplicationSearch(): UnderReplicationSearch {
   let last:

@@ -4,9 +4,13 @@ import { acknowledgedBlocks, writerIdForUserOperation } from '../namenode/writeL
 import type { NamenodeState } from '../state.ts'
 
 /**
- * `written`: the writer closed the file. `refused`: the name was taken. `recovered`: the lease expired, and the namenode
- * closed the file. `open`: the writer still holds the lease. `failed`: the write ended without a file. `pending`: the
- * writer has no answer and holds no lease.
+ * How a user's write has ended so far.
+ * - `written`: the writer closed the file.
+ * - `refused`: the file name was already in use.
+ * - `recovered`: the lease expired, and the namenode closed the file.
+ * - `open`: the writer still holds the lease.
+ * - `failed`: the write ended without a file.
+ * - `pending`: the writer has no answer and holds no lease.
  */
 type HdfsWriteOutcome = 'written' | 'refused' | 'recovered' | 'open' | 'failed' | 'pending'
 

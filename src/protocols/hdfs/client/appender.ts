@@ -98,7 +98,8 @@ function onRecordBufferedByReplica(
   append.phase = 'append'
   const primary = replicas[0] as string
   ctx.send(primary, { kind: 'append', writer, record, block: block as string, stamp })
-  // Allow three hops, because the primary may have to request a lease and must wait for the secondaries.
+  // Allow the time of three requests, because the primary may first ask for a lease, and then waits for the
+  // secondaries.
   restartTimer(append, settings.replyTimeout(0, 3), ctx)
   ctx.note?.({ kind: 'appendRequested', block: block as string, primary })
 }

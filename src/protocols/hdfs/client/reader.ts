@@ -11,7 +11,7 @@ import type { FileReadProgress } from '../state.ts'
 
 
 
-/** Starts reading the bytes `from` .. `to` of a file. `reader` is the id of this read. */
+/** Starts reading a file from offset `from` up to, but excluding, offset `to`. `reader` is the id of this read. */
 export function startFileRead(
   reader: string,
   file: string,

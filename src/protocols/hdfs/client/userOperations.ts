@@ -86,7 +86,7 @@ export function handleHdfsClientEvent(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): boolean {
-  // An acknowledgment that has not reached the start of the pipeline is for this node's datanode.
+  // Only the acknowledgment at position 0 of the pipeline is for the writer. Any other is for this node's datanode.
   if (event.kind === 'stored' && event.at > 0) return false
   switch (event.kind) {
     case 'located':

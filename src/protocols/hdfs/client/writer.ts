@@ -96,8 +96,8 @@ function onBlockStored(
 }
 
 /**
- * Excludes the datanodes that the pipeline continued without, and returns them. Like Hadoop's client, the writer does
- * not use a failed datanode for the later blocks of the file.
+ * Adds the datanodes that did not store the block to `write.excluded`, and returns them. Like Hadoop's client, the
+ * writer avoids a failed datanode for the rest of the file.
  */
 function excludeSkippedDatanodes(
   write: FileWriteProgress,
@@ -106,7 +106,8 @@ function excludeSkippedDatanodes(
 ): string[] {
   if (!isHdfsOnly || !lines.forwards) return []
   const skipped = write.pipeline.filter((name) => !replicas.includes(name))
-  // The writer may have timed out on a first datanode that was only waiting for the rest of the pipeline.
+  // An excluded datanode that has stored the block after all is allowed again. It may have seemed dead only because it
+  // was waiting for the rest of the pipeline.
   if (skipped.length > 0 || write.excluded.length > 0)
     write.excluded = [...write.excluded.filter((name) => !replicas.includes(name)), ...skipped]
   return skipped

@@ -88,10 +88,9 @@ export function onPipelineTimeout(
 }
 
 /**
- * A block report of thousands of blocks is too slow to simulate at every heartbeat. A datanode that stores a block
- * beyond
- * the first `blocks` blocks of a large file sends a report only once in `heartbeats` heartbeats. Hadoop waits six
- * hours.
+ * Makes block reports rare for very large files, because simulating a long report at every heartbeat is too slow. If a
+ * datanode stores a block whose index is at least `blocks`, only one in `heartbeats` of its heartbeats carries a
+ * report. (Hadoop sends a report every six hours.)
  */
 const RARE_REPORTS = { blocks: 100, heartbeats: 200 } as const
 

@@ -10,8 +10,10 @@ type Message = PendingMessage<MapReduceMessage>
 
 
 /**
- * Returns one message of a write pipeline or of a record's push as an ample set. No timer fires while the message is in
- * flight, and its handler ends no operation and sends no file data to the namenode. Valid only without injected faults.
+ * Partial-order reduction: finds a message of a write pipeline or a record push that is independent of all other
+ * events, so the model checker need only try delivering it first (an ample set). This is safe because no timer fires
+ * while the message is in flight, and its handler cannot change an invariant. It is valid only if no faults are
+ * injected.
  */
 export function findIndependentPipelineMessage(context: Context): readonly Message[] | undefined {
   const found = context.messages.find(({ to, message }) => {
@@ -61,8 +63,9 @@ const messagesOfWriter = (writer: string, { messages }: Context) =>
   messages.filter(({ message }) => 'writer' in message && message.writer === writer)
 
 /**
- * Nobody can locate the unacknowledged block of an open file, so only its writer's messages and the deletion of the
- * file can touch it. Storing the block is invisible, because an open file already counts as pending repair work.
+ * Whether this message is the only event that can touch its block. Readers cannot see the unacknowledged block of an
+ * open file, so only the writer's other messages or a deletion of the file could conflict. Storing the block changes no
+ * invariant, because the replication check already waits while a file is open.
  */
 function isOnlyAccessToBlock({ writer }: HdfsMessageOf<'allocated' | 'write' | 'stored'>, context: Context): boolean {
   const file = (context.world.state(NAMENODE) as NamenodeState).open[writer]?.file
@@ -75,8 +78,8 @@ function isOnlyAccessToBlock({ writer }: HdfsMessageOf<'allocated' | 'write' | '
 }
 
 /**
- * Whether the writer's messages all belong to one push, and none is a duplicate. They then only fill buffers that
- * nobody reads before the last acknowledgment has arrived.
+ * Whether all of the writer's messages in flight belong to one push of a record, with no duplicates. Their order then
+ * does not matter, because they only fill buffers that are read after the last acknowledgment has arrived.
  */
 function isOnlyPushInFlight({ writer }: HdfsMessageOf<'push' | 'pushed'>, context: Context): boolean {
   const awaited: Address[] = []
@@ -93,7 +96,10 @@ function isOnlyPushInFlight({ writer }: HdfsMessageOf<'push' | 'pushed'>, contex
   return new Set(all).size === all.length && all.every((datanode) => append.replicas.includes(datanode as string))
 }
 
-/** Whether a remaining action can decide whether this message or the next message is lost. */
+/**
+ * Whether a crash, recovery or network change that is still to come could affect the delivery of this message, or of
+ * the messages that its handler sends.
+ */
 function canBeDisconnected(receiver: Address, nextNodes: readonly Address[], { actions }: Context): boolean {
   return actions.some(({ do: verb, node }) => {
     if (verb === 'crash') return node === receiver || node === NAMENODE

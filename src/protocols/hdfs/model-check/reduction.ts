@@ -26,13 +26,13 @@ export function createHdfsReduction(
     (property === 'AppendedAtLeastOnce' && countActions(scenario, 'append') === 0)
   return {
     ...(hasNothingToCheck && { isDecided: () => true }),
-    // Each read is checked once, when it returns.
+    // Each read is checked when it returns, so the verdict cannot change after the last read has returned.
     ...(property === 'ReadsReturnWhatWasWritten' && { isDecided: (world) => countReturnedReads(world) === reads }),
     ...(PROPERTIES_WITHOUT_HISTORY.includes(property ?? '') && {
       relevantResult: () => 'returned',
       isOrderRelevant: () => false,
     }),
-    // The search has no clock.
+    // The model checker does not simulate time, so advancing the clock changes nothing.
     hasNoEffect: (action) => action.do === 'advance',
     canonicalState: withoutFinishedOperations,
     ...(isFaultFree && { ampleSet: findIndependentPipelineMessage }),
@@ -51,7 +51,8 @@ const countReturnedReads = ({ operations }: World<MapReduceState>): number =>
   ).length
 
 /**
- * Reduces each finished read, write and append to its phase. The handlers read nothing else of a finished operation.
+ * Drops everything but the phase from each finished read, write and append, so that more states count as equal. This is
+ * safe because the handlers read only the phase of a finished operation.
  */
 function withoutFinishedOperations(state: MapReduceState): MapReduceState {
   if (state.role !== 'client' && state.role !== 'worker') return state
@@ -64,7 +65,10 @@ function withoutFinishedOperations(state: MapReduceState): MapReduceState {
   }
 }
 
-/** An append reads `pushed` only while it pushes its record, and then only as a set. */
+/**
+ * Sorts `pushed`, or empties it after the push phase, so that states that differ only in the order of acknowledgments
+ * count as equal.
+ */
 const withSortedAcknowledgments = (
   appends: Record<string, RecordAppendProgress>,
 ): Record<string, RecordAppendProgress> =>

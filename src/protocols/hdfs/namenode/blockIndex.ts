@@ -82,10 +82,12 @@ export function filesWithBlockWhere(n: NamenodeState, test: BlockTest): [string,
   )
 }
 
-/** Searching fewer files is cheaper than remembering where a block was found. */
+/**
+ * A block's file is remembered only if finding it took at least this many files. A shorter search is cheap to repeat.
+ */
 const MIN_FILES_SEARCHED = 32
 
-/** The file in which a long search last found each block. It may be outdated or from another run, so it is verified. */
+/** The file in which each block was last found. An entry may be outdated or from another run, so it is only a hint. */
 const likelyFileOfBlock = new Map<BlockId, string>()
 
 /** Finds a block among the complete files. */

@@ -68,8 +68,8 @@ export function processBlockReport(
 }
 
 /**
- * Whether a report lists exactly the replicas that the namenode knows on this datanode, and no surplus replica. The
- * frequent reports of an empty datanode do not scan a large file.
+ * Whether a block report lists exactly the replicas that the namenode expects on this datanode, and none of them is
+ * surplus. This check is fast, and lets most reports skip the full comparison.
  */
 function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly BlockId[], wanted: number): boolean {
   // A datanode usually lists its blocks in the order of the files. The set is needed only after the first difference.
@@ -152,6 +152,7 @@ export function hasUnreportedBlockChanges({
       }
     }
   }
-  // Every known replica is on its disk, so any further block is unknown to the namenode.
+  // The loop found every expected replica. So if a disk holds more blocks than expected, the namenode does not know
+  // them.
   return [...disks].some(([name, blocks]) => Object.keys(blocks).length > (knownCounts.get(name) ?? 0))
 }

@@ -26,7 +26,7 @@ import {
   rememberWritePipeline,
 } from './writeLeases.ts'
 
-/** The namenode. It manages file names, blocks and replica locations. File data never passes through it (H2). */
+/** The namenode manages file names, blocks and replica locations. File data never passes through it. */
 export function namenodeRole(settings: MapReduceSettings): MapReduceRole<NamenodeState> {
   return {
     onMessage(n, message, from, ctx) {

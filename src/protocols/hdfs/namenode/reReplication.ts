@@ -18,7 +18,7 @@ import { chooseReplicaTargets, datanodeHasRoom } from './replicaPlacement.ts'
 const MAX_STREAMS = 2
 const MAX_URGENT_STREAMS = 4
 
-/** Each round starts at most this many transfers per live datanode. */
+/** At each tick, the namenode starts at most this many transfers for each live datanode. */
 const MAX_TRANSFERS_PER_DATANODE = 2
 
 /** Returns the number of datanodes that should store each block. */
@@ -52,7 +52,10 @@ export function reReplicationPriority(live: number, wanted: number): number {
   return 3 * live < wanted ? 1 : 2
 }
 
-/** Returns a test for whether a block has too few live replicas, or has all of them in one of several racks. */
+/**
+ * Returns a test for whether a block needs a new replica: it has too few live replicas, or all of them are in one rack
+ * although the cluster has several.
+ */
 function createUnderReplicationTest(n: NamenodeState): (block: Pick<BlockInfo, 'replicas'>) => boolean {
   const wanted = targetReplicaCount(n)
   const racks = new Set(Object.values(n.datanodes).flatMap(({ alive, rack }) => (alive ? [rack] : [])))
@@ -76,7 +79,8 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
   const isUnderReplicated = createUnderReplicationTest(n)
   const found: UnderReplicatedBlock[] = []
   for (const [file, blocks] of filesWithBlockWhere(n, isUnderReplicated)) {
-    // Many blocks share one list of replicas (see `freezeBlockInfo`). The value is null for a healthy list.
+    // Caches the live datanodes of each list of replicas, because many blocks share a list. Null means that no repair
+    // is needed.
     const liveByReplicas = new Map<readonly string[], readonly string[] | null>()
     for (let index = 0; index < blocks.length; index++) {
       const info = blocks[index] as BlockInfo
@@ -121,7 +125,8 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
   const outgoingStreamsOf = (datanode: string) => streams.get(datanode) ?? 0
   const addStream = (from: string) => streams.set(from, outgoingStreamsOf(from) + 1)
   for (const { copy } of n.lacking) if (copy !== null) addStream(copy.from)
-  // If one block finds no source or no target, neither does the next block with the same replicas and size.
+  // Remembers the lists of replicas and block sizes for which no transfer was possible, so that equal blocks are
+  // skipped.
   const blockedSizes = new Map<readonly string[], number>()
   const live = Object.values(n.datanodes).filter(({ alive }) => alive).length
   const transfers: ReplicaTransfer[] = []
@@ -173,7 +178,8 @@ export function onReplicaReceived(
   if (info !== undefined && !info.replicas.includes(from)) setReplicasOfBlock(n, block, [...info.replicas, from])
   if (completeBlockMove(n, block, from, ctx)) return
   const updated = findBlockById(n, block)?.info
-  // Only large files have more blocks than this limit. Rebuilding the list for each of their replicas would be slow.
+  // Only a run with large files has more blocks than this limit. There, rebuilding the whole list for each new replica
+  // would be slow, so only this block's entry is updated.
   if (
     updated !== undefined &&
     n.lacking !== undefined &&

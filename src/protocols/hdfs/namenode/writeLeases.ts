@@ -98,7 +98,10 @@ function recoverableBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
   })
 }
 
-/** Deleting an open file ends its lease, so that its writer cannot complete it. Returns whether the file was open. */
+/**
+ * Deletes a file that a user is still writing, and revokes the lease so that the writer cannot close it. Returns false
+ * if no such file is open.
+ */
 export function deleteOpenFile(n: NamenodeState, file: string): boolean {
   const writer = Object.keys(n.open).find((item) => isWriterIdOfUser(item) && n.open[item]?.file === file)
   if (writer === undefined) return false

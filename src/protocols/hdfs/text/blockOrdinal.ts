@@ -1,4 +1,6 @@
-/** A block by its position in a file: "1st block" for index 0. A plain number would be mistaken for a block ID. */
+/**
+ * Formats a block's position in its file, such as "1st block" for index 0. A plain number would look like a block id.
+ */
 export function formatBlockPositionInFile(index: number): string {
   const position = index + 1
   const isTeen = Math.floor(position / 10) % 10 === 1

@@ -3,7 +3,7 @@ import type { BalancerOutcome, BlockMove, PlacementReason } from '../state.ts'
 
 export const formatDiskUsage = (fraction: number) => `${Math.round(fraction * 100)}%`
 
-/** A short note beside the name of the chosen datanode. */
+/** Returns a few words that say why a datanode was chosen for a replica, such as "different rack". */
 export function formatPlacementReason(reason: PlacementReason): string {
   switch (reason.kind) {
     case 'writer':

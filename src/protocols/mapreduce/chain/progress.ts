@@ -24,7 +24,10 @@ export function chainProgressOf({
   })
 }
 
-/** Whether a worker's tasks belong to this job. In a chain, they belong to an earlier job until a message arrives. */
+/**
+ * Whether the tasks on a worker belong to this job. In a chain of jobs, a worker keeps the tasks of the previous job
+ * until it receives the first message of the next job.
+ */
 export function hasTasksOfJob(worker: MapReduceWorkerState, job: MapReduceJob | null | undefined): boolean {
   return job?.chain === undefined || worker.chain?.run === job.run
 }

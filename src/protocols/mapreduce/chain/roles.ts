@@ -1,5 +1,6 @@
-// The master and the workers run each job of a chain like a single job. The roles in this file select the settings of
-// the current job, and keep delayed messages of an earlier job away from it: every job has a map task 0, for example.
+// In a chain of jobs, the master and the workers run each job like a single job. The roles in this file select the
+// current job's settings, and ignore delayed messages of earlier jobs. Such messages could otherwise be confused with
+// current ones, because task numbers start at 0 in every job.
 
 import { killAllAttempts } from '../roles/workerRole.ts'
 import { clearTimer } from '../requestTimers.ts'
@@ -31,7 +32,10 @@ const TASK_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set([
 
 const tagOf = (message: MapReduceMessage): ChainTag | undefined => (message as JobMessage).chain
 
-/** Returns a context that adds the tag to every message about tasks. */
+/**
+ * Returns a context whose `send` adds `tag` to every message about tasks, so that the receiver can tell the message's
+ * job.
+ */
 function taggingContext(ctx: MapReduceContext, tag: ChainTag | undefined): MapReduceContext {
   if (tag === undefined) return ctx
   return {
@@ -128,14 +132,14 @@ function closePreviousJob(
   const previous = m.job
   if (previous?.chain === undefined) return
   const { job } = previous.chain
-  // The client has timed out and submits again, although the master has accepted the job.
+  // If the previous job is still running, the client has timed out and submitted again, so that job is aborted.
   if (isJobRunning({ master: m })) {
     const failure = { kind: 'noAnswer', node: MAPREDUCE_CLIENT } as const
     endJob(m, previous, failure, jobs[job - 1] as MapReduceSettings, taggingContext(ctx, tagOfMaster(m)))
   }
   clearTimer(previous, ctx)
-  // After a failure, a worker that was marked dead may be alive again. After a success it stays marked, so that the
-  // next job does not wait for it again.
+  // After a failed job, give the workers that were marked dead another chance. After a successful job they stay marked
+  // dead, so that the next job does not wait for them to time out again.
   if (previous.phase === 'failed') for (const worker of Object.values(m.workers)) worker.alive = true
   if (next === job) return
   m.finishedJobs = next > job ? [...(m.finishedJobs ?? []), previous] : []

@@ -1,10 +1,12 @@
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { KeyValuePair, ValueOfPair } from '../state.ts'
 
-/** How often each value occurs with each key in a job's output. The keys are text. */
+/** How often each pair occurs in a job's output: a map from the key (decoded as text) to the count of each value. */
 export type OutputLineCounts = ReadonlyMap<string, ReadonlyMap<ValueOfPair, number>>
 
-/** Counts the pairs of output files. Reduce may write a key, and even a whole pair, any number of times. */
+/**
+ * Counts how often each pair occurs. A user's reduce function may write the same key, or the same pair, several times.
+ */
 export function countOutputLines(pairs: readonly KeyValuePair[]): OutputLineCounts {
   const counts = new Map<string, Map<ValueOfPair, number>>()
   for (const [bytes, value] of pairs) {

@@ -27,7 +27,9 @@ export function decodeUserKey(key: ByteString): UserKey {
 /** Returns a key as the page and the output files show it. A tuple is shown as JSON. */
 export const keyAsText = (key: ByteString): string => decodeUtf8(withoutTuplePrefix(key))
 
-/** Returns the keys that the page shows as this text: a string, and possibly a tuple with the same JSON. */
+/**
+ * Returns the internal keys that are displayed as this text. Text such as `["a",1]` can be a string key or a tuple key.
+ */
 export const keysShownAs = (text: ByteString): ByteString[] => (text[0] === '[' ? [text, TUPLE_PREFIX + text] : [text])
 
 /**

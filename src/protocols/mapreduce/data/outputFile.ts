@@ -6,7 +6,7 @@ import { STRING_TYPE_PREFIX, withoutStringTypePrefix } from './byteStrings.ts'
 import { withoutTuplePrefix } from './keys.ts'
 import { parsePairs, serializePairs } from './pairs.ts'
 
-/** An output file as Hadoop writes it: plain text, in which the string "3" and the number 3 look the same. */
+/** Formats pairs as Hadoop's plain-text output file, in which the string "3" and the number 3 look the same. */
 export function formatOutputFile(pairs: readonly KeyValuePair[]): ByteString {
   return serializePairs(
     pairs.map(([key, value]) => [
@@ -27,7 +27,10 @@ export function linesWithNumberLikeStrings(pairs: readonly KeyValuePair[]): Pick
   return lines.length === 0 ? {} : { stringLines: lines.join(',') }
 }
 
-/** The pairs of an output file, with the types that reduce returned. */
+/**
+ * Parses an output file. The values in the lines that `stringLines` lists stay strings, although they look like
+ * numbers.
+ */
 export function parseOutputFile(content: ByteString, stringLines: string | undefined): KeyValuePair[] {
   const lines = new Set(stringLines?.split(',').map(Number))
   return parsePairs(content).map((pair, line) => (lines.has(line) ? [pair[0], STRING_TYPE_PREFIX + pair[1]] : pair))

@@ -36,7 +36,7 @@ export interface TextChunkTask {
   readonly piece: TextChunk
 }
 
-/** A worker's result. It returns the chunk's buffer for reuse. */
+/** A Web Worker's result for one chunk. It includes the chunk, so that the chunk's buffer can be reused. */
 export type ChunkResult<R> = TextChunkTask & R
 
 /** Processes chunks one at a time, usually in a worker. */
@@ -74,7 +74,7 @@ export function buffersToTransferWithTask({ piece, spent }: WordCountTask): Arra
 
 /** The size of a chunk of text. A chunk is larger only if a single word does not fit into it. */
 export const TEXT_CHUNK_BYTES = 4 * 2 ** 20
-/** Each worker processes one chunk while its next chunk is being read. */
+/** Each Web Worker gets two chunks at once, so that it can process one while the other is being read. */
 const CHUNKS_PER_WORKER = 2
 
 /** Whether a chunk may end before `bytes[end]`: between words, and not after a CR that an LF may follow. */

@@ -27,7 +27,7 @@ export interface JobProcessingOptions {
   /** The recorded output of each task, which takes the place of all functions. */
   readonly recorded?: RecordedJob
   readonly combiner: boolean
-  /** Whether the combiner is mutated to average the values instead of adding them. */
+  /** Whether the user has changed the combiner's pseudocode line to average the values instead of adding them. */
   readonly averages?: boolean
   readonly partitioner: Partitioner
   readonly reducers: number
@@ -176,10 +176,9 @@ export function partitionFromPairs(pairs: readonly KeyValuePair[]): MapOutputPar
 }
 
 /**
- * Groups a reducer's input by key. The keys are sorted, and each key's values are in ascending order, so that the
- * result
- * does not depend on the order of the fetches. Keys that compare equal form one group, which is named after the first
- * of them and has their values one key after the other.
+ * Groups a reducer's input by key. Keys and values are sorted, so that the result does not depend on the order of the
+ * fetches. If the job's `compare` function finds several keys equal, they form one group. That group uses the first of
+ * these keys, and lists the values key by key.
  */
 export function sortAndGroupByKey(
   pieces: readonly Pick<MapOutputPartition, 'data'>[],

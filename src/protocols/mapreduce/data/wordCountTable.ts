@@ -119,7 +119,10 @@ export class WordCountTable {
     this.#lines += lines
   }
 
-  /** Merges a table whose lines all belong to one split, removing case and punctuation from its words. */
+  /**
+   * Adds the counts of another table, after removing case and punctuation from its words. That table must cover only
+   * one input split.
+   */
   addPlain({ records, letters, lines }: WordCountTableData): void {
     const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
     const encoder = new TextEncoder()

@@ -9,7 +9,9 @@ import { combinerScript, mapperScript, reducerScript } from './nodeScripts.ts'
 
 /** One job of the export. The rounds of a repeated job share their files. */
 export interface ExportedJob {
-  /** The job's folder in the export. It is `.` if there is only one job. Needs no quoting in a shell. */
+  /**
+   * The name of the job's folder, or `.` if there is only one job. The name is safe to use in a shell without quotes.
+   */
   readonly folder: string
   readonly reducers: number
   readonly rounds: number

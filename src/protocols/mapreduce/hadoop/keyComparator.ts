@@ -21,7 +21,9 @@ export interface KeyComparator {
   readonly compare: (a: ByteString, b: ByteString) => number
 }
 
-/** With `keyFields`, returns the order of Hadoop's KeyFieldBasedComparator. Without, returns the default byte order. */
+/**
+ * Returns the key order of Hadoop's KeyFieldBasedComparator or, if `keyFields` is undefined, the default byte order.
+ */
 export function createKeyComparator(keyFields: KeyFieldOptions | undefined): KeyComparator {
   const ranges = parseKeyFieldRanges(keyFields?.options ?? '')
   if (keyFields === undefined || ranges.length === 0) {
@@ -51,7 +53,8 @@ const NEGATIVE_FIELD = '\x01'
 const OTHER_FIELD = '\x02'
 
 function encodeTextField(key: ByteString, start: number, end: number): ByteString {
-  // A byte position can lie beyond the end of a short field. Hadoop then compares the negative lengths.
+  // If the range starts beyond the end of a short field, its length is negative. Hadoop orders such ranges by that
+  // length.
   if (end < start) return NEGATIVE_FIELD + String.fromCharCode(Math.max(0, 255 + end - start))
   const field = key.slice(start, end)
   return `${OTHER_FIELD}${field.includes('\x00') ? field.replaceAll('\x00', '\x00\x01') : field}\x00\x00`

@@ -12,9 +12,9 @@ export interface KeyFieldOptions {
 export interface KeyFieldRange {
   readonly firstField: number
   readonly firstByte: number
-  /** 0 means the end of the key. */
+  /** The field in which the range ends, or 0 if it extends to the end of the key. */
   readonly lastField: number
-  /** 0 means the end of the field. */
+  /** The last byte within `lastField`, or 0 if the range extends to the end of that field. */
   readonly lastByte: number
   readonly isNumeric: boolean
   readonly isReversed: boolean
@@ -53,10 +53,9 @@ export function parseKeyFieldRanges(options: string): KeyFieldRange[] {
 }
 
 /**
- * Returns the offset at which each field starts, followed by the offset at which one more field would start.
- *
- * Hadoop measures a field from the second byte of the preceding separator. With a separator of several bytes, the
- * offsets are therefore too large from the third field on. This function gives the same offsets.
+ * Returns the offset at which each field of a key starts, plus the offset at which one more field would start.
+ * This copies a bug in Hadoop, so that keys go to the same reducers: if the separator has several bytes, the offsets
+ * are too large from the third field on.
  */
 export function fieldOffsetsOfKey(key: ByteString, separator: ByteString): number[] {
   const offsets = [0]

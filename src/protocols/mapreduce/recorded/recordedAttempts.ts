@@ -1,4 +1,5 @@
-// The steps of a task attempt that differ in a recorded job. Their facts contain only what the recording shows.
+// The steps in which a task of a recorded Hadoop Streaming job differs from an ordinary task: it writes recorded output
+// instead of computing it.
 
 import { startFileWrite } from '../../hdfs/client/writer.ts'
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'

@@ -18,7 +18,10 @@ export const RECORDED_OUTPUT_PROPERTY: Property = {
   kind: 'eventually',
 }
 
-/** Returns the invariants about the output that do not apply. A recording cannot be compared with a sequential run. */
+/**
+ * Returns the names of the output invariants that do not apply to this scenario. A recorded job is compared with its
+ * recording, and any other job with a sequential run.
+ */
 export const inapplicableOutputProperties = (config: unknown): readonly string[] =>
   recordedJobOf(config as object) ? ['CountsAddUp', 'OutputIsDirectCount'] : [RECORDED_OUTPUT_PROPERTY.name]
 

@@ -72,7 +72,8 @@ export function replayReduceTask(
 ): ReduceTaskResult {
   const recorded = job.reduces[task] as RecordedReduceTask
   const input = recorded.input.map(toSimulatedPair)
-  // Validation rules out every known cause. The check remains, because the recorded output is true only for this input.
+  // The recorded output is correct only for the recorded input. Validation should already guarantee that the input
+  // matches.
   if (sortLines(pieces.map(({ data }) => data).join('')) !== sortLines(serializePairs(input)))
     throw new Error(`Reducer ${task} has fetched other pairs than in the recording.`)
   const output = recorded.output.map((line) => toSimulatedPair(splitAtFirstTab(line)))
@@ -86,7 +87,9 @@ function splitAtFirstTab(line: string): RecordedPair {
   return tab < 0 ? [line, ''] : [line.slice(0, tab), line.slice(tab + 1)]
 }
 
-/** Keeps the order in which the real reducer read its keys and values. */
+/**
+ * Groups neighboring pairs with the same key. It does not sort, so the order stays the one that the real reducer saw.
+ */
 function groupAdjacentKeys(pairs: readonly KeyValuePair[]): KeyWithValues[] {
   const groups: [ByteString, ValueOfPair[]][] = []
   for (const [key, value] of pairs) {

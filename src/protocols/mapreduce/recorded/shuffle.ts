@@ -1,4 +1,5 @@
-// The part of a recorded job that needs no command: Hadoop's partitioning and sorting.
+// Hadoop's partitioning and sorting for a recorded job. The simulator can repeat these steps, because they run none of
+// the user's commands.
 
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'

@@ -54,7 +54,7 @@ function checkSize(job: RecordedJob): ValidationError[] {
 function checkSettings(job: RecordedJob, { input, reducers, combiner }: MapReduceConfig): ValidationError[] {
   if (input === undefined || !('files' in input))
     return [mismatch('config.input', 'a recorded job needs its input files in the field "files"')]
-  // The field cannot be 0, so it keeps its default in a job without reducers.
+  // `config.reducers` cannot be 0, so a job without reducers leaves it at its default of 1.
   if (reducers !== Math.max(1, job.reduces.length))
     return [mismatch('config.reducers', `the job was recorded with ${formatCount(job.reduces.length, 'reducer')}`)]
   if (combiner !== (job.combiner !== undefined))

@@ -1,6 +1,6 @@
-// The model checker fires timeouts and failure detectors only when no message is in flight. So until a given message
-// arrives, no node is marked dead, no request is retried and no backup task starts. The tests in this file rule out the
-// remaining events that could disturb a running attempt during that period.
+// Partial-order reduction needs to know that nothing can interrupt a running task attempt until its next message
+// arrives. We call such a time a calm period. Timeouts, retries and backup tasks cannot interrupt it, because the model
+// checker fires their timers only when no message is in flight. The functions in this file rule out the other causes.
 
 import { cacheByIdentity } from '../../collections.ts'
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
@@ -29,7 +29,10 @@ export type JobAmpleSetContext = AmpleSetContext<MapReduceState, MapReduceMessag
 /** The actions that neither restart a node, nor change the network, nor change a file. */
 const CALM_ACTIONS: ReadonlySet<string> = new Set(['submit', 'slow', 'crash', 'advance'])
 
-/** Whether one of the user's functions may throw. Functions are deterministic, so one direct run of all tasks decides. */
+/**
+ * Whether one of the user's functions may throw. The functions are deterministic, so running every task once is enough
+ * to find out.
+ */
 export function canUserFunctionFail(scenario: Scenario): boolean {
   const config = scenario.config as MapReduceConfig
   const jobs = settingsOfEachJob(config, codeVariantOf(scenario))
@@ -90,7 +93,10 @@ const canServeAllReads = cacheByIdentity((namenode: NamenodeState): boolean => {
   )
 })
 
-/** Returns 0 if a disk has a limited size, because writers then compete for space. */
+/**
+ * Counts the live datanodes. Returns 0 if any disk has a limited size, because a write could then fail for lack of
+ * space.
+ */
 const countWritableDatanodes = cacheByIdentity(({ datanodes }: NamenodeState): number => {
   const all = Object.values(datanodes)
   return all.some(({ disk }) => disk !== undefined) ? 0 : all.filter(({ alive }) => alive).length
@@ -100,7 +106,10 @@ const countExcludedDatanodes = cacheByIdentity(({ reduces }: MapReduceWorkerStat
   Math.max(0, ...Object.values(reduces).map(({ write }) => write?.excluded.length ?? 0)),
 )
 
-/** A write fails if it has excluded every live datanode. Each failure report in flight may exclude one more. */
+/**
+ * Whether every write will still find a datanode. A write fails once it has excluded all live datanodes, and each
+ * failure report in flight may exclude one more.
+ */
 function canAllWritesFindDatanodes({ messages }: JobAmpleSetContext, { namenode, workers }: MapReduceCluster): boolean {
   let writable = countWritableDatanodes(namenode)
   for (const { message } of messages) if (message.kind === 'stored' && message.failed !== null) writable--
@@ -113,7 +122,9 @@ const finishedMapAttemptsOf = cacheByIdentity(({ job }: MapReduceMasterState) =>
   ),
 )
 
-/** A running worker that has lost a map output would answer a fetch with an error. */
+/**
+ * Whether every running worker still has the map outputs that the master expects there. Otherwise a fetch could fail.
+ */
 function areMapOutputsInPlace({ master, workers }: MapReduceCluster): boolean {
   for (const { worker, id } of finishedMapAttemptsOf(master))
     for (const { name, isUp, state } of workers)
@@ -122,15 +133,16 @@ function areMapOutputsInPlace({ master, workers }: MapReduceCluster): boolean {
 }
 
 /**
- * Whether the failure detectors can have no effect before the pending work has finished. Either they must wait for a
- * timeout, which in turn waits for all work, or they have already noticed every crash.
+ * Whether the master and the namenode cannot mark a node dead before the running computations finish. This holds if
+ * they have already noticed every crash. It also holds if a request timeout is pending: the model checker fires their
+ * timers after that timeout, and the timeout after all computations.
  */
 export function areFailureDetectorsIdle(
   { otherTimers, actions, faultsLeft, world }: JobAmpleSetContext,
   { master, namenode, workers }: MapReduceCluster,
   { speculative, patience }: MapReduceSettings,
 ): boolean {
-  // A crash could also cancel the timeout.
+  // A future crash gives the detectors something new to notice, and could also cancel the pending timeout.
   if (faultsLeft.crashes > 0 || actions.some((action) => action.do === 'crash')) return false
   if (speculative || world.status(MAPREDUCE_MASTER) !== 'up' || world.status(NAMENODE) !== 'up') return false
   if (otherTimers.some(({ timer }) => timer.kind === 'noWrite' || timer.kind === 'noPiece')) return true

@@ -19,19 +19,19 @@ export function withoutDeadJobData(state: MapReduceState, status?: NodeStatus | 
   return { ...state, reduces: mapRecordValues(state.reduces, withoutDeadReducerData) }
 }
 
-/** A crashed worker does nothing until it recovers, and recovery discards this data. */
+/** Drops the data that a crashed worker would discard anyway when it recovers. Until then, nothing reads that data. */
 function withoutVolatileData(worker: MapReduceWorkerState): MapReduceWorkerState {
   const finished = Object.entries(worker.reduces).filter(([, { phase }]) => phase === 'done')
   return { ...worker, relays: {}, maps: {}, reduces: Object.fromEntries(finished) }
 }
 
-/** A reducer never looks up the location of a map output that it has already fetched. */
+/** Drops the locations of the map outputs that a reducer has already fetched, because it never reads them again. */
 function withoutDeadReducerData(a: ReduceAttempt): ReduceAttempt {
   if (a.phase !== 'copying') return a
   return { ...a, sources: a.sources.map((source, map) => (a.copied.includes(map) ? null : source)) }
 }
 
-/** Only results and the page read how an attempt was placed, and why it ended. */
+/** Drops the details of where an attempt was placed and why it ended. No handler or invariant reads them. */
 function withoutDeadMasterData(master: MapReduceMasterState): MapReduceMasterState {
   const { job } = master
   if (job === null) return master
@@ -45,7 +45,10 @@ function withoutDeadMasterData(master: MapReduceMasterState): MapReduceMasterSta
   return { ...master, job: { ...job, maps: job.maps.map(trimTask), reduces: job.reduces.map(trimTask) } }
 }
 
-/** A reducer that has all its input ignores updates about map outputs, and it never returns to fetching. */
+/**
+ * Whether a message can still have an effect. An update about map outputs cannot, if its reducer has fetched all its
+ * input.
+ */
 export function isJobMessageRelevant(message: MapReduceMessage, receiver: MapReduceState): boolean {
   if (message.kind !== 'outputs' || receiver.role !== 'worker') return true
   if ((message as JobMessage).chain?.run !== receiver.chain?.run) return true

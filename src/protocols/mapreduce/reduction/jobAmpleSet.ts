@@ -32,7 +32,10 @@ interface JobState {
   readonly settings: MapReduceSettings
 }
 
-/** Returns the messages of one attempt, or one event that commutes with all other events. */
+/**
+ * Returns the events that the model checker may run first without trying the others (an ample set): all messages of one
+ * task attempt, or one event that commutes with every other event. Returns undefined if there is no such set.
+ */
 export function chooseJobAmpleSet(
   context: JobAmpleSetContext,
   settings: MapReduceSettings,
@@ -60,7 +63,10 @@ function chooseMessages(state: JobState): Pending[] | undefined {
   return smallest
 }
 
-/** After the map phase, only the failure detectors can observe the order in which the reducers finish computing. */
+/**
+ * Returns the timer at which one reducer finishes computing, if it may fire first. After the map phase, the order in
+ * which reducers finish matters only to the failure detectors, so these must be idle.
+ */
 function chooseReducerWork({ context, cluster, settings }: JobState): PendingTimer<MapReduceTimer>[] | undefined {
   const { job } = cluster.master
   if (job?.phase !== 'running' || job.mapsDone < job.maps.length || job.waitingReduces.length > 0) return undefined
@@ -70,7 +76,7 @@ function chooseReducerWork({ context, cluster, settings }: JobState): PendingTim
   return work !== undefined && areFailureDetectorsIdle(context, cluster, settings) ? [work] : undefined
 }
 
-/** A crash discards the messages to its node, so it does not commute with their delivery. */
+/** Whether the node can still crash. If so, the order matters: a crash before a delivery discards the message. */
 function mayCrash(node: Address, { context: { faultsLeft, world, actions } }: JobState): boolean {
   if (faultsLeft.crashes > 0 && world.state(node)?.role === 'worker') return true
   return actions.some((action) => action.do === 'crash' && action.node === node)
@@ -80,7 +86,10 @@ const hasDuplicateFetch = cacheByIdentity(({ reduces }: MapReduceWorkerState): b
   Object.values(reduces).some((attempt) => attemptIdsWithDuplicateFetch(attempt).length > 0),
 )
 
-/** The search does not check the states inside a chain of ample sets, so a chain must end at a violation. */
+/**
+ * Whether an invariant is violated in this state. The model checker skips the states in the middle of a sequence of
+ * ample sets, so such a state must get no ample set, or the violation would go unnoticed.
+ */
 function hasSafetyViolation({ world }: JobAmpleSetContext, { workers }: MapReduceCluster): boolean {
   return isFileDataSentViaNamenode(world) || workers.some(({ state }) => hasDuplicateFetch(state))
 }
@@ -89,7 +98,7 @@ function commutesWithAllEvents(pending: Pending, { context, cluster, settings }:
   const { message, to } = pending
   const { job } = cluster.master
   switch (message.kind) {
-    // The master repeats an assignment that a ping has overtaken. The worker ignores the second copy.
+    // If a ping overtakes an assignment, the master sends the assignment again. The worker ignores this second copy.
     case 'assignMap':
     case 'assignReduce': {
       const { maps, reduces, chain } = context.world.state(to) as MapReduceWorkerState
@@ -102,10 +111,12 @@ function commutesWithAllEvents(pending: Pending, { context, cluster, settings }:
     // The client ends in the same state if the result of the job overtakes this confirmation.
     case 'submitted':
       return true
-    // The master uses this report only to omit updates that the reducer would ignore, and after a failure.
+    // The master uses this report only to skip updates that the reducer would ignore anyway, or after a failure, which
+    // cannot happen in a calm period.
     case 'copied':
       return true
-    // The order of these reports matters only if a task is waiting for the freed slot, or a rival attempt may win.
+    // The order of these reports matters only if a task is waiting for the freed slot, or if the task has a second
+    // running attempt.
     case 'mapDone':
       return (
         job !== null &&
@@ -123,7 +134,10 @@ function commutesWithAllEvents(pending: Pending, { context, cluster, settings }:
   }
 }
 
-/** Reducers that start before the last map task has finished would see the order in which the map tasks finish. */
+/**
+ * Whether it makes no difference in which order the remaining map tasks finish. It does make a difference to a reducer
+ * that starts before the last of them has finished.
+ */
 function isMapOrderIrrelevant(job: MapReduceJob, { slowstart, lines }: MapReduceSettings): boolean {
   const { maps, mapsDone, waitingMaps, waitingReduces, reduces } = job
   if (waitingMaps.length > 0) return false
@@ -132,7 +146,10 @@ function isMapOrderIrrelevant(job: MapReduceJob, { slowstart, lines }: MapReduce
   return waitsForAllMaps && waitingReduces.length === reduces.length
 }
 
-/** Maps each running attempt without a rival to its task. The master cannot kill these attempts in favor of a backup. */
+/**
+ * Finds the attempts that are the only running attempt of their task, so no backup can finish first and get them
+ * killed. Returns a map from attempt id to task.
+ */
 const soleAttemptsOf = cacheByIdentity(({ maps, reduces }: MapReduceJob) => {
   const sole = new Map<TaskAttemptId, MapReduceTask>()
   for (const task of [...maps, ...reduces]) {
@@ -142,7 +159,10 @@ const soleAttemptsOf = cacheByIdentity(({ maps, reduces }: MapReduceJob) => {
   return sole
 })
 
-/** Returns the attempt that a message belongs to, or the client for the write of the input. Reports have no owner. */
+/**
+ * Returns the id of the task attempt that a message belongs to, or the client's address while the client writes the
+ * input. Returns undefined for other messages, such as reports to the master.
+ */
 const ownerOf = cacheByIdentity(({ message }: Pending): string | undefined => {
   switch (message.kind) {
     case 'assignMap':
@@ -196,7 +216,8 @@ function isReducerEventIndependent(
     case 'assignReduce':
     case 'outputs':
       return job.mapsDone === job.maps.length
-    // A later update appends another map output to the reducer's queue, with the same result before or after this fetch.
+    // A later update from the master only adds a map output to the reducer's queue, so its order with this fetch does
+    // not matter.
     case 'fetch':
     case 'piece': {
       if (job.mapsDone === job.maps.length) return true
@@ -205,10 +226,11 @@ function isReducerEventIndependent(
       if (reducer === undefined || settings.lines.skipsBarrier) return false
       return [message.map, ...reducer.queue].every((map) => job.maps[map]?.state === 'done')
     }
-    // A writer on a live datanode gets its own pipeline. Other writers share the namenode's round-robin position.
+    // If the writer's own datanode is usable, the pipeline starts there. Otherwise it starts at the namenode's
+    // round-robin position, which other writes change, so the order would matter.
     case 'allocate':
       return cluster.namenode.datanodes[from]?.alive === true && !message.excluded.includes(from as string)
-    // The first attempt that closes the file wins.
+    // The first attempt that closes the output file wins, so no other attempt may be about to close the same file.
     case 'complete':
       return (
         task.attempts.every(({ state, worker }) => state === 'running' || context.world.status(worker) !== 'up') &&

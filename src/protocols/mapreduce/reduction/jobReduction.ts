@@ -23,7 +23,8 @@ export function mapReduceJobReduction(
 ): ModelCheckReduction<MapReduceState, MapReduceMessage, MapReduceTimer> {
   if (property !== undefined && hasNothingToCheck(scenario, property)) return { isDecided: () => true }
   const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
-  // A task that fails four times ends the job, which interrupts all other attempts.
+  // Ample sets are used only if no task can fail, because repeated failures end the job and so interrupt all other
+  // attempts.
   let canTaskFail: boolean | undefined
   return {
     canonicalState: withoutDeadJobData,

@@ -71,7 +71,7 @@ function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduc
   writeNext(c, settings, ctx)
 }
 
-/** Whether the job failed because its input was deleted: either the master or a map did not find it. */
+/** Whether the job failed because the master or a map task found that an input file had been deleted. */
 function isInputGone({ why }: MapReduceClientState): boolean {
   const cause = why && rootCauseOfFailure(why).kind
   return cause === 'inputMissing' || cause === 'noSuchFile'

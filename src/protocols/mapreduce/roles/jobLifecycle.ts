@@ -81,7 +81,7 @@ export function createJobTasks(
   job.waitingMaps = job.maps.map((_, i) => i)
   job.waitingReduces = job.reduces.map((_, i) => i)
   for (const w of Object.values(m.workers)) {
-    // A worker that was marked dead during an earlier run may be alive again. The pings will tell.
+    // A worker that was marked dead in an earlier run may have recovered. If it has not, it will miss the next pings.
     if (chain === undefined) w.alive = true
     w.heard = 0
   }
@@ -96,7 +96,9 @@ export function createJobTasks(
   })
 }
 
-/** @param previous the same task in an earlier, failed run of the job. */
+/**
+ * Creates a waiting task. If the job has failed before, the task keeps the attempts of `previous`, its earlier version.
+ */
 function newTask(id: MapReduceTaskId, previous: MapReduceTask | undefined): MapReduceTask {
   const attempts = previous?.attempts ?? []
   return { id, state: 'waiting', attempts, earlier: attempts.length }

@@ -85,7 +85,7 @@ function formatLocation(failure: UserFunctionFailure): string {
   return isLoop ? `${name}, at or after line ${line}` : `${name}, line ${line}`
 }
 
-/** Returns a frozen copy, which states and messages can share like a string. */
+/** Returns a frozen copy of a failure, which states and messages can safely share. */
 export const freezeFailure = (failure: JobFailure): JobFailure =>
   Object.freeze('cause' in failure ? { ...failure, cause: freezeFailure(failure.cause) } : { ...failure })
 

@@ -46,7 +46,10 @@ const RESULT_CHECKS: Readonly<Record<JobFunctionName, (result: unknown) => boole
   compare: Number.isInteger,
 }
 
-/** The results of a batch; undefined if they are malformed, which user code can cause by defining `toJSON`. */
+/**
+ * Parses the results of a batch. Returns undefined if they are malformed, which user code can cause by defining
+ * `toJSON`.
+ */
 export function parseBatchResults(name: JobFunctionName, json: string, count: number): unknown[] | undefined {
   if (!json.startsWith('[')) return undefined
   const results = JSON.parse(json) as unknown[]

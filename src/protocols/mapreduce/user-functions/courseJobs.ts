@@ -47,7 +47,10 @@ const COUNT_BIGRAMS = {
 }`,
 }
 
-/** Returns a function that runs `emitEntry` for the most frequent bigrams. */
+/**
+ * Returns the source of a reduce function that runs the statement `emitEntry` for each of the two most frequent
+ * bigrams.
+ */
 const topEntries = (emitEntry: string): string => `(key, entries) => {
   const K = 2
   // Highest count first, then in alphabetical order.

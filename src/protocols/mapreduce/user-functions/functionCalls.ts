@@ -11,12 +11,15 @@ import { runFunctionInSandboxCached } from './resultCache.ts'
 
 type UserPair = readonly [UserKey, ValueOfPair]
 
-/** The map functions of the jobs that have emitted text which looks like a number or JSON. */
+/**
+ * The jobs that have emitted a string that looks like a number or JSON. Each is identified by its map function's
+ * source.
+ */
 const mapsWithAmbiguousText = new Set<string>()
 
 export const hasEmittedAmbiguousText = ({ map }: UserJobFunctions): boolean => mapsWithAmbiguousText.has(map)
 
-/** Keeps a value's `STRING_TYPE_PREFIX`, which the sandbox removes. */
+/** Decodes a value for the sandbox. `STRING_TYPE_PREFIX` stays in place, because the code in the sandbox removes it. */
 const textOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : decodeUtf8(value))
 
 function bytesOf(job: UserJobFunctions, value: ValueOfPair): ValueOfPair {

@@ -28,7 +28,9 @@ interface PrecomputedJob {
   readonly textValueDifference: string | undefined
 }
 
-/** The recent comparisons by job, so that the page does not repeat the work of the worker. */
+/**
+ * The recent results of `compareWithParsedTextValues`, by job, so that the page does not repeat the Web Worker's work.
+ */
 const differences = new Map<string, string | undefined>()
 const MAX_STORED_DIFFERENCES = 10
 
@@ -37,7 +39,7 @@ function storeDifference(key: string, difference: string | undefined): void {
   differences.set(key, difference)
 }
 
-/** `compareWithParsedTextValues` with a cache. */
+/** Says how the setting `parseTextValues` would change the job's output, if at all. The result is cached. */
 export function findTextValueDifference(scenario: Scenario): string | undefined {
   if (userJobsOf(configOf(scenario)).length === 0) return undefined
   const key = keyOf(scenario)

@@ -5,7 +5,7 @@ import { catchUserFunctionError, runFunctionInSandbox, UserFunctionError } from 
 /** Results are kept as JSON, which takes a fraction of their memory and passes quickly between threads. */
 type Outcome = { readonly json: string } | Pick<UserFunctionError, 'failure' | 'inputs'>
 
-/** Outcomes by the function's name, source and inputs. */
+/** The cached results and failures of the user's functions, keyed by the function's name, source and inputs. */
 export type UserFunctionOutcomes = ReadonlyMap<string, Outcome>
 
 const MAX_CHARACTERS = 150_000_000
@@ -54,7 +54,7 @@ export const cachedFunctionOutcomes = (): UserFunctionOutcomes => outcomes
 
 export const isJobCached = (jobKey: string): boolean => completeJobs.has(jobKey)
 
-/** Marks a job as complete, and adds the outcomes that another thread computed for it. */
+/** Records that the cache has all outcomes of a job. `computed` adds the outcomes that a Web Worker has computed. */
 export function markJobCached(jobKey: string, computed: UserFunctionOutcomes = new Map()): void {
   if (computed.size > 0) clearIfFull()
   for (const [key, outcome] of computed) store(key, outcome)

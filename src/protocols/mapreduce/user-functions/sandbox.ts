@@ -126,7 +126,7 @@ interface Task {
   readonly source: string
   readonly inputs: readonly unknown[]
   readonly batches: readonly SandboxInputBatch[]
-  /** The size of all batches. */
+  /** The total length of the batches' JSON. */
   readonly characters: number
   isLate(): boolean
 }
@@ -148,7 +148,7 @@ function runTask(interpreter: SandboxInterpreter, task: Task): unknown[] {
     return new UserFunctionError(failure, failed)
   }
   let fuelGranted = 0
-  // Noted at a failure, because inspecting the interpreter refills its fuel.
+  // Saved as soon as the function fails, because `inspectAfterFailure` refills the interpreter's fuel.
   let fuelLeft: number | undefined
   const grantFuel = (amount: number) => {
     const granted = Math.min(amount, trialFuel - fuelGranted)
@@ -220,7 +220,10 @@ function failureOf(name: JobFunctionName, thrown: unknown): UserFunctionFailure 
   return limit ? { kind: 'functionStopped', name, line, limit } : { kind: 'functionThrew', name, line, message }
 }
 
-/** `String` throws for an object whose `toString` is not a function. */
+/**
+ * Converts a thrown value to text. The fallback is for an object without a working `toString`, for which `String`
+ * throws.
+ */
 function textOf(value: unknown): string {
   try {
     return String(value)

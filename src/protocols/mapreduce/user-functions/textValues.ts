@@ -1,5 +1,6 @@
-// The first release turned the text "3" into the number 3 on its way to reduce. A stored job can depend on that rule, and
-// its file does not say which release wrote it. So a job that has not chosen a rule is run with both.
+// The first release of Clusterscope converted a value such as the string "3" to the number 3 before reduce received it.
+// Now strings stay strings, unless the job sets `parseTextValues`. A saved job may depend on the old rule. So a job
+// without this setting is run with both rules, and the user gets a warning if the outputs differ.
 
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
@@ -38,7 +39,7 @@ export function compareWithParsedTextValues(scenario: Scenario): string | undefi
   return `${rule} Text now stays text, so line ${at + 1} of the output is ${formatLine(lines[at])}. With the conversion, it is ${formatLine(parsed[at])}.`
 }
 
-/** Returns undefined if the job fails. */
+/** Runs the job without the simulation, and returns the lines of its output files, or undefined if the job fails. */
 function computeOutputLines(scenario: Scenario, config: MapReduceConfig): string[] | undefined {
   const tasks = runTasksDirectly(
     settingsOfEachJob(config, codeVariantOf(scenario)),

@@ -47,11 +47,15 @@ export function submitStages(
     if (launched.length - launchedBefore < partitions.length) state.queuedStages.push(stage.id)
   }
 
-  /** A task that reads a cached partition waits for that partition's executor. Any other task can run anywhere. */
+  /**
+   * Launches a task for each partition that has a free executor. A task that reads a cached partition must run on the
+   * executor that cached it, and any other task can run anywhere.
+   */
   function submitMissingTasks(stage: SparkStage, partitions: readonly number[]): void {
     const names = Object.keys(state.executors)
     const isFree = (name: string) => state.executors[name]?.isAlive === true && state.executors[name].task === null
-    // Task p tries executor p first, so that each row of the figure usually belongs to one executor.
+    // The task for partition p prefers executor p. The figure has one row per partition, so a row then usually shows
+    // one executor.
     const isInOwnRow = (partition: number) => isFree(names[partition % names.length] as string)
     for (const partition of partitions.toSorted((a, b) => Number(isInOwnRow(b)) - Number(isInOwnRow(a)))) {
       if (!names.some(isFree)) return
@@ -166,7 +170,10 @@ function handleTaskFailure(
   ctx.note?.({ kind: 'jobAborted', task, failures: MAX_TASK_FAILURES })
 }
 
-/** A crashed driver has no timers to cancel, so it passes no `ctx`. */
+/**
+ * Ends the program with a failure, and kills its running tasks. After a driver crash, omit `ctx`: there are no timers
+ * to cancel.
+ */
 export function failSparkProgram(state: SparkDriverState, reason: string, ctx?: SparkHandlerContext): void {
   for (const task of runningSparkTasks(state)) endTask(state, task, 'killed', ctx)
   for (const stage of state.activeJob === null ? [] : stagesOfSparkJob(state, state.activeJob))

@@ -20,7 +20,10 @@ function nextJobPartitions(state: SparkDriverState): number[] {
   return choosePartitionsOfJob(action, (state.rdds[action.rdd] as Rdd).partitions, Object.values(state.taskResults))
 }
 
-/** Finds the lineage up to the next action. The following steps reveal its RDDs line by line. */
+/**
+ * Runs the program up to its next action, which gives the lineage. Later steps then show the new RDDs one line at a
+ * time.
+ */
 export function resumeSparkProgram(state: SparkDriverState, settings: SparkSettings, ctx: SparkHandlerContext): void {
   const { replayWork, action, warnings } = pausedProgramOf(state)
   addSparkWarnings(state, warnings)
@@ -42,7 +45,8 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
   const pending = state.rdds.slice(state.definedRdds)
   const [first] = pending
   if (first !== undefined) {
-    // All later iterations of a loop take one step together.
+    // One step defines the RDDs of one line. After a loop's first iteration, all remaining iterations share a single
+    // step.
     const end = pending.findIndex((rdd) =>
       first.iteration > 0 ? rdd.iteration === 0 : rdd.line !== first.line || rdd.iteration > 0,
     )
@@ -63,8 +67,9 @@ export function stepSparkProgram(state: SparkDriverState, settings: SparkSetting
 }
 
 /**
- * Launches more tasks of the active job, or ends the job. Without a `finished` task, the cause is a failure or a new
- * executor, so the search for missing data starts again at the final stage.
+ * Launches more tasks of the active job, or ends the job. `finished` is the task that has just succeeded. It is
+ * undefined after a failure or an executor's registration, and the driver then looks for missing data from the final
+ * stage backward.
  */
 export function continueSparkJob(
   state: SparkDriverState,

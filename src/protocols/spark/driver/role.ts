@@ -41,8 +41,8 @@ export const lostSparkExecutors = ({ executors }: SparkDriverState): string[] =>
   Object.keys(executors).filter((name) => !executors[name]?.isAlive)
 
 /**
- * Spark's executors send heartbeats all the time. Here the driver asks only when a task is late, so that a run without
- * failures has no background messages.
+ * Returns the driver's role. Unlike in real Spark, executors send no regular heartbeats. The driver contacts an
+ * executor only when its task is late, so that a run without failures has no background messages.
  */
 export function createSparkDriverRole(settings: SparkSettings): SparkRole<SparkDriverState> {
   function reschedule(state: SparkDriverState, ctx: SparkHandlerContext, finished?: SparkTask): void {

@@ -38,7 +38,7 @@ export function createJobStages(state: SparkDriverState, action: RddAction, part
       shuffle,
       partitions: Object.freeze([...stagePartitions]),
       children: [],
-      // A stage stays skipped unless submitStage reaches it.
+      // The status changes only if `submitStage` finds that the job needs this stage.
       status: 'skipped',
       attempts: 0,
       launches: {},
@@ -80,7 +80,10 @@ export function countNeededStages(state: SparkDriverState, { finalStage }: Spark
   return needed.size
 }
 
-/** A parent is usually just before its child, so the search goes backward. */
+/**
+ * Finds the stage that writes the given shuffle. It searches backward from the child, because the parent is usually
+ * close.
+ */
 function findParentStage({ stages }: SparkDriverState, child: SparkStage, shuffle: number): SparkStage {
   let id = child.id - 1
   while ((stages[id] as SparkStage).shuffle !== shuffle) id--

@@ -31,7 +31,7 @@ export function computeSparkTask(
   runBudget: SandboxWorkBudget,
 ): TaskReport {
   const { results, rdd, partition, shuffle, computes, inputs } = task
-  // The key omits the executors and the attempt, which do not change the records.
+  // The cache key omits the executors and the attempt number, because these do not affect the task's records.
   const key = [
     ['task', results.map(identifySparkRecords), rdd, partition, shuffle],
     computes.map((item) => [item.rdd, item.partition, item.isCached]),
@@ -49,7 +49,10 @@ export function computeSparkTask(
   return Object.freeze({ task, ...sizes, result, ...(warnings.length > 0 && { warnings }) })
 }
 
-/** The outputs are the partitions to cache, followed by the task's result or the blocks of its shuffle file. */
+/**
+ * Computes a task's records. `outputs` lists the partitions to cache, followed by the task's result or the blocks of
+ * its shuffle file.
+ */
 function computeOutputs(
   task: SparkTask,
   fetched: RunningSparkTask['fetched'],

@@ -15,7 +15,10 @@ function sizeOfValue(value: SparkRecord): number {
   return sizeOfLengthField(items.length) + sumOverItems(items, sizeOfValue)
 }
 
-/** A pair is stored as its key and its value, each after its length. */
+/**
+ * Returns the bytes that records would take in a file. A pair is stored as its key and its value, each with a length
+ * field.
+ */
 export function sizeOfSparkRecords(records: SparkRecords): number {
   let bytes = 0
   for (const record of records) {

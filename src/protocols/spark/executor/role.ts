@@ -133,7 +133,10 @@ function serveBlocks(state: SparkExecutorState, task: SparkTask, ctx: SparkHandl
   ctx.noteDetail?.({ kind: 'blocksServed', reader: task.executor, block, records: blocks?.flat().length })
 }
 
-/** The driver has already given the tasks of a lost executor to others, so the executor must start empty. */
+/**
+ * Restarts an executor that the driver has marked lost. It must discard its data, because the driver has reassigned its
+ * tasks.
+ */
 function handleRestartRequest(state: SparkExecutorState, incarnation: number, ctx: SparkHandlerContext): void {
   ctx.note?.({ kind: 'restartRequested' })
   if (incarnation === state.incarnation) {

@@ -10,7 +10,9 @@ const TAKE_SCALE_UP_FACTOR = 4
 const TAKE_OVERESTIMATE = 1.5
 
 /**
- * `take` tries one partition first, and estimates from the records so far how many more it needs (Spark's `RDD.take`).
+ * Returns the partitions that an action's next job must compute. Most actions need all partitions. Like Spark's
+ * `RDD.take`, `take` starts with one partition, and then estimates from the records found so far how many more it
+ * needs.
  */
 export function choosePartitionsOfJob(
   { count }: RddAction,

@@ -6,7 +6,7 @@ import { spendQuickWork } from './workBudget.ts'
 export interface MatchedInputFiles {
   /** Indexes into the list of names, in the order in which Spark reads the files. */
   readonly files: readonly number[]
-  /** Set if the files are only a guess at what the path means. */
+  /** A warning, present when the path did not match exactly, so that the files had to be guessed. */
   readonly warning?: string
 }
 
@@ -15,8 +15,8 @@ const WORK_PER_PATTERN = 2000
 const WILDCARD = /[*?[]/
 
 /**
- * Finds the files that `sc.textFile(path)` reads. As in Spark, a path is a list of files, folders and patterns,
- * separated by commas. The input has no absolute location, so leading folders that it lacks are skipped.
+ * Finds the files that `sc.textFile(path)` reads. As in Spark, a path is a comma-separated list of files, folders and
+ * patterns. The scenario's files have no absolute location, so `/data/users.txt` also matches the file `users.txt`.
  */
 export function matchInputFiles(path: string, names: readonly string[], line: number): MatchedInputFiles {
   if (names.includes(path)) return { files: [names.indexOf(path)] }
@@ -59,13 +59,15 @@ const splitPath = (path: string): string[] => path.split('/').filter((part) => p
 function matchPattern(pattern: string, names: readonly string[]): string[] {
   const segments = splitPath(pattern)
   const hasFolders = names.some((name) => name.includes('/'))
-  // The current folder holds the files without a folder. If these are all files, so does any other folder.
+  // The path "." selects the files that are in no folder. If the input has no folders at all, any folder path selects
+  // all files.
   if (/^\.\/?$/.test(pattern)) return names.filter((name) => /^[^_.][^/]*$/.test(name))
   if (!hasFolders && pattern.endsWith('/')) segments.push('*')
   const tests = segments.map(compileSegment)
   const files = names.map((name) => ({ name, parts: splitPath(name) }))
   for (const [skipped, first] of segments.entries()) {
-    // A folder is not skipped if the input has it, or if the rest of the path could mean the files of another folder.
+    // Leading folders of the path are ignored one by one until a file matches. Stop if the ignored folder exists in the
+    // input, or if the rest of the path could match files in another folder.
     const isAmbiguous =
       WILDCARD.test(first) ||
       names.some((name) => name.startsWith(`${segments[skipped - 1]}/`)) ||
@@ -85,7 +87,10 @@ function matchPattern(pattern: string, names: readonly string[]): string[] {
   return []
 }
 
-/** Compiles `*`, `?` and `[a-z]`. The lookaheads prevent backtracking, which many stars would make very slow. */
+/**
+ * Compiles a pattern with `*`, `?` and `[a-z]`. Lookaheads prevent backtracking, which would be very slow with many
+ * stars.
+ */
 function compileSegment(segment: string): Pick<RegExp, 'test'> {
   const toSource = (token: string) =>
     token === '?' ? '.' : token.length > 2 ? token.replace(/^\[!/, '[^') : token.replace(/[$(-+.?[-^{-}]/, '\\$&')

@@ -5,7 +5,10 @@ export const SPARK_PROGRAM_LIMITS = {
   actions: 50,
   partitionsPerRdd: 64,
   recordsPerPartition: 200_000,
-  /** Measured as JSON. It also limits the results of all actions together, and the data of all `parallelize` calls. */
+  /**
+   * The maximum length of one partition as JSON. The same limit applies to all action results together, and to all data
+   * passed to `parallelize`.
+   */
   charactersPerPartition: 4_000_000,
   nestingDepth: 32,
   memoryBytes: 32 * 2 ** 20,

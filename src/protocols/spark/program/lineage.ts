@@ -35,7 +35,10 @@ export function buildLineage(
   const rdds: Rdd[] = []
   const warnings: SparkWarning[] = []
   const fileNames = program.files.map(({ name }) => name)
-  /** The first path that has read each file alone. */
+  /**
+   * For each file, the first path that matched only this file. It is used to warn if two different paths read the same
+   * file.
+   */
   const pathsByFile = new Map<number | undefined, string>()
   const findFiles = ({ file: path = '', line }: RddCall) => {
     const { files, warning } = matchInputFiles(path, fileNames, line)

@@ -23,9 +23,14 @@ import type { Rdd, RddAction, SparkRecords, SparkWarning } from './types.ts'
 import { remainingQuickWork, spendQuickWork } from './workBudget.ts'
 
 
-/** The work that the interpreter may still do until it notices an interrupt. */
+/**
+ * The interpreter checks for interrupts only occasionally. These extra units of work let it run until the next check.
+ */
 const INTERRUPT_RESERVE = 10_000_000
-/** The real cost of preparing the memory, for a run of the driver and for a call of a function. */
+/**
+ * The time to prepare the interpreter's memory, in units of work: once for each run of the program, and once for each
+ * function call.
+ */
 const QUICK_WORK = { perReplay: 2_000_000, perCall: 20_000 } as const
 const { memoryBytes, workPerCall } = SPARK_PROGRAM_LIMITS
 
@@ -42,7 +47,7 @@ export interface PausedSparkProgram {
 /** 'test' returns 1 or 0 for each item. 'fold' takes lists, and reduces each list to one value. */
 export type SparkFunctionMode = 'map' | 'flatMap' | 'test' | 'fold' | 'partition'
 
-/** The sandbox reports a position as a stack trace. */
+/** An object as the sandbox returns it, with a stack trace in place of its line and column. */
 type WithStack<T> = Omit<T, 'line' | 'column' | 'name'> & { readonly stack: string }
 
 
@@ -63,7 +68,8 @@ export class SparkInterpreter {
     const { context } = interpreter
     interpreter.resetAndErase(memoryBytes)
     interpreter.addFuel(workPerCall.max)
-    // An interrupt gives the line of an infinite loop. Running out of fuel gives only the line of the latest call.
+    // Interrupt the driver's code shortly before its fuel runs out. An interrupt reports the line of an infinite loop,
+    // whereas running out of fuel reports only the line of the latest function call.
     const isNearLimit = () =>
       this.#isInDriverCode &&
       remainingQuickWork() === Number.POSITIVE_INFINITY &&
@@ -151,7 +157,10 @@ export class SparkInterpreter {
     return { output, warnings: warnings.map((warning) => withLine(warning, owner.line)), work }
   }
 
-  /** Inside `finishesQuickly`, a limit is no error of the program: a worker then runs it with the real limits. */
+  /**
+   * Runs `work` within the budget. Inside `finishesQuickly`, a smaller limit applies. Exceeding that limit is not an
+   * error in the program: it only makes a Web Worker run the program with the full budget.
+   */
   #runWithinLimits(budget: SandboxWorkBudget, toError: SandboxErrorFactory, work: () => string): string {
     const allowed = remainingQuickWork()
     if (allowed >= budget.remaining) return runWithinSandboxLimits(this.#interpreter, budget, toError, work)
@@ -186,7 +195,7 @@ function toSparkCodeError(
 ): UserCodeError {
   const sourceLine = source.split('\n')[withLine(failure, fallbackLine ?? 1).line - 1] ?? ''
   const advice = adviseOnProgramError(failure.problem, sourceLine, failure.causeOfUndefined) ?? adviceFor(failure)
-  // A column would refer to the code with its inserted checks.
+  // Remove the column numbers, because they refer to the code with inserted checks and not to the user's source.
   const stack = failure.stack.replace(/(:\d+):\d+/g, '$1')
   return toUserCodeError({ ...failure, advice, stack }, SPARK_PROGRAM_FILE_NAME, location, fallbackLine)
 }

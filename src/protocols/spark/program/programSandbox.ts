@@ -13,7 +13,9 @@ import { checkRecordLimits, divideIntoBuckets, type SparkFunctionRunner, transfo
 import type { Rdd, RddAction, SparkProgram, SparkProgramState, SparkRecords } from './types.ts'
 import { chargeSparkWork, spendQuickWork } from './workBudget.ts'
 
-/** Each entry holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
+/**
+ * The cache is small, because each paused program holds a snapshot of the interpreter's memory, usually about 0.5 MB.
+ */
 const MAX_CACHED_PAUSES = 8
 /** The work that is charged for handling a partition outside the sandbox. */
 const HOST_WORK = { perPartition: 10_000, perCharacter: 10 } as const
@@ -21,7 +23,10 @@ const HOST_WORK = { perPartition: 10_000, perCharacter: 10 } as const
 type Pause = PausedSparkProgram & Pick<SparkProgramState, 'rdds'>
 
 const interpreter = createLazyInterpreter(async () => (await import('./programInterpreter.ts')).SparkInterpreter.load())
-/** Errors are cached too, because finding an infinite loop takes time. */
+/**
+ * The programs that were recently run up to an action. Errors are cached too, because detecting an infinite loop is
+ * slow.
+ */
 const cache: { program: SparkProgram; resultsJson: string; outcome: Pause | UserCodeError }[] = []
 const jsonByResults = new WeakMap<SparkRecords, string>()
 

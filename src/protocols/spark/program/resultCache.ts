@@ -10,7 +10,10 @@ import type { SparkProgram, SparkProgramState, SparkRecord, SparkRecords } from 
 // that work first and post the entries, so that the page only simulates the cluster.
 
 interface CachedValue {
-  /** The records that later steps read. A later key names them by their origin, which is faster than by content. */
+  /**
+   * The records that later steps read. Cache keys refer to these records by the entry that produced them, which is
+   * faster than serializing them.
+   */
   readonly outputs?: readonly SparkRecord[]
 }
 
@@ -22,14 +25,16 @@ export type SparkCacheEntry = { readonly key: string } & (
 interface ProgramCache {
   readonly program: SparkProgram
   readonly entries: Map<string, SparkCacheEntry>
-  /** The runs whose entries are all present. */
+  /** The keys of the runs for which the cache already holds every result. */
   readonly completeRuns: Set<string>
   onEntry?: ((entry: SparkCacheEntry) => void) | undefined
 }
 
 const MAX_RECENT_PROGRAMS = 3
 const recentCaches: ProgramCache[] = []
-/** Keeps the cache of an open run, however many other programs the editor tries. */
+/**
+ * Keeps a program's cache alive while a run uses the program, even if the editor has pushed it out of `recentCaches`.
+ */
 const cachesByProgram = new WeakMap<SparkProgram, ProgramCache>()
 const origins = new WeakMap<object, string>()
 
@@ -55,11 +60,14 @@ export function storeSparkCacheEntry(program: SparkProgram, entry: SparkCacheEnt
   onEntry?.(entry)
 }
 
-/** A short name for a part of a key. Equal names mean equal records. */
+/** Returns a string that stands for these records in a cache key. Equal strings mean equal records. */
 export const identifySparkRecords = (records: SparkRecord): string =>
   origins.get(records as object) ?? JSON.stringify(records)
 
-/** Returns the result of `compute`, which must depend only on `inputs`. A cached result costs the same `budget`. */
+/**
+ * Returns the cached result of `compute`, which must depend only on `inputs`. A cache hit subtracts as much from
+ * `budget` as the computation did, so the cache does not change where a run hits its limit.
+ */
 export function computeWithSparkCache<T extends object>(
   program: SparkProgram,
   inputs: readonly unknown[],

@@ -50,7 +50,10 @@ export function transformRecords(rdd: Rdd, inputs: readonly SparkRecords[], run:
   }
 }
 
-/** The map side of a shuffle into `child`. As in PySpark, the result of a partition function is taken modulo `n`. */
+/**
+ * The map side of a shuffle: divides records into one bucket for each partition of `child`. As in PySpark, the result
+ * of a custom partition function is taken modulo the number of partitions.
+ */
 export function divideIntoBuckets(
   child: Rdd,
   records: SparkRecords,
@@ -98,7 +101,10 @@ function asPairs({ operation, line, column }: Rdd, records: SparkRecords): reado
   throw new UserCodeError(`${operation} needs [key, value] pairs, but one record is ${quoted}.`, { line, column })
 }
 
-/** Equal keys have the same identity. Arrays and objects are compared by their contents. */
+/**
+ * Returns a value that represents a key in a `Map`, so that arrays and objects with equal contents count as the same
+ * key.
+ */
 const identityOf = (key: SparkRecord): unknown =>
   typeof key === 'object' ? toCanonicalJson(key) : typeof key === 'string' ? `"${key}` : key
 

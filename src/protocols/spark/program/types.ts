@@ -11,7 +11,7 @@ export type SparkRecords = readonly SparkRecord[]
 
 export interface SparkProgram {
   readonly source: string
-  /** `data` has one character per UTF-8 byte. */
+  /** The input files. In `data`, each character stands for one byte of UTF-8. */
   readonly files: readonly { readonly name: string; readonly data: string }[]
   /** The default number of partitions of `sc.parallelize`. In Spark, it is the number of cores of all executors. */
   readonly defaultParallelism: number
@@ -71,7 +71,7 @@ export interface Rdd {
   readonly partitions: number
   /** 'hash' if each key is known to be in the partition that `HashPartitioner(partitions)` assigns to it. */
   readonly partitioner: 'hash' | 'custom' | null
-  /** Only for a 'custom' partitioner: the `partitionBy` RDD that first used its function. */
+  /** Identifies the function of a 'custom' partitioner, by the id of the first `partitionBy` RDD that used it. */
   readonly partitionFunction?: number
   readonly dependencies: readonly RddDependency[]
   /** Whether the program has called `cache()` on the RDD so far. */

@@ -3,8 +3,8 @@ import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 
 /**
- * For the driver and all executors together, however often the program is submitted. It takes a few seconds, and allows
- * a word count over the largest input.
+ * The units of work that the driver and all executors together may use in one run. This takes a few seconds, and is
+ * enough for a word count over the largest input.
  */
 const MAX_TOTAL_WORK = 800_000_000
 
@@ -16,7 +16,7 @@ export const SPARK_SIMULATION_WORK = {
   perTaskItem: 5000,
   /** For each record that an operation reads. */
   perRecord: 100,
-  /** The messages of a task contain the results of the earlier actions. */
+  /** For each character of the earlier actions' results, because every task message carries these results. */
   perResultCharacter: 30,
 } as const
 
@@ -32,7 +32,7 @@ export function chargeSparkWork(budget: SandboxWorkBudget, work: number, line: n
     )
 }
 
-/** Stops the work inside `finishesQuickly`. */
+/** Thrown to abort the task of `finishesQuickly` when it has used too much work. */
 class QuickWorkExceeded extends Error {}
 
 let quickWork = Number.POSITIVE_INFINITY

@@ -18,7 +18,7 @@ export interface CheckedSource {
   readonly warnings: readonly SparkWarning[]
   /** Maps "line:column" of a call to the variable that gets its result. The position is the opening parenthesis. */
   readonly variableNames: ReadonlyMap<string, string>
-  /** The first line of the first loop that contains `line` or follows it, if that is a later line. */
+  /** Returns the line at which the next loop starts, or `line` itself if it is inside a loop or no loop follows. */
   nextLoopLine(line: number): number
   /** Converts a column of `code` to the column of the user's source. */
   toSourceColumn(line: number, column: number): number
@@ -31,7 +31,10 @@ interface Edit {
   readonly removed?: number
 }
 
-/** Throws a `UserCodeError` for a fatal mistake. Leaves syntax errors to the interpreter. */
+/**
+ * Looks for common mistakes in a program, and inserts checks that run with it. Throws a `UserCodeError` for a fatal
+ * mistake. Syntax errors are left for the interpreter to report.
+ */
 export function checkSparkSource(source: string): CheckedSource {
   const tokens: Token[] = []
   const paths = parseProgram(source, tokens)

@@ -12,7 +12,10 @@ const warning = (text: string): SyntaxMistake => ({ isFatal: false, text })
 
 const METHODS_WITHOUT_ARGUMENTS = ['cache', 'persist', 'collect', 'count', 'distinct', 'groupByKey', 'keys', 'values']
 const VALUES_WITHOUT_EFFECT = /^(Identifier|(Member|Binary|Array|ArrowFunction)Expression)$/
-/** A character class, or an escape such as `\s`. Scala's `split` reads its string as a regular expression. */
+/**
+ * Matches a string that looks like a regular expression, such as `\s`. Scala's `split` would treat it as one, but
+ * JavaScript's does not.
+ */
 const REGULAR_EXPRESSION = /\\[sSWd|.t]|^\[.+\][+*]?$|^ \+$/
 
 const hasEffect = (node: AnyNode): boolean =>
@@ -20,11 +23,13 @@ const hasEffect = (node: AnyNode): boolean =>
   (node.type === 'UnaryExpression' && node.operator === 'delete') ||
   /^(sort|reverse|forEach|fill|clear|assign)$/.test(calledMethodOf(node) ?? '')
 
-/** The methods of a string change nothing. */
+/** Whether a node is a call that may have a side effect. Calls of string methods have none. */
 const mayHaveEffect = (node: AnyNode): boolean =>
   /^(Call|New|Yield)Expression$/.test(node.type) && !((calledMethodOf(node) ?? '') in String.prototype)
 
-/** In `(x, y)`, the expression `x` makes sense only if it changes something. */
+/**
+ * Finds `(x, y)` written as a tuple. JavaScript evaluates it to `y`, so it is a mistake unless `x` has a side effect.
+ */
 function findIgnoredValue(expressions: readonly AnyNode[]): SyntaxMistake | undefined {
   const text = 'In JavaScript, (x, y) is only y, and x is ignored. Write a pair as [x, y].'
   const ignored = expressions
