@@ -1,6 +1,5 @@
-import { shapeBasedUnionSchema } from '../engine/scenario/schemaHelpers.ts'
-import { isObject } from '../engine/scenario/schemaHelpers.ts'
 import * as v from 'valibot'
+import { isObject, shapeBasedUnionSchema } from '../engine/scenario/schemaHelpers.ts'
 
 /** The schema of the name of a node, such as a worker or an executor. */
 export const nodeNameSchema = v.pipe(
@@ -12,7 +11,12 @@ export const nodeNameSchema = v.pipe(
 )
 
 /** Returns the schema of a list with 1 to `max` items. Error messages call an item by `noun`. */
-export function nonEmptyListSchema<Item extends v.GenericSchema>(description: string, item: Item, noun: string, max: number) {
+export function nonEmptyListSchema<Item extends v.GenericSchema>(
+  description: string,
+  item: Item,
+  noun: string,
+  max: number,
+) {
   return v.pipe(
     v.array(item),
     v.minLength(1, `at least one ${noun}`),
@@ -23,7 +27,9 @@ export function nonEmptyListSchema<Item extends v.GenericSchema>(description: st
 
 /** Returns the schema of a field that gives either the number of nodes or a list of nodes. */
 export const countOrListSchema = <const Options extends v.UnionOptions>(options: Options, expected: string) =>
-  shapeBasedUnionSchema(options, expected, (value) => (typeof value === 'number' ? 0 : Array.isArray(value) ? 1 : undefined))
+  shapeBasedUnionSchema(options, expected, (value) =>
+    typeof value === 'number' ? 0 : Array.isArray(value) ? 1 : undefined,
+  )
 
 /** Returns a function that selects an option of a union: the index of the first of `fields` that the value has. */
 export const selectOptionByField =

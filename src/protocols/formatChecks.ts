@@ -1,4 +1,3 @@
-import { validatePartitionGroups } from './validatePartitionGroups.ts'
 import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 import {
   type DocumentPath,
@@ -6,6 +5,7 @@ import {
   type ValidationError,
   validationError,
 } from '../engine/scenario/validationError.ts'
+import { validatePartitionGroups } from './validatePartitionGroups.ts'
 
 /** Returns an error if `count` exceeds `limit`: "expected at most 8 reducers, got 9". */
 export function validateAtMost(path: string, limit: number, noun: string, count: number): ValidationError[] {
@@ -33,7 +33,12 @@ export function validateNodesOfAction(
 ): ValidationError[] {
   if (groups === undefined) return node === undefined ? [] : validateKnownName([...path, 'node'], node, nodes, expected)
   const known = new Set(nodes)
-  return validatePartitionGroups(groups as unknown[][], [...path, 'groups'], (name) => (known.has(name) ? undefined : expected), nodes)
+  return validatePartitionGroups(
+    groups as unknown[][],
+    [...path, 'groups'],
+    (name) => (known.has(name) ? undefined : expected),
+    nodes,
+  )
 }
 
 /** Returns an error for each item that repeats an earlier item. */

@@ -1,8 +1,8 @@
-import { nonEmptyListSchema } from './configSchemas.ts'
-import type { Scenario } from '../engine/scenario/scenario.ts'
 import * as v from 'valibot'
 import { type ByteString, encodeUtf8 } from '../engine/input/utf8.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
 import { strictObjectSchema, withDescription } from '../engine/scenario/schemaHelpers.ts'
+import { nonEmptyListSchema } from './configSchemas.ts'
 
 /** The text that a MapReduce job or a Spark program reads. */
 export type TextInput =
@@ -38,7 +38,12 @@ export function createTextInputSchemas(
     withDescription(
       'Several input files.',
       strictObjectSchema({
-        files: nonEmptyListSchema('The input files, in order.', strictObjectSchema({ name: fileName, text }), 'file', limits.files),
+        files: nonEmptyListSchema(
+          'The input files, in order.',
+          strictObjectSchema({ name: fileName, text }),
+          'file',
+          limits.files,
+        ),
       }),
     ),
   ] as const

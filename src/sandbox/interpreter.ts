@@ -74,7 +74,7 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
       return instance.exports
     },
   })
-  
+
   const engine = await newQuickJSWASMModuleFromVariant({
     ...variant,
     importModuleLoader: async () => async () => module,
@@ -144,10 +144,12 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
       module.HEAPU8.fill(0, stackPointer + snapshot.heap.length, meters.pages.value * PAGE_BYTES)
     },
     takeSnapshot,
-    wrapEntryPoint: (entryPoint) => (operation, json, value = context.undefined) => {
-      const values = [context.newString(operation), context.newString(json), value]
-      return context.getString(context.unwrapResult(context.callFunction(entryPoint, context.undefined, values)))
-    },
+    wrapEntryPoint:
+      (entryPoint) =>
+      (operation, json, value = context.undefined) => {
+        const values = [context.newString(operation), context.newString(json), value]
+        return context.getString(context.unwrapResult(context.callFunction(entryPoint, context.undefined, values)))
+      },
     addFuel(amount) {
       meters.fuel.value += BigInt(amount)
     },
@@ -170,8 +172,6 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
     },
   }
 }
-
-
 
 function refill(meters: WasmUsageCounters, pages: number): void {
   meters.fuel.value = RESERVE.fuel

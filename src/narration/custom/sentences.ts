@@ -1,7 +1,12 @@
-import { nodesInSentence } from '../nodesInSentence.ts'
-import { explanation } from '../explanation.ts'
 import type { StepEvent } from '../../engine/kernel/observer.ts'
-import { type Address, changedValueInSentence, messageInSentence, type Sentence, type StepExplanation, say } from '../../engine/kernel/role.ts'
+import {
+  type Address,
+  changedValueInSentence,
+  messageInSentence,
+  type Sentence,
+  type StepExplanation,
+  say,
+} from '../../engine/kernel/role.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import { nodeNounPhrase } from '../../engine/record/narrate.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
@@ -16,8 +21,10 @@ import {
 } from '../../protocols/custom/messages.ts'
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJson } from '../../protocols/custom/runtime/types.ts'
 import type { CustomCommand, CustomNodeState, CustomTimer } from '../../protocols/custom/state.ts'
+import { explanation } from '../explanation.ts'
 import { joinSentences } from '../joinSentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { nodesInSentence } from '../nodesInSentence.ts'
 
 /** A sentence lists at most this many fields, messages, receivers or timers, and says only how many more there are. */
 const MAX_NAMED_ITEMS = 3

@@ -1,4 +1,3 @@
-import { explanation } from '../explanation.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { HdfsClientFact } from '../../protocols/hdfs/facts.ts'
 import { formatHdfsFailure } from '../../protocols/hdfs/failures.ts'
@@ -6,6 +5,7 @@ import { formatDataSize, formatDataSizeLabel, formatFileSize } from '../../proto
 import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'
 import type { HdfsUserCommand } from '../../protocols/mapreduce/messages.ts'
 import { NAMENODE } from '../../protocols/mapreduce/state.ts'
+import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { nodeAsSentenceObject, nodeAsSentenceSubject } from './nodePhrases.ts'
 
@@ -26,10 +26,13 @@ function describeIntent(command: HdfsUserCommand): string {
 
 export const hdfsClientSentences: FactSentences<HdfsClientFact> = {
   operationStarted: ({ command }, self) => explanation`${nodeAsSentenceSubject(self)} ${describeIntent(command)}`,
-  operationFailed: ({ operation, file, why }, self) => explanation`${nodeAsSentenceSubject(self)} cannot ${operation === 'append' ? 'append to' : operation} ${file}: ${formatHdfsFailure(why)}`,
-  timedOut: ({ waitingFor }, self) => explanation`${nodeAsSentenceSubject(self)} times out waiting for ${nodeAsSentenceObject(waitingFor)}`,
+  operationFailed: ({ operation, file, why }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} cannot ${operation === 'append' ? 'append to' : operation} ${file}: ${formatHdfsFailure(why)}`,
+  timedOut: ({ waitingFor }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} times out waiting for ${nodeAsSentenceObject(waitingFor)}`,
   deleteRequested: ({ file }) => ({ sends: say`asks the ${namenode} to ${messageInSentence(`delete ${file}`)}` }),
-  deleteConfirmed: ({ file }, self) => explanation`${nodeAsSentenceSubject(self)} learns that ${changedValueInSentence(`${file} has been deleted`)}`,
+  deleteConfirmed: ({ file }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} learns that ${changedValueInSentence(`${file} has been deleted`)}`,
 
   locationsRequested: ({ file, index }) => ({
     line: 'read.locate',
@@ -53,17 +56,21 @@ export const hdfsClientSentences: FactSentences<HdfsClientFact> = {
     value: `bytes ${from}–${to - 1}`,
     sends: say`asks datanode ${nodeInSentence(datanode)} for bytes ${from} to ${to - 1} of ${block}`,
   }),
-  blockDataReceived: ({ block, data }, self) => explanation`${nodeAsSentenceSubject(self)} receives ${formatDataSize(data)} of ${block}`,
-  replicaNotFound: ({ block }, self) => explanation`${nodeAsSentenceSubject(self)} learns that the datanode has no replica of ${block}`,
+  blockDataReceived: ({ block, data }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} receives ${formatDataSize(data)} of ${block}`,
+  replicaNotFound: ({ block }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} learns that the datanode has no replica of ${block}`,
   replicaSkipped: ({ datanode }) => ({ line: 'read.next', value: `skip ${datanode}` }),
-  fileRead: ({ file, bytes, isPartial }) => explanation`${changedValueInSentence('The read is complete')}: it returned ${formatFileSize(bytes)} of ${file}${isPartial ? ', which is still being written' : ''}`,
+  fileRead: ({ file, bytes, isPartial }) =>
+    explanation`${changedValueInSentence('The read is complete')}: it returned ${formatFileSize(bytes)} of ${file}${isPartial ? ', which is still being written' : ''}`,
 
   blockRequested: ({ file, index }) => ({
     line: 'write.allocate',
     value: formatBlockPositionInFile(index),
     sends: say`asks the ${namenode} where to store the ${formatBlockPositionInFile(index)} of ${file}`,
   }),
-  pipelineReceived: ({ block }, self) => explanation`${nodeAsSentenceSubject(self)} learns which datanodes will store ${block}`,
+  pipelineReceived: ({ block }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} learns which datanodes will store ${block}`,
   blockSent({ block, data, pipeline }, self) {
     const first = pipeline[0] as string
     const target =
@@ -73,15 +80,18 @@ export const hdfsClientSentences: FactSentences<HdfsClientFact> = {
     const value = formatDataSizeLabel(data)
     return { line: 'write.send', value, sends: say`sends ${messageInSentence(`${block}: ${value}`)} ${target}` }
   },
-  blockAcknowledged: ({ block, replicas, excluded }, self) => explanation`${nodeAsSentenceSubject(self)} learns that ${block} is stored on ${replicas.join(', ')}${excluded.length > 0 ? `. It got no acknowledgment from ${excluded.join(' or ')}, which it excludes for the rest of the file` : ''}`,
-  pipelineFailed: ({ datanode }, self) => explanation`${nodeAsSentenceSubject(self)} learns that datanode ${nodeInSentence(datanode)} does not respond`,
+  blockAcknowledged: ({ block, replicas, excluded }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} learns that ${block} is stored on ${replicas.join(', ')}${excluded.length > 0 ? `. It got no acknowledgment from ${excluded.join(' or ')}, which it excludes for the rest of the file` : ''}`,
+  pipelineFailed: ({ datanode }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} learns that datanode ${nodeInSentence(datanode)} does not respond`,
   datanodeExcluded: ({ datanode }) => ({ line: 'write.retry', value: `exclude ${datanode}` }),
   closeRequested: ({ file }) => ({
     line: 'write.complete',
     value: file,
     sends: say`asks the ${namenode} to close ${file}`,
   }),
-  fileWritten: ({ file }, self) => explanation`${nodeAsSentenceSubject(self)} has ${changedValueInSentence(`finished writing ${file}`)}`,
+  fileWritten: ({ file }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} has ${changedValueInSentence(`finished writing ${file}`)}`,
 
   primaryRequested: ({ file, fullBlock }) => ({
     line: 'append.locate',
@@ -95,7 +105,8 @@ export const hdfsClientSentences: FactSentences<HdfsClientFact> = {
     says: say`${nodeAsSentenceSubject(self)} learns that ${nodeInSentence(replicas[0] as string)} is the primary replica of ${block}`,
     sends: say`pushes the record (${messageInSentence(`${bytes} B`)}) ${replicas.length > 1 ? 'down the pipeline' : 'to'} ${replicas.join(' → ')}`,
   }),
-  bufferingConfirmed: ({ datanode }, self) => explanation`${nodeAsSentenceSubject(self)} learns that ${nodeInSentence(datanode)} has buffered the record, and waits for the other replicas`,
+  bufferingConfirmed: ({ datanode }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} learns that ${nodeInSentence(datanode)} has buffered the record, and waits for the other replicas`,
   appendRequested: ({ block, primary }, self) => ({
     line: 'append.order',
     value: block,
@@ -108,7 +119,8 @@ export const hdfsClientSentences: FactSentences<HdfsClientFact> = {
     outcome: true,
     says: say`${nodeAsSentenceSubject(self)} learns that the record does not fit into ${block}`,
   }),
-  appendAttemptFailed: ({ failed }, self) => explanation`${nodeAsSentenceSubject(self)} learns that the append failed${failed === null ? '' : say`, because ${nodeInSentence(failed)} did not confirm it`}`,
+  appendAttemptFailed: ({ failed }, self) =>
+    explanation`${nodeAsSentenceSubject(self)} learns that the append failed${failed === null ? '' : say`, because ${nodeInSentence(failed)} did not confirm it`}`,
   appendRetried: ({ failed }) => ({
     line: 'append.retry',
     value: failed === null ? 'failed' : `without ${failed}`,

@@ -1,4 +1,3 @@
-import { explanation } from '../explanation.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { PRIMARY_LEASE_DURATION_s } from '../../protocols/hdfs/datanode/recordAppend.ts'
 import type { DatanodeFact } from '../../protocols/hdfs/facts.ts'
@@ -6,6 +5,7 @@ import { type FileData, formatDataSizeLabel } from '../../protocols/hdfs/fileDat
 import type { BlockId } from '../../protocols/hdfs/state.ts'
 import { NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
+import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { nodeAsSentenceObject } from './nodePhrases.ts'
 
@@ -18,14 +18,17 @@ export const datanodeSentences: FactSentences<DatanodeFact> = {
     value: blockLabel(block, data),
     says: say`Datanode ${nodeInSentence(self)} ${changedValueInSentence(`stores a replica of ${block}`)}, which belongs to ${file}`,
   }),
-  duplicateBlockIgnored: ({ block }, self) => explanation`Datanode ${nodeInSentence(self)} ignores this duplicate message, because it is already forwarding ${block}`,
+  duplicateBlockIgnored: ({ block }, self) =>
+    explanation`Datanode ${nodeInSentence(self)} ignores this duplicate message, because it is already forwarding ${block}`,
   blockForwarded: ({ block, data, next }) => ({
     line: 'store.forward',
     value: next,
     sends: say`forwards ${messageInSentence(blockLabel(block, data))} to ${nodeInSentence(next)}, the next datanode in the pipeline`,
   }),
-  pipelineAnswered: ({ block, missing }, self) => explanation`Datanode ${nodeInSentence(self)} learns that ${missing.length === 0 ? 'the rest of the pipeline has stored' : `no acknowledgment came from ${missing.join(' or ')} for`} ${block}`,
-  pipelineTimedOut: ({ next }, self) => explanation`Datanode ${nodeInSentence(self)} times out waiting for an acknowledgment from ${nodeInSentence(next)}`,
+  pipelineAnswered: ({ block, missing }, self) =>
+    explanation`Datanode ${nodeInSentence(self)} learns that ${missing.length === 0 ? 'the rest of the pipeline has stored' : `no acknowledgment came from ${missing.join(' or ')} for`} ${block}`,
+  pipelineTimedOut: ({ next }, self) =>
+    explanation`Datanode ${nodeInSentence(self)} times out waiting for an acknowledgment from ${nodeInSentence(next)}`,
   blockAcknowledgmentSent: ({ to, failed }, self) => ({
     line: 'store.ack',
     value: failed === null ? 'stored' : `${failed} timed out`,
@@ -56,7 +59,8 @@ export const datanodeSentences: FactSentences<DatanodeFact> = {
     says: say`Datanode ${nodeInSentence(self)} ${changedValueInSentence(`stores a new replica of ${block}`)}, which belongs to ${file}`,
     sends: say`reports the replica to the ${namenode}`,
   }),
-  outdatedReplicaIgnored: ({ block }, self) => explanation`Datanode ${nodeInSentence(self)} ignores the transfer, because it already has a newer version of ${block}`,
+  outdatedReplicaIgnored: ({ block }, self) =>
+    explanation`Datanode ${nodeInSentence(self)} ignores the transfer, because it already has a newer version of ${block}`,
   replicasDeleted: ({ blocks }, self) => ({
     line: 'discard.disk',
     value: blocks.join(', '),
@@ -70,7 +74,8 @@ export const datanodeSentences: FactSentences<DatanodeFact> = {
     sends: say`${next === undefined ? [] : say`forwards the record to ${nodeInSentence(next)} and `}sends an acknowledgment to ${nodeAsSentenceObject(client)}`,
   }),
   recordNotBuffered: (_, self) => explanation`Datanode ${nodeInSentence(self)} no longer has the record in its buffer`,
-  duplicateAppendIgnored: (_, self) => explanation`Datanode ${nodeInSentence(self)} ignores the duplicate request, because it is already appending this record`,
+  duplicateAppendIgnored: (_, self) =>
+    explanation`Datanode ${nodeInSentence(self)} ignores the duplicate request, because it is already appending this record`,
   recordOrdered: ({ block, offset, isFull, secondaries }, self) => ({
     line: isFull ? 'order.pad' : 'order.offset',
     value: `${offset}`,
@@ -87,10 +92,14 @@ export const datanodeSentences: FactSentences<DatanodeFact> = {
       : say`The secondary ${nodeInSentence(self)} cannot apply the write to its replica of ${block}`,
     sends: say`replies to the primary ${nodeInSentence(primary)}`,
   }),
-  secondaryConfirmed: ({ secondary, waitsFor }, self) => explanation`The primary ${nodeInSentence(self)} receives an acknowledgment from ${nodeInSentence(secondary)} and still waits for ${waitsFor.join(', ')}`,
-  allSecondariesConfirmed: (_, self) => explanation`The primary ${nodeInSentence(self)} has an acknowledgment from every secondary`,
-  secondaryFailed: ({ secondary }, self) => explanation`The primary ${nodeInSentence(self)} learns that the write failed on ${nodeInSentence(secondary)}`,
-  secondaryTimedOut: ({ secondary }, self) => explanation`The primary ${nodeInSentence(self)} times out waiting for ${nodeInSentence(secondary)}`,
+  secondaryConfirmed: ({ secondary, waitsFor }, self) =>
+    explanation`The primary ${nodeInSentence(self)} receives an acknowledgment from ${nodeInSentence(secondary)} and still waits for ${waitsFor.join(', ')}`,
+  allSecondariesConfirmed: (_, self) =>
+    explanation`The primary ${nodeInSentence(self)} has an acknowledgment from every secondary`,
+  secondaryFailed: ({ secondary }, self) =>
+    explanation`The primary ${nodeInSentence(self)} learns that the write failed on ${nodeInSentence(secondary)}`,
+  secondaryTimedOut: ({ secondary }, self) =>
+    explanation`The primary ${nodeInSentence(self)} times out waiting for ${nodeInSentence(secondary)}`,
   appendAnswered({ client, block, offset, isFull }) {
     const [value, outcome] =
       offset === null
@@ -109,13 +118,18 @@ export const datanodeSentences: FactSentences<DatanodeFact> = {
       : say`Datanode ${nodeInSentence(self)} needs a lease on ${block} to act as its primary`,
     sends: say`asks the ${namenode} for ${hadLease ? 'a new lease' : 'the lease'}`,
   }),
-  leaseReceived: (_, self) => explanation`Datanode ${nodeInSentence(self)} ${changedValueInSentence('gets the lease')} for ${PRIMARY_LEASE_DURATION_s} s`,
-  lateLeaseIgnored: (_, self) => explanation`Datanode ${nodeInSentence(self)} ignores the lease, because its request has already timed out`,
-  leaseUnusable: ({ block }, self) => explanation`Datanode ${nodeInSentence(self)} cannot use the lease, because it has no replica of ${block}`,
+  leaseReceived: (_, self) =>
+    explanation`Datanode ${nodeInSentence(self)} ${changedValueInSentence('gets the lease')} for ${PRIMARY_LEASE_DURATION_s} s`,
+  lateLeaseIgnored: (_, self) =>
+    explanation`Datanode ${nodeInSentence(self)} ignores the lease, because its request has already timed out`,
+  leaseUnusable: ({ block }, self) =>
+    explanation`Datanode ${nodeInSentence(self)} cannot use the lease, because it has no replica of ${block}`,
   leaseReturned: ({ block }, self) => ({
     says: say`Datanode ${nodeInSentence(self)} ${changedValueInSentence(`stops being the primary of ${block}`)}`,
     sends: say`returns the lease to the ${namenode}`,
   }),
-  leaseNotReturned: ({ block, hasLease }, self) => explanation`Datanode ${nodeInSentence(self)} cannot return the lease on ${block}, because ${hasLease ? 'an append is still in progress' : 'it does not hold the lease'}`,
-  primaryLeaseExpired: ({ block }, self) => explanation`Datanode ${nodeInSentence(self)} ${changedValueInSentence(`is no longer the primary of ${block}`)}, because its lease has expired`,
+  leaseNotReturned: ({ block, hasLease }, self) =>
+    explanation`Datanode ${nodeInSentence(self)} cannot return the lease on ${block}, because ${hasLease ? 'an append is still in progress' : 'it does not hold the lease'}`,
+  primaryLeaseExpired: ({ block }, self) =>
+    explanation`Datanode ${nodeInSentence(self)} ${changedValueInSentence(`is no longer the primary of ${block}`)}, because its lease has expired`,
 }

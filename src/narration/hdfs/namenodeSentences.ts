@@ -1,4 +1,3 @@
-import { explanation } from '../explanation.ts'
 import {
   type Address,
   changedValueInSentence,
@@ -13,10 +12,12 @@ import { formatHdfsFailure } from '../../protocols/hdfs/failures.ts'
 import { formatFileSize } from '../../protocols/hdfs/fileData.ts'
 import type { BlockId, ReplicaDeletionReason } from '../../protocols/hdfs/state.ts'
 import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'
-import { formatBalancerOutcome, formatDiskUsage, formatPlacementReason } from '../../protocols/hdfs/text/reasonTexts.ts'
+import { formatBalancerOutcome, formatDiskUsage } from '../../protocols/hdfs/text/reasonTexts.ts'
 import { NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
+import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { formatPlacementReason } from './formatPlacementReason.ts'
 import { nodeAsSentenceObject } from './nodePhrases.ts'
 
 const namenode = nodeInSentence(NAMENODE)
@@ -114,8 +115,10 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     },
   ],
 
-  maintenanceStarted: () => explanation`The ${namenode} ${changedValueInSentence('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
-  datanodeHeartbeatReceived: ({ datanode }) => explanation`The ${namenode} receives a heartbeat from datanode ${nodeInSentence(datanode)}`,
+  maintenanceStarted: () =>
+    explanation`The ${namenode} ${changedValueInSentence('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
+  datanodeHeartbeatReceived: ({ datanode }) =>
+    explanation`The ${namenode} receives a heartbeat from datanode ${nodeInSentence(datanode)}`,
   datanodeMarkedAlive: ({ datanode }) => ({
     line: 'watch.back',
     value: datanode,
@@ -128,7 +131,8 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     says: say`The ${namenode} ${changedValueInSentence(`marks ${formatTruncatedList(datanodes)} dead`)} after missed heartbeats`,
   }),
   datanodesChecked: () => explanation`The ${namenode} checks the heartbeats and detects no new failure`,
-  datanodeChecksPaused: () => explanation`The ${namenode} receives no heartbeats at all, so it stops checking the datanodes for now`,
+  datanodeChecksPaused: () =>
+    explanation`The ${namenode} receives no heartbeats at all, so it stops checking the datanodes for now`,
   replicasRejected({ datanode, garbage, stale, surplus }) {
     const holder = nodeInSentence(datanode)
     const garbageNote = {
@@ -146,7 +150,8 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
       return {
         line: 'report.surplus',
         value: block,
-        ...(block === sameReason[0] && explanation`The ${namenode} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${holder}, ${DELETION_REASONS[reason]}`),
+        ...(block === sameReason[0] &&
+          explanation`The ${namenode} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${holder}, ${DELETION_REASONS[reason]}`),
       }
     })
     const replicas = garbage.length + stale.length + surplus.length === 1 ? 'that replica' : 'those replicas'
@@ -177,7 +182,8 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     value: formatTruncatedList(blocks),
     sends: say`revokes the lease on ${formatTruncatedList(blocks)}, so that no append is missed during re-replication`,
   }),
-  outdatedCopyIgnored: ({ block, datanode }) => explanation`The ${namenode} ignores the new replica on ${nodeInSentence(datanode)}, because a record was appended to ${block} during the transfer`,
+  outdatedCopyIgnored: ({ block, datanode }) =>
+    explanation`The ${namenode} ignores the new replica on ${nodeInSentence(datanode)}, because a record was appended to ${block} during the transfer`,
   replicaRecorded: ({ block, datanode, live, wanted }) => ({
     line: 'received.note',
     value: live === undefined ? 'complete' : `${live} of ${wanted}`,
@@ -232,7 +238,8 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
     outcome: true,
     says: say`Datanode ${datanode} missed a record, so ${changedValueInSentence(`its replica of ${block} is stale`)}`,
   }),
-  leaseRefused: ({ block, datanode }) => explanation`The ${namenode} refuses to grant ${nodeInSentence(datanode)} the lease on ${block}`,
+  leaseRefused: ({ block, datanode }) =>
+    explanation`The ${namenode} refuses to grant ${nodeInSentence(datanode)} the lease on ${block}`,
   leaseGranted: ({ block, primary, secondaries }) => ({
     line: 'lease.grant',
     value: primary,
@@ -252,7 +259,8 @@ export const namenodeSentences: FactSentences<NamenodeFact> = {
   balancerRoundPlanned: ({ round, moveCount }) => ({
     line: 'balance.pair',
     value: `round ${round}`,
-    ...(round === 1 && explanation`The ${namenode} ${changedValueInSentence('starts rebalancing')}, with ${formatCount(moveCount, 'block')} to move in the first round`),
+    ...(round === 1 &&
+      explanation`The ${namenode} ${changedValueInSentence('starts rebalancing')}, with ${formatCount(moveCount, 'block')} to move in the first round`),
   }),
   blockMoveStarted: ({ block, from, to, sourceUse, targetUse }) => ({
     line: 'balance.copy',

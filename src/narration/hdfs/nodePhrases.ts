@@ -11,5 +11,3 @@ export const nodeAsSentenceSubject = (address: Address): Sentence =>
 /** Names a node in the middle of a sentence: "the client", "w1". */
 export const nodeAsSentenceObject = (address: Address): Sentence =>
   isRoleName(address) ? say`the ${nodeInSentence(address)}` : [nodeInSentence(address)]
-
-

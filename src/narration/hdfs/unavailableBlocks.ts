@@ -4,7 +4,7 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceCluster } from '../../protocols/mapreduce/cluster.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
-import { nodesInSentence } from './nodePhrases.ts'
+import { nodesInSentence } from '../nodesInSentence.ts'
 
 /** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
 export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluster): StuckWork[] {

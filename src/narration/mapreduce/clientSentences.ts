@@ -1,9 +1,9 @@
-import { explanation } from '../explanation.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { JobClientFact } from '../../protocols/mapreduce/facts.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../protocols/mapreduce/state.ts'
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
+import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { formatJobInChain } from './jobPhrases.ts'
 
@@ -40,7 +40,9 @@ export const jobClientSentences: FactSentences<JobClientFact> = {
       : say`The ${client} learns that ${changedValueInSentence(isChain ? 'the last job is done' : 'the job is done')}. The output files are in HDFS`,
   }),
   jobOutcomeUnknown: () => explanation`The ${client} does not know whether its job has succeeded`,
-  jobAbortedByClient: ({ why }) => explanation`The ${client} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`,
-  jobResubmitted: ({ chain }) => explanation`The ${client} ${changedValueInSentence(`runs ${chain ? formatJobInChain(chain) : 'the failed job'} again`)}`,
+  jobAbortedByClient: ({ why }) =>
+    explanation`The ${client} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(why)}`,
+  jobResubmitted: ({ chain }) =>
+    explanation`The ${client} ${changedValueInSentence(`runs ${chain ? formatJobInChain(chain) : 'the failed job'} again`)}`,
   nothingToResubmit: () => explanation`The ${client} has no failed job to run again`,
 }

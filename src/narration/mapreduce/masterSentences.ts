@@ -1,5 +1,3 @@
-import { nodesInSentence } from '../nodesInSentence.ts'
-import { explanation } from '../explanation.ts'
 import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { hadoopTaskCounters } from '../../protocols/mapreduce/counters.ts'
@@ -14,7 +12,9 @@ import {
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../protocols/mapreduce/text/taskNames.ts'
+import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
+import { nodesInSentence } from '../nodesInSentence.ts'
 import { formatJobInChain, formatMapReduceTasks } from './jobPhrases.ts'
 
 const master = nodeInSentence(MAPREDUCE_MASTER)
@@ -77,7 +77,8 @@ export const jobMasterSentences: FactSentences<JobMasterFact> = {
     const output = formatCount(REDUCE_OUTPUT_RECORDS, isWordCount ? 'key' : 'row')
     return explanation`The ${master} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${output}`
   },
-  chainedJobClosed: ({ chain, read, written }) => explanation`The ${master} has finished ${formatJobInChain(chain)}, which read ${formatCount(read, 'byte')} from HDFS and wrote ${formatCount(written, 'byte')} to HDFS`,
+  chainedJobClosed: ({ chain, read, written }) =>
+    explanation`The ${master} has finished ${formatJobInChain(chain)}, which read ${formatCount(read, 'byte')} from HDFS and wrote ${formatCount(written, 'byte')} to HDFS`,
   failedJobClosed: ({ why }) => explanation`The ${master} has ended the job, which failed: ${formatJobFailure(why)}`,
 
   attemptAssigned: ({ task, worker, locality, backup }) => [
@@ -114,7 +115,8 @@ export const jobMasterSentences: FactSentences<JobMasterFact> = {
         : say`The ${master} records that ${changedValueInSentence(`reducer ${task} is done`)}`,
     },
   ],
-  reducerCopyRecorded: ({ task, isShuffleComplete }) => explanation`The ${master} learns that reducer ${task} has fetched all its input${isShuffleComplete ? ', which ends the shuffle' : ''}`,
+  reducerCopyRecorded: ({ task, isShuffleComplete }) =>
+    explanation`The ${master} learns that reducer ${task} has fetched all its input${isShuffleComplete ? ', which ends the shuffle' : ''}`,
   reducersNotified: ({ reducers }) => ({
     line: 'done.tell',
     value: reducers.join(', '),
@@ -133,7 +135,8 @@ export const jobMasterSentences: FactSentences<JobMasterFact> = {
     value: attempt,
     says: say`The ${master} learns that ${changedValueInSentence(`an attempt at ${formatMapReduceTask(attempt)} has failed`)}: ${formatJobFailure(why)}`,
   }),
-  fetchFailureReceived: ({ map, worker }) => explanation`The ${master} learns that the output of map task ${map} cannot be fetched from worker ${nodeInSentence(worker)}`,
+  fetchFailureReceived: ({ map, worker }) =>
+    explanation`The ${master} learns that the output of map task ${map} cannot be fetched from worker ${nodeInSentence(worker)}`,
   unfetchableMapRequeued: ({ map }) => ({
     line: 'tick.rerun',
     value: `m${map}`,

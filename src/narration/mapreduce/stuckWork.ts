@@ -1,4 +1,3 @@
-import { explanation } from '../explanation.ts'
 import { type Address, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
@@ -10,6 +9,7 @@ import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState } from '../../p
 import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import { findCombinerOutputMismatch } from '../../protocols/mapreduce/user-functions/combinerMismatch.ts'
+import { explanation } from '../explanation.ts'
 import { describeUnavailableBlocks } from '../hdfs/unavailableBlocks.ts'
 
 /**

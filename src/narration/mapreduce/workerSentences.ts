@@ -1,4 +1,3 @@
-import { explanation } from '../explanation.ts'
 import {
   type Address,
   changedValueInSentence,
@@ -14,6 +13,7 @@ import { MAPREDUCE_MASTER, type MapOutputPartition } from '../../protocols/mapre
 import { formatJobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { formatEmittedPairs, formatPartitionPreview } from '../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../protocols/mapreduce/text/taskNames.ts'
+import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { formatMapReduceTasks } from './jobPhrases.ts'
 
@@ -68,13 +68,16 @@ export const jobWorkerSentences: FactSentences<JobWorkerFact> = {
         ? say`${theWorker(self)} ${changedValueInSentence('runs at normal speed')} from now on`
         : say`${theWorker(self)} changes speed: any work that it starts from now on ${changedValueInSentence(`takes ${to} times as long`)} as normal`,
   }),
-  duplicateAssignmentIgnored: ({ attempt }, self) => explanation`${theWorker(self)} ignores the assignment, because it has already started ${formatMapReduceTask(attempt)}`,
-  attemptStopped: ({ attempt }, self) => explanation`${theWorker(self)} ${changedValueInSentence(`stops running ${formatMapReduceTask(attempt)}`)}, because the master no longer needs this attempt`,
+  duplicateAssignmentIgnored: ({ attempt }, self) =>
+    explanation`${theWorker(self)} ignores the assignment, because it has already started ${formatMapReduceTask(attempt)}`,
+  attemptStopped: ({ attempt }, self) =>
+    explanation`${theWorker(self)} ${changedValueInSentence(`stops running ${formatMapReduceTask(attempt)}`)}, because the master no longer needs this attempt`,
   attemptFailureReported: ({ attempt, why }, self) => ({
     says: say`${theWorker(self)} ${changedValueInSentence(`cannot finish ${formatMapReduceTask(attempt)}`)}: ${formatJobFailure(why)}`,
     sends: say`reports the failure to the ${master}`,
   }),
-  earlierJobMessageIgnored: (_, self) => explanation`${self === MAPREDUCE_MASTER ? 'The' : 'Worker'} ${nodeInSentence(self)} ignores this message, because it belongs to a job that has ended`,
+  earlierJobMessageIgnored: (_, self) =>
+    explanation`${self === MAPREDUCE_MASTER ? 'The' : 'Worker'} ${nodeInSentence(self)} ignores this message, because it belongs to a job that has ended`,
 
   mapStarted: ({ task, file, bytes }, self) => ({
     line: 'map.read',
@@ -125,7 +128,8 @@ export const jobWorkerSentences: FactSentences<JobWorkerFact> = {
     value: formatCount(lineCount, 'line'),
     says: say`The job has no reducers, so worker ${nodeInSentence(self)} ${changedValueInSentence(`writes the output of map task ${task} to HDFS`)}`,
   }),
-  mapOutputFileWritten: ({ task }, self) => explanation`${theWorker(self)} has ${changedValueInSentence(`written output file ${task}`)} to HDFS`,
+  mapOutputFileWritten: ({ task }, self) =>
+    explanation`${theWorker(self)} has ${changedValueInSentence(`written output file ${task}`)} to HDFS`,
   mapDoneReported: ({ task }) => ({
     line: 'map.done',
     value: `m${task}`,
@@ -156,9 +160,11 @@ export const jobWorkerSentences: FactSentences<JobWorkerFact> = {
           : say`${theReducer(task, self)} learns that the output of ${formatMapReduceTasks(sources.map(({ map }) => `m${map}`))} is lost`,
     }
   },
-  outdatedLocationsIgnored: ({ task }, self) => explanation`${theReducer(task, self)} ignores these map output locations, because it already has newer ones`,
+  outdatedLocationsIgnored: ({ task }, self) =>
+    explanation`${theReducer(task, self)} ignores these map output locations, because it already has newer ones`,
   localPartitionRead: ({ piece }) => ({ line: 'reduce.fetch', value: formatPartitionBriefly(piece) }),
-  localReadsFinished: ({ first, count }) => explanation`It reads ${changedValueInSentence(count === 1 ? formatPartitionBriefly(first) : `${count} map outputs`)} from its local disk`,
+  localReadsFinished: ({ first, count }) =>
+    explanation`It reads ${changedValueInSentence(count === 1 ? formatPartitionBriefly(first) : `${count} map outputs`)} from its local disk`,
   partitionRequested: ({ task, map, worker }) => ({
     line: 'reduce.fetch',
     value: `m${map} on ${worker}`,
@@ -169,9 +175,12 @@ export const jobWorkerSentences: FactSentences<JobWorkerFact> = {
     value: formatCount(piece.records, 'pair'),
     says: say`${theReducer(task, self)} receives ${changedValueInSentence(formatPartitionBriefly(piece))} from map task ${map}`,
   }),
-  latePartitionIgnored: ({ task, map }, self) => explanation`${theReducer(task, self)} ignores the output of map task ${map}, because this reply arrived too late`,
-  partitionMissing: ({ task, worker }, self) => explanation`${theReducer(task, self)} learns that worker ${nodeInSentence(worker)} has lost its map output`,
-  fetchTimedOut: ({ task, worker }, self) => explanation`${theReducer(task, self)} times out waiting for ${nodeInSentence(worker)}`,
+  latePartitionIgnored: ({ task, map }, self) =>
+    explanation`${theReducer(task, self)} ignores the output of map task ${map}, because this reply arrived too late`,
+  partitionMissing: ({ task, worker }, self) =>
+    explanation`${theReducer(task, self)} learns that worker ${nodeInSentence(worker)} has lost its map output`,
+  fetchTimedOut: ({ task, worker }, self) =>
+    explanation`${theReducer(task, self)} times out waiting for ${nodeInSentence(worker)}`,
   fetchFailureReported: ({ map }) => ({
     line: 'reduce.wait',
     value: `m${map} failed`,
@@ -198,8 +207,10 @@ export const jobWorkerSentences: FactSentences<JobWorkerFact> = {
       says: say`${theReducer(task, self)} reads ${formatCount(inputRecords, 'sorted pair')} and ${changedValueInSentence(`outputs ${formatCount(lineCount, 'line')}`)}`,
     },
   ],
-  outputWrittenForNextJob: ({ nextJob }) => explanation`It must store the result in HDFS, because job ${nextJob} can read only files`,
-  reduceOutputFileWritten: ({ task, file }, self) => explanation`${theWorker(self)} has ${changedValueInSentence(`written output file ${file.includes('/') ? task : file}`)} to HDFS`,
+  outputWrittenForNextJob: ({ nextJob }) =>
+    explanation`It must store the result in HDFS, because job ${nextJob} can read only files`,
+  reduceOutputFileWritten: ({ task, file }, self) =>
+    explanation`${theWorker(self)} has ${changedValueInSentence(`written output file ${file.includes('/') ? task : file}`)} to HDFS`,
   reduceDoneReported: ({ task }) => ({
     line: 'reduce.done',
     value: `r${task}`,

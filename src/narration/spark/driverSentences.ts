@@ -1,9 +1,10 @@
-import { explanation } from '../explanation.ts'
 import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { SparkDriverFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { SparkTask } from '../../protocols/spark/state.ts'
+import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
+import { explanation } from '../explanation.ts'
 import { joinSentences } from '../joinSentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import {
@@ -62,7 +63,7 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
         : say`${formatSparkTask(task)} on executor ${nodeInSentence(task.executor)}`
     const isRecovery = ({ shuffle, attempt, computes }: SparkTask) =>
       (shuffle !== null && attempt > 0) || computes.some(({ recomputed }) => recomputed === 'lost')
-    const cachedInputs = tasks.map(({ inputs }) => inputs.find(({ block }) => block === null))
+    const cachedInputs = tasks.map(findCachedInputOfTask)
     const cached = cachedInputs.includes(undefined) ? undefined : cachedInputs[0]
     const reason = tasks.every(isRecovery)
       ? ', to compute only the missing data'
@@ -92,10 +93,14 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
     says: [actionCount > 0 ? 'The program ends' : 'The program ends without an action, so no task ever runs'],
   }),
 
-  taskResent: ({ task }) => explanation`${THE_DRIVER} has no result of ${formatSparkTask(task)} yet. A message may be lost, so it sends the task to executor ${nodeInSentence(task.executor)} again`,
-  taskStillRunning: ({ task }) => explanation`${executorInSentence(task.executor)} is alive, so the driver keeps waiting`,
-  fetchFailureReported: ({ task, source }) => explanation`${executorInSentence(task.executor)} reports that it could not fetch its input from executor ${nodeInSentence(source)}`,
-  executorTimedOut: ({ executor }) => explanation`${executorInSentence(executor)} does not reply, so the driver marks it lost`,
+  taskResent: ({ task }) =>
+    explanation`${THE_DRIVER} has no result of ${formatSparkTask(task)} yet. A message may be lost, so it sends the task to executor ${nodeInSentence(task.executor)} again`,
+  taskStillRunning: ({ task }) =>
+    explanation`${executorInSentence(task.executor)} is alive, so the driver keeps waiting`,
+  fetchFailureReported: ({ task, source }) =>
+    explanation`${executorInSentence(task.executor)} reports that it could not fetch its input from executor ${nodeInSentence(source)}`,
+  executorTimedOut: ({ executor }) =>
+    explanation`${executorInSentence(executor)} does not reply, so the driver marks it lost`,
   executorLost({ executor, cachedPartitions, shuffleFiles }) {
     const lost = formatStoredData(cachedPartitions, shuffleFiles)
     return {
@@ -105,9 +110,12 @@ export const sparkDriverSentences: FactSentences<SparkDriverFact> = {
           : say`${THE_DRIVER} marks the data on executor ${nodeInSentence(executor)} as missing: ${errorInSentence(lost)}`,
     }
   },
-  lostExecutorsProbed: ({ count }) => explanation`${THE_DRIVER} ${count > 0 ? 'asks each lost executor to restart' : 'needs no executor to restart'}`,
-  executorRegistered: ({ executor }) => explanation`${executorInSentence(executor)} has restarted without its data, and can run tasks again`,
-  jobAborted: ({ task, failures }) => explanation`${THE_DRIVER} ${errorInSentence('aborts the job')}, because ${formatSparkTask(task)} failed ${failures} times`,
+  lostExecutorsProbed: ({ count }) =>
+    explanation`${THE_DRIVER} ${count > 0 ? 'asks each lost executor to restart' : 'needs no executor to restart'}`,
+  executorRegistered: ({ executor }) =>
+    explanation`${executorInSentence(executor)} has restarted without its data, and can run tasks again`,
+  jobAborted: ({ task, failures }) =>
+    explanation`${THE_DRIVER} ${errorInSentence('aborts the job')}, because ${formatSparkTask(task)} failed ${failures} times`,
   driverIgnoredMessage: () => explanation`${THE_DRIVER} ignores a duplicated or outdated message`,
   driverCrashed: () => explanation`${THE_DRIVER} crashes. Only the driver knows the lineage, so the program fails`,
   driverRecovered: () => explanation`${THE_DRIVER} restarts. It can run the program again, but only from the beginning`,

@@ -1,5 +1,3 @@
-import { sumOfField } from '../../protocols/collections.ts'
-import { explanation } from '../explanation.ts'
 import {
   changedValueInSentence,
   errorInSentence,
@@ -8,9 +6,12 @@ import {
   say,
 } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { sumOfField } from '../../protocols/collections.ts'
 import type { SparkExecutorFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { PlannedPartition, SparkTask } from '../../protocols/spark/state.ts'
+import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
+import { explanation } from '../explanation.ts'
 import { joinSentences } from '../joinSentences.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import {
@@ -43,7 +44,7 @@ export function findRecomputedPartitions({ computes }: SparkTask) {
 export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
   taskStarted({ task, lineage }, self) {
     const { rddOf, nameOf } = lookUpIn(lineage)
-    const cached = task.inputs.find(({ block }) => block === null)
+    const cached = findCachedInputOfTask(task)
     const source = task.computes.find((item) => rddOf(item).dependencies.length === 0)
     const blocks = task.inputs.filter(({ block }) => block !== null).length
     const reads: Sentence[] = []
@@ -74,7 +75,8 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
           ? say`${executorInSentence(self)} has no records for the task of executor ${nodeInSentence(reader)}, so it sends an empty block`
           : say`${executorInSentence(self)} sends ${formatCount(records, 'record')} to executor ${nodeInSentence(reader)}, from ${block === null ? 'its cache' : `the shuffle block for partition ${block}`}`,
   }),
-  blocksReceived: ({ from, records, isComplete }, self) => explanation`${executorInSentence(self)} receives ${formatCount(records, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'The task has all its input now, so it starts to compute' : 'The task waits for the rest of its input'}`,
+  blocksReceived: ({ from, records, isComplete }, self) =>
+    explanation`${executorInSentence(self)} receives ${formatCount(records, 'record')} from executor ${nodeInSentence(from)}. ${isComplete ? 'The task has all its input now, so it starts to compute' : 'The task waits for the rest of its input'}`,
   taskComputed({ report: { task, written }, lineage }, self) {
     const { rddOf, nameOf } = lookUpIn(lineage)
     const { computes } = task
@@ -89,10 +91,7 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
       work = say`computes ${changedValueInSentence(nameOf(cached))} and keeps it in its cache`
     else if (computes.length === 0) work = say`computes no partition, because ${nameOf(task)} is cached`
     else if (computes.length > 1) work = say`${work} in one pass through ${computes.length} RDDs`
-    const records = formatCount(
-      sumOfField(written, 'count'),
-      'record',
-    )
+    const records = formatCount(sumOfField(written, 'count'), 'record')
     const output =
       task.shuffle === null ? 'sends the task’s result to the driver' : `writes ${records} to a shuffle file`
     return [
@@ -101,12 +100,18 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
     ]
   },
 
-  outdatedTaskRefused: (_, self) => explanation`${executorInSentence(self)} refuses a task that was planned before its restart, and registers again`,
-  duplicateTaskAnswered: ({ task, isRunning }, self) => explanation`${executorInSentence(self)} already has ${formatSparkTask(task)}, so it replies ${isRunning ? 'that the task is still running' : 'with the same outcome again'}`,
-  fetchRetried: ({ source }, self) => explanation`${executorInSentence(self)} has no reply from executor ${nodeInSentence(source)}, so it sends its fetch request again`,
-  fetchFailed: ({ task, source, cause }, self) => explanation`${executorInSentence(source)} ${cause === 'timeout' ? 'does not reply' : 'has lost the data'}, so ${errorInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(self)}`,
-  restartRequested: (_, self) => explanation`${executorInSentence(self)} learns that the driver marked it lost, so it registers as a new, empty executor`,
-  executorIgnoredMessage: (_, self) => explanation`${executorInSentence(self)} ignores a duplicated or outdated message`,
+  outdatedTaskRefused: (_, self) =>
+    explanation`${executorInSentence(self)} refuses a task that was planned before its restart, and registers again`,
+  duplicateTaskAnswered: ({ task, isRunning }, self) =>
+    explanation`${executorInSentence(self)} already has ${formatSparkTask(task)}, so it replies ${isRunning ? 'that the task is still running' : 'with the same outcome again'}`,
+  fetchRetried: ({ source }, self) =>
+    explanation`${executorInSentence(self)} has no reply from executor ${nodeInSentence(source)}, so it sends its fetch request again`,
+  fetchFailed: ({ task, source, cause }, self) =>
+    explanation`${executorInSentence(source)} ${cause === 'timeout' ? 'does not reply' : 'has lost the data'}, so ${errorInSentence(`${formatSparkTask(task)} fails`)} on executor ${nodeInSentence(self)}`,
+  restartRequested: (_, self) =>
+    explanation`${executorInSentence(self)} learns that the driver marked it lost, so it registers as a new, empty executor`,
+  executorIgnoredMessage: (_, self) =>
+    explanation`${executorInSentence(self)} ignores a duplicated or outdated message`,
   executorCrashed({ cachedPartitions, shuffleFiles }, self) {
     const data = formatStoredData(cachedPartitions, shuffleFiles)
     return {
@@ -116,5 +121,6 @@ export const sparkExecutorSentences: FactSentences<SparkExecutorFact> = {
           : say`${executorInSentence(self)} crashes and loses ${errorInSentence(data)}. The driver does not know this yet`,
     }
   },
-  executorRecovered: (_, self) => explanation`${executorInSentence(self)} restarts with no cache and no shuffle files, and registers with the driver`,
+  executorRecovered: (_, self) =>
+    explanation`${executorInSentence(self)} restarts with no cache and no shuffle files, and registers with the driver`,
 }

@@ -1,4 +1,3 @@
-import { nodesInSentence } from '../nodesInSentence.ts'
 import {
   type Address,
   changedValueInSentence,
@@ -8,8 +7,7 @@ import {
   say,
 } from '../../engine/kernel/role.ts'
 import type { ThreadsFact } from '../../protocols/threads/facts.ts'
-
-
+import { nodesInSentence } from '../nodesInSentence.ts'
 
 /** Describes a thread's access to shared memory. The sentence omits its subject, the thread's name. */
 export function describeMemoryAccess(

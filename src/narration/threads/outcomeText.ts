@@ -1,5 +1,5 @@
-import { encodeThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
 import type { ThreadsOutcome, ThreadsOutcomeWithoutCount } from '../../protocols/threads/releasedCodes.ts'
+import { encodeThreadsOutcome } from '../../protocols/threads/releasedCodes.ts'
 
 export const THREADS_OUTCOME_TEXTS: Readonly<Record<ThreadsOutcomeWithoutCount, string>> = {
   lostUpdate: 'an update is lost',

@@ -1,10 +1,10 @@
-import { nodesInSentence } from '../nodesInSentence.ts'
-import { explanation } from '../explanation.ts'
 import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { type ThreadStatus, ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
+import { explanation } from '../explanation.ts'
+import { nodesInSentence } from '../nodesInSentence.ts'
 
 /** Describes the object or message that a thread is waiting for: "fork 2 (held by P2)". */
 export function describeWhatThreadWaitsFor({ memory }: ThreadsSnapshot, { waitsAt }: ThreadStatus): string {

@@ -1,4 +1,3 @@
-import { explanation } from '../explanation.ts'
 import {
   type Address,
   changedValueInSentence,
@@ -12,6 +11,7 @@ import type { MissingReplies, TiersFact } from '../../protocols/tiers/facts.ts'
 import { INDEX_REBUILD_ms } from '../../protocols/tiers/latencies.ts'
 import { formatTiersMessage, type TiersMessage } from '../../protocols/tiers/messages.ts'
 import { DATABASE_NODE, INDEX_NODE } from '../../protocols/tiers/names.ts'
+import { explanation } from '../explanation.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 
 const quote = (message: TiersMessage) => messageInSentence(formatTiersMessage(message))
@@ -83,8 +83,10 @@ export const tiersSentences: FactSentences<TiersFact> = {
     line: message.kind === 'part' || message.kind === 'row' ? 'answer.reply' : 'update.reply',
     says: say`${webServer(self)} ignores ${quote(message)} from ${nodeInSentence(from)}, because it is no longer waiting for this reply`,
   }),
-  hedgeDue: ({ after_ms, missing }, self) => explanation`After ${after_ms} ms, web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}, so it makes a hedged request`,
-  timedOut: ({ missing }, self) => explanation`${errorInSentence('Timeout')}: web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}`,
+  hedgeDue: ({ after_ms, missing }, self) =>
+    explanation`After ${after_ms} ms, web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}, so it makes a hedged request`,
+  timedOut: ({ missing }, self) =>
+    explanation`${errorInSentence('Timeout')}: web server ${nodeInSentence(self)} is still waiting for ${formatMissingReplies(missing)}`,
   responseSent: ({ message }) => ({
     line: message.kind === 'page' ? 'answer.reply' : 'update.reply',
     sends: say`sends ${quote(message)} back to the user`,
@@ -119,7 +121,8 @@ export const tiersSentences: FactSentences<TiersFact> = {
         ? say`${replica(self)} recovers from its crash with ${changedValueInSentence('an empty cache')}`
         : say`${replica(self)} is cleared, so ${changedValueInSentence('its cache is now empty')}`,
   }),
-  stalled: (_, self) => explanation`${replica(self)} is busy with other work, so ${changedValueInSentence('its next reply will be slow')}`,
+  stalled: (_, self) =>
+    explanation`${replica(self)} is busy with other work, so ${changedValueInSentence('its next reply will be slow')}`,
   replicaReplied: ({ message, web, isStalled }) => ({
     line: message.kind === 'part' ? 'ask.return' : 'put.return',
     sends: say`sends ${quote(message)} to web server ${nodeInSentence(web)}${isStalled ? ', but this reply will be slow' : ''}`,
@@ -175,5 +178,6 @@ export const tiersSentences: FactSentences<TiersFact> = {
     says: say`The ${nodeInSentence(self)} node finishes the background job`,
     sends: say`sends the rebuilt index to the ${INDEX} node in a ${messageInSentence('publish')} message`,
   }),
-  backgroundJobsRecovered: (_, self) => explanation`The ${nodeInSentence(self)} node recovers. Any job that was running is lost`,
+  backgroundJobsRecovered: (_, self) =>
+    explanation`The ${nodeInSentence(self)} node recovers. Any job that was running is lost`,
 }

@@ -1,13 +1,11 @@
-import { validateNodesOfAction } from '../formatChecks.ts'
-import { validateKnownName } from '../formatChecks.ts'
 import * as v from 'valibot'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, scenarioSchema, textSchema } from '../../engine/scenario/schema.ts'
 import { isObject, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
-import { type DocumentPath, type IsValidAtPath, type ValidationError } from '../../engine/scenario/validationError.ts'
-import { actionsAcceptedBySchema } from '../formatChecks.ts'
+import type { DocumentPath, IsValidAtPath, ValidationError } from '../../engine/scenario/validationError.ts'
+import { actionsAcceptedBySchema, validateKnownName, validateNodesOfAction } from '../formatChecks.ts'
 import { PROTOCOL_LIMITS } from './runtime/limits.ts'
 import { loadProtocolModule, validateProtocolInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
@@ -83,5 +81,10 @@ function validateExpectedInvariants(
 const nameOf = ({ name }: { readonly name: string }): string => name
 
 function validateName(path: DocumentPath, name: unknown, known: readonly string[], noun: string): ValidationError[] {
-  return validateKnownName(path, name, known, known.length > 0 ? undefined : `one of the protocol’s ${noun} (it has none)`)
+  return validateKnownName(
+    path,
+    name,
+    known,
+    known.length > 0 ? undefined : `one of the protocol’s ${noun} (it has none)`,
+  )
 }

@@ -1,10 +1,9 @@
-import { cacheByIdentity } from '../collections.ts'
 import { createPropertySuite, type PropertySuite, VERDICT_HOLDS } from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { cacheByIdentity } from '../collections.ts'
 import { checkProtocolInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
 import type { CustomNodeState } from './state.ts'
-
 
 type InvariantCheck = ReturnType<typeof checkProtocolInvariants> & { readonly statesJson: string }
 /**
@@ -23,14 +22,16 @@ export function checkCustomInvariants(module: ProtocolModule, world: World<Custo
 }
 
 /** Returns the invariants of a user's module. The same module gives the same object, so views can memoize on it. */
-export const customPropertySuite = cacheByIdentity((module: ProtocolModule): PropertySuite<CustomNodeState> =>
-  createPropertySuite(
-    (world: World<CustomNodeState>) => checkCustomInvariants(module, world).results,
-    module.invariants.map(({ name, lines }, i) => ({
-      name,
-      label: name,
-      meaning: `This invariant is defined in line ${lines.from} of the protocol’s code.`,
-      kind: 'always',
-      check: (results) => (results[i] ? VERDICT_HOLDS : { holds: false }),
-    })),
-  ))
+export const customPropertySuite = cacheByIdentity(
+  (module: ProtocolModule): PropertySuite<CustomNodeState> =>
+    createPropertySuite(
+      (world: World<CustomNodeState>) => checkCustomInvariants(module, world).results,
+      module.invariants.map(({ name, lines }, i) => ({
+        name,
+        label: name,
+        meaning: `This invariant is defined in line ${lines.from} of the protocol’s code.`,
+        kind: 'always',
+        check: (results) => (results[i] ? VERDICT_HOLDS : { holds: false }),
+      })),
+    ),
+)

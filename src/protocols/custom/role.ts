@@ -1,11 +1,10 @@
-import { findHandlerLines } from './runtime/protocolSandbox.ts'
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import { forReading } from '../../engine/record/draft.ts'
 import type { CustomFact } from './facts.ts'
 import { wrapCustomMessage } from './messages.ts'
-import { runProtocolHandler } from './runtime/protocolSandbox.ts'
+import { findHandlerLines, runProtocolHandler } from './runtime/protocolSandbox.ts'
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolModule } from './runtime/types.ts'
 import type { CustomCommand, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
 
@@ -72,8 +71,6 @@ const snapshotOf = (state: CustomNodeState): CustomNodeState =>
       typeof value === 'object' && value !== null ? forReading(value) : value,
     ]),
   )
-
-
 
 function applyEffect(effect: ProtocolEffect, ctx: Context): void {
   if (effect.kind === 'send') ctx.send(effect.to, wrapCustomMessage(effect.message))

@@ -1,7 +1,7 @@
-import type { UnionByKind } from '../unionByKind.ts'
 import type { NoFields } from '../../engine/kernel/fact.ts'
 import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
 import { formatTruncatedList } from '../mapreduce/text/phrases.ts'
+import type { UnionByKind } from '../unionByKind.ts'
 import type { HdfsFailure } from './failures.ts'
 import { type FileData, formatDataSizeLabel } from './fileData.ts'
 import type { BlockId, BlockInfo, BlockSegment } from './state.ts'
@@ -19,22 +19,21 @@ type PipelinePosition = { route: readonly Address[]; at: number }
 type FileAndBlockMessage = UnionByKind<{
   /** Writer to namenode: requests a new block, avoiding the `excluded` datanodes. Answered by `allocated`. */
   allocate: {
-writer: string
-      file: string
-      index: number
-      excluded: readonly string[]
-      /**
-       * The size of the block. Only a user's write sets it. A job omits it, and the namenode then assumes a full block.
-       */
-      bytes?: number
-      /**
-       * True for a large file, of which only the size is simulated. The namenode then reserves disk space for each
-       * block, because such a file can fill a disk before it is closed.
-       */
-      isLarge?: true
-    }
-  allocated: BlockOfWrite & { pipeline: readonly string[]
-    }
+    writer: string
+    file: string
+    index: number
+    excluded: readonly string[]
+    /**
+     * The size of the block. Only a user's write sets it. A job omits it, and the namenode then assumes a full block.
+     */
+    bytes?: number
+    /**
+     * True for a large file, of which only the size is simulated. The namenode then reserves disk space for each
+     * block, because such a file can fill a disk before it is closed.
+     */
+    isLarge?: true
+  }
+  allocated: BlockOfWrite & { pipeline: readonly string[] }
   /**
    * Namenode to user: refuses a request to add a block or complete a file, because the user does not hold the lease.
    */
@@ -45,22 +44,17 @@ writer: string
    * The acknowledgment that goes back up the pipeline. It lists the datanodes that stored the block, and any datanode
    * that timed out.
    */
-  stored: { writer: string
-      block: BlockId
-      replicas: readonly string[]
-      failed: string | null
-      at: number
-    }
+  stored: { writer: string; block: BlockId; replicas: readonly string[]; failed: string | null; at: number }
   /** Writer to namenode: the file is complete. The first writer to complete a name wins. Answered by `completed`. */
   complete: { writer: string; file: string; blocks: readonly BlockInfo[] }
   /** The reply to `complete`. `taken` is true if another file already has this name, so the new file was discarded. */
   completed: {
-writer: string
-      file: string
-      taken?: true
-      /** True if the writer took so long that the namenode has already discarded its blocks. */
-      late?: true
-    }
+    writer: string
+    file: string
+    taken?: true
+    /** True if the writer took so long that the namenode has already discarded its blocks. */
+    late?: true
+  }
   /** User to namenode: delete a file. Answered by `deleted`. */
   delete: { user: string; file: string }
   deleted: { user: string; file: string }
@@ -73,80 +67,68 @@ writer: string
    * it.
    */
   located: {
-reader: string
-      index: number
-      block: BlockId | null
-      /**
-       * The size of the block. If records were appended to the block, only its datanodes know its current length. The
-       * namenode then sends the maximum block size instead.
-       */
-      bytes: number
-      locations: readonly string[]
-      /**
-       * Set if records were appended to the block. A replica on a datanode that is not in `locations` may then lack
-       * some records.
-       */
-      grows?: true
-      /** True if the file does not exist. */
-      gone?: true
-      /** True if the file is still being written, so it may get more blocks. */
-      isOpen?: true
-    }
+    reader: string
+    index: number
+    block: BlockId | null
+    /**
+     * The size of the block. If records were appended to the block, only its datanodes know its current length. The
+     * namenode then sends the maximum block size instead.
+     */
+    bytes: number
+    locations: readonly string[]
+    /**
+     * Set if records were appended to the block. A replica on a datanode that is not in `locations` may then lack
+     * some records.
+     */
+    grows?: true
+    /** True if the file does not exist. */
+    gone?: true
+    /** True if the file is still being written, so it may get more blocks. */
+    isOpen?: true
+  }
   /** Reader to datanode: asks for the block's bytes from offset `from` up to offset `to`. Answered by `data`. */
-  read: { reader: string
-      block: BlockId
-      from: number
-      to: number
-    }
+  read: { reader: string; block: BlockId; from: number; to: number }
   /** The reply to `read`. `data` is null if the datanode does not have the block. */
-  data: { reader: string
-      block: BlockId
-      from: number
-      data: FileData | null
-    }
+  data: { reader: string; block: BlockId; from: number; data: FileData | null }
   /**
    * Datanode to namenode: a heartbeat. `blocks` is the block report, which lists the blocks on the datanode's disk. It
    * is omitted until the namenode starts to monitor replicas.
    */
   heartbeat: {
-blocks?: readonly BlockId[]
-      isBack?: true
-      /** Set if the datanode omits the block report, because it stores part of a file with very many blocks. */
-      skipsReport?: true
-      /** The current length and stamp (version number) of each block to which records were appended. */
-      grown?: Readonly<Record<BlockId, { readonly bytes: number; readonly stamp: number }>>
-    }
+    blocks?: readonly BlockId[]
+    isBack?: true
+    /** Set if the datanode omits the block report, because it stores part of a file with very many blocks. */
+    skipsReport?: true
+    /** The current length and stamp (version number) of each block to which records were appended. */
+    grown?: Readonly<Record<BlockId, { readonly bytes: number; readonly stamp: number }>>
+  }
   /**
    * Namenode to datanode: send a replica of the block directly to another datanode. `moves` is set if the balancer
    * requested the transfer.
    */
-  copy: { block: BlockId
-      to: string
-      stamp?: number
-      moves?: true
-    }
+  copy: { block: BlockId; to: string; stamp?: number; moves?: true }
   /** Datanode to datanode: the data of a new replica. */
-  replica: { file: string
-      index: number
-      block: BlockId
-      data: FileData
-      parts?: readonly BlockSegment[]
-      stamp?: number
-      moves?: true
-    }
+  replica: {
+    file: string
+    index: number
+    block: BlockId
+    data: FileData
+    parts?: readonly BlockSegment[]
+    stamp?: number
+    moves?: true
+  }
   /** Datanode to namenode: the new replica is stored. */
   received: { block: BlockId; stamp?: number }
   /** Namenode to datanode, in reply to a heartbeat: delete these garbage, stale or surplus replicas. */
   discard: {
-blocks: readonly BlockId[]
-      /**
-       * The stamps (version numbers) of the blocks to which records were appended. If the datanode's replica has a
-       * newer stamp, the datanode does not delete it.
-       */
-      stamps?: Readonly<Record<BlockId, number>>
-    }
+    blocks: readonly BlockId[]
+    /**
+     * The stamps (version numbers) of the blocks to which records were appended. If the datanode's replica has a
+     * newer stamp, the datanode does not delete it.
+     */
+    stamps?: Readonly<Record<BlockId, number>>
+  }
 }>
-
 
 export type HdfsMessageOf<Kind extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: Kind }>
 
@@ -158,35 +140,26 @@ type RecordAppendMessage = UnionByKind<{
    * A retry gives its reason: the record did not fit into the block `full`, or the datanode `failed` did not complete
    * the append. `stamp` is the version number that the block had in that attempt.
    */
-  findPrimary: { writer: string
-      file: string
-      full: BlockId | null
-      failed: string | null
-      stamp: number
-    }
+  findPrimary: { writer: string; file: string; full: BlockId | null; failed: string | null; stamp: number }
   /**
    * The reply to `findPrimary`. `replicas` lists the datanodes that have the block, with the primary first. If the old
    * primary's lease must expire first, the list is empty and `wait_us` says how long to wait.
    */
   primary: {
-writer: string
-      index: number
-      block: BlockId | null
-      stamp: number
-      replicas: readonly string[]
-      wait_us: number | null
-      /** The node that is still writing the file. If this field is present, the append is refused. */
-      leaseHolder?: Address
-    }
+    writer: string
+    index: number
+    block: BlockId | null
+    stamp: number
+    replicas: readonly string[]
+    wait_us: number | null
+    /** The node that is still writing the file. If this field is present, the append is refused. */
+    leaseHolder?: Address
+  }
   /** A record that is forwarded along the chain of replicas. Each replica confirms to the user with `pushed`. */
   push: PipelinePosition & { writer: string; data: string }
   pushed: { writer: string; datanode: string }
   /** User to primary: append the pushed record. Answered by `appended`. */
-  append: { writer: string
-      record: OperationId
-      block: BlockId
-      stamp: number
-    }
+  append: { writer: string; record: OperationId; block: BlockId; stamp: number }
   /**
    * Datanode to namenode: requests the lease to act as the block's primary. Answered by `lease`.
    *
@@ -194,21 +167,21 @@ writer: string
    * expires at the datanode before it expires at the namenode.
    */
   askLease: {
-block: BlockId
-      asked: TimerId
-      /** The length of the sender's replica. */
-      bytes: number
-    }
+    block: BlockId
+    asked: TimerId
+    /** The length of the sender's replica. */
+    bytes: number
+  }
   lease: {
-block: BlockId
-      asked: TimerId
-      file: string
-      index: number
-      stamp: number
-      /** Whether this is the first lease on a new block. */
-      isFirst: boolean
-      secondaries: readonly string[]
-    }
+    block: BlockId
+    asked: TimerId
+    file: string
+    index: number
+    stamp: number
+    /** Whether this is the first lease on a new block. */
+    isFirst: boolean
+    secondaries: readonly string[]
+  }
   /**
    * Namenode to primary: return the lease so that the block can be re-replicated. Answered by `returned`, unless an
    * append is in progress.
@@ -219,23 +192,13 @@ block: BlockId
    * Primary to secondaries: write the record at `offset`. If `isFull` is true, the record does not fit, so fill the
    * rest of the block with padding instead.
    */
-  apply: BlockOfWrite & { record: OperationId
- stamp: number
-      base: number
-      offset: number
-      isFull: boolean
-    }
+  apply: BlockOfWrite & { record: OperationId; stamp: number; base: number; offset: number; isFull: boolean }
   applied: { writer: string; block: BlockId; ok: boolean }
   /**
    * The reply to `append`. `offset` is the record's position in the block, or null if the append failed. If `isFull` is
    * true, the record did not fit and must go to the next block.
    */
-  appended: { writer: string
-      block: BlockId
-      offset: number | null
-      isFull: boolean
-      failed: string | null
-    }
+  appended: { writer: string; block: BlockId; offset: number | null; isFull: boolean; failed: string | null }
 }>
 
 export type HdfsTimer = UnionByKind<{

@@ -1,7 +1,6 @@
-import { sumOverItems } from '../collections.ts'
-import { sumOfField } from '../collections.ts'
 import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { formatBinarySize } from '../../engine/text/binarySize.ts'
+import { sumOfField, sumOverItems } from '../collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../mapreduce/config.ts'
 import { jobInputFiles } from '../mapreduce/data/inputFiles.ts'
 import { MAX_BYTES_WITH_CONTENTS } from './fileData.ts'
@@ -59,4 +58,3 @@ export function describeTooManyBlocksForPage(actions: readonly Action[], blockBy
   const [found, limit] = [blocks, LARGE_FILE_LIMITS.blocksOnPage].map((count) => count.toLocaleString('en'))
   return `The run would write ${found} blocks, but the page can show at most ${limit}. Use larger blocks, the HDFS page “Enter your own exercise”, or the command-line tool.`
 }
-

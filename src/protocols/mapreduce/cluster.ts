@@ -1,6 +1,6 @@
-import { ownEntryOf } from '../collections.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { ownEntryOf } from '../collections.ts'
 import { contentsOfFileData } from '../hdfs/fileData.ts'
 import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
 import {
@@ -65,4 +65,3 @@ export function readOutputFile({ namenode, workers }: MapReduceCluster, reduce: 
   const blocks = blocksOfOutputFile(namenode, reduce)
   return blocks && readHdfsFileContent(blocks, workers)
 }
-

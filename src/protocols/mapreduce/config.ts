@@ -1,10 +1,12 @@
-import { selectOptionByField } from '../configSchemas.ts'
-import { nonEmptyListSchema } from '../configSchemas.ts'
-import { nodeNameSchema } from '../configSchemas.ts'
-import { countOrListSchema } from '../configSchemas.ts'
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { optionalField, shapeBasedUnionSchema, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import {
+  optionalField,
+  shapeBasedUnionSchema,
+  strictObjectSchema,
+  withDescription,
+} from '../../engine/scenario/schemaHelpers.ts'
+import { countOrListSchema, nodeNameSchema, nonEmptyListSchema, selectOptionByField } from '../configSchemas.ts'
 import { MAX_BYTES_WITH_CONTENTS } from '../hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../hdfs/largeFileLimits.ts'
 import { createTextInputSchemas } from '../textInput.ts'
@@ -75,11 +77,11 @@ const input = shapeBasedUnionSchema(
       'The input as key-value pairs instead of text.',
       strictObjectSchema({
         pairs: nonEmptyListSchema(
-  'One list of pairs for each map task.',
-  v.pipe(v.array(pair), v.maxLength(MAPREDUCE_LIMITS.pairs, `at most ${MAPREDUCE_LIMITS.pairs} pairs`)),
-  'list',
-  MAPREDUCE_LIMITS.files,
-),
+          'One list of pairs for each map task.',
+          v.pipe(v.array(pair), v.maxLength(MAPREDUCE_LIMITS.pairs, `at most ${MAPREDUCE_LIMITS.pairs} pairs`)),
+          'list',
+          MAPREDUCE_LIMITS.files,
+        ),
       }),
     ),
   ],

@@ -18,4 +18,3 @@ export function hadoopTaskCounters(maps: readonly MapTaskReport[], reduces: read
     SHUFFLED_BYTES: sumOfField(reduces, 'pairBytes'),
   }
 }
-

@@ -1,8 +1,3 @@
-import { validateNodesOfAction } from '../formatChecks.ts'
-import { validateKnownName } from '../formatChecks.ts'
-import { sumOverItems } from '../collections.ts'
-import { sumOfField } from '../collections.ts'
-import { builtInTextPathsOf } from '../textInput.ts'
 import * as v from 'valibot'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
@@ -12,8 +7,16 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type IsValidAtPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
-import { actionsAcceptedBySchema, validateAtMost, validateUnique } from '../formatChecks.ts'
+import { sumOfField, sumOverItems } from '../collections.ts'
+import {
+  actionsAcceptedBySchema,
+  validateAtMost,
+  validateKnownName,
+  validateNodesOfAction,
+  validateUnique,
+} from '../formatChecks.ts'
 import { isLargeFileWrite, JOB_ON_LARGE_FILE_REASON, validateLargeFiles } from '../hdfs/validateLargeFiles.ts'
+import { builtInTextPathsOf } from '../textInput.ts'
 import { jobsOf, userJobsOf } from './chain/jobs.ts'
 import { validateChain } from './chain/limits.ts'
 import {
@@ -144,7 +147,9 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
  * append starts a new block.
  */
 function validateWriteSizes({ block_bytes }: MapReduceConfig, actions: readonly Fields[]): ValidationError[] {
-  const writes = actions.filter((action) => (action?.do === 'write' || action?.do === 'append') && !isLargeFileWrite(action))
+  const writes = actions.filter(
+    (action) => (action?.do === 'write' || action?.do === 'append') && !isLargeFileWrite(action),
+  )
   const sizes = writes.flatMap(({ bytes }) => (typeof bytes === 'number' ? [bytes] : []))
   const bytes = sumOverItems(sizes, (size) => size)
   const blocks = sumOverItems(sizes, (size) => Math.ceil(size / block_bytes))
@@ -225,8 +230,16 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
       )
     }
     if (action.client !== undefined)
-      errors.push(...validateKnownName([...path, 'client'], action.client, [MAPREDUCE_CLIENT, ...workers], `${MAPREDUCE_CLIENT} or a worker`))
-    if (action.do === 'slow') return [...errors, ...validateNodesOfAction(action, path, workers, 'the name of a worker')]
+      errors.push(
+        ...validateKnownName(
+          [...path, 'client'],
+          action.client,
+          [MAPREDUCE_CLIENT, ...workers],
+          `${MAPREDUCE_CLIENT} or a worker`,
+        ),
+      )
+    if (action.do === 'slow')
+      return [...errors, ...validateNodesOfAction(action, path, workers, 'the name of a worker')]
     const expected =
       action.do === 'partition'
         ? 'the name of a node in the cluster'
@@ -234,4 +247,3 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
     return [...errors, ...validateNodesOfAction(action, path, nodes, expected)]
   })
 }
-

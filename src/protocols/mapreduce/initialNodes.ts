@@ -1,5 +1,5 @@
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { Address } from '../../engine/kernel/role.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
 import { jobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, type MapReduceWorkerConfig, workerConfigsOf } from './config.ts'
@@ -21,10 +21,7 @@ import {
  * Returns the initial cluster: the client, the master, the namenode and the workers. The workers are already
  * registered. HDFS is empty, and the client holds the input.
  */
-export function mapReduceInitialNodes(
-  config: MapReduceConfig,
-  texts: Scenario['files'],
-): [Address, MapReduceState][] {
+export function mapReduceInitialNodes(config: MapReduceConfig, texts: Scenario['files']): [Address, MapReduceState][] {
   const workers = workerConfigsOf(config)
   return [
     [MAPREDUCE_CLIENT, clientState(config, texts)],
@@ -34,10 +31,7 @@ export function mapReduceInitialNodes(
   ]
 }
 
-function clientState(
-  config: MapReduceConfig,
-  texts: Scenario['files'],
-): MapReduceClientState {
+function clientState(config: MapReduceConfig, texts: Scenario['files']): MapReduceClientState {
   const jobs = jobsOf(config)
   const [{ functions }] = jobs
   const recorded = recordedJobOf(config)

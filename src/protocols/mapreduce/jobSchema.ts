@@ -1,4 +1,3 @@
-import { nonEmptyListSchema } from '../configSchemas.ts'
 import * as v from 'valibot'
 import { integerSchema } from '../../engine/scenario/schema.ts'
 import {
@@ -8,6 +7,7 @@ import {
   strictObjectSchema,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
+import { nonEmptyListSchema } from '../configSchemas.ts'
 import { recordedJobSchema } from './recorded/schema.ts'
 
 /**

@@ -1,6 +1,6 @@
-import type { UnionByKind } from '../unionByKind.ts'
 import type { NoFields } from '../../engine/kernel/fact.ts'
 import { type HdfsMessage, type HdfsTimer, hdfsMessageLabel } from '../hdfs/messages.ts'
+import type { UnionByKind } from '../unionByKind.ts'
 import type {
   ChainTag,
   InputSplit,
@@ -43,15 +43,15 @@ type UntaggedJobMessage = UnionByKind<{
    * processed.
    */
   pong: {
-epoch: number
-      unknown: readonly TaskAttemptId[]
-      versions: readonly {
-        readonly attempt: TaskAttemptId
-        readonly version: number
-        /** Whether the reducer has fetched all its input. */
-        readonly copied: boolean
-      }[]
-    }
+    epoch: number
+    unknown: readonly TaskAttemptId[]
+    versions: readonly {
+      readonly attempt: TaskAttemptId
+      readonly version: number
+      /** Whether the reducer has fetched all its input. */
+      readonly copied: boolean
+    }[]
+  }
   /** Worker to master: sent after the worker has recovered, or if it has received no pings. */
   register: { epoch: number }
   /**
@@ -62,20 +62,20 @@ epoch: number
   /** Master to worker: assigns a task. This is step (2) in figure 1 of the MapReduce paper. */
   assignMap: { task: number; attempt: number; split: InputSplit }
   assignReduce: {
-task: number
-      attempt: number
-      version: number
-      /** One location per map task, or null if that task has no output yet. */
-      sources: readonly (MapOutputLocation | null)[]
-    }
+    task: number
+    attempt: number
+    version: number
+    /** One location per map task, or null if that task has no output yet. */
+    sources: readonly (MapOutputLocation | null)[]
+  }
   /** Master to reducer: map outputs that have become available or were lost. `version` numbers these updates. */
   outputs: {
-attempt: TaskAttemptId
-      version: number
-      /** Whether `sources` lists all outputs instead of only the changes. */
-      complete: boolean
-      sources: readonly MapOutputLocation[]
-    }
+    attempt: TaskAttemptId
+    version: number
+    /** Whether `sources` lists all outputs instead of only the changes. */
+    complete: boolean
+    sources: readonly MapOutputLocation[]
+  }
   mapDone: { task: number; attempt: number; report: MapTaskReport }
   reduceDone: { task: number; attempt: number; report: ReduceTaskReport }
   attemptFailed: { attempt: TaskAttemptId; why: JobFailure }
@@ -85,27 +85,19 @@ attempt: TaskAttemptId
    * Reducer to the worker that ran a map task: requests the reducer's partition of the map output. Answered by `piece`.
    */
   fetch: {
-map: number
-      attempt: number
-      partition: number
-      /** The reduce attempt that sends the request. */
-      reducer: TaskAttemptId
-    }
+    map: number
+    attempt: number
+    partition: number
+    /** The reduce attempt that sends the request. */
+    reducer: TaskAttemptId
+  }
   /** The reply to `fetch`. `piece` is the requested partition, or null if the worker does not have that map output. */
-  piece: { map: number
-      attempt: number
-      reducer: TaskAttemptId
-      piece: MapOutputPartition | null
-    }
+  piece: { map: number; attempt: number; reducer: TaskAttemptId; piece: MapOutputPartition | null }
   /**
    * Reducer to master: a map output could not be fetched. `gone` is true if its worker has lost it, and false after a
    * timeout.
    */
-  fetchFailed: { map: number
-      attempt: number
-      reducer: TaskAttemptId
-      gone: boolean
-    }
+  fetchFailed: { map: number; attempt: number; reducer: TaskAttemptId; gone: boolean }
   /** Reducer to master: the reducer has fetched all its input. */
   copied: { attempt: TaskAttemptId }
   /** Master to client: the job is over. Answered by `noted`. */

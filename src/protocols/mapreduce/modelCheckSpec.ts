@@ -1,13 +1,20 @@
-import { mapRecordValues } from '../collections.ts'
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { mapRecordValues } from '../collections.ts'
 import { createHdfsReduction } from '../hdfs/model-check/reduction.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
 import type { MapReduceConfig } from './config.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
 import { mapReduceJobReduction } from './reduction/jobReduction.ts'
 import { type MapReduceSettings, mapReduceSettingsOf } from './settings.ts'
-import type { MapAttempt, MapReduceMasterState, MapReduceState, MapReduceTask, MapReduceWorkerState, ReduceAttempt } from './state.ts'
+import type {
+  MapAttempt,
+  MapReduceMasterState,
+  MapReduceState,
+  MapReduceTask,
+  MapReduceWorkerState,
+  ReduceAttempt,
+} from './state.ts'
 
 const TIMINGS: Partial<Record<MapReduceTimer['kind'], TimerCategory>> = {
   mapped: 'never',
@@ -110,7 +117,6 @@ function canonicalNamenode(n: NamenodeState, { patience }: MapReduceSettings): N
  * Drops the data that a worker's task attempts no longer need, so that the model checker treats more states as equal.
  */
 function canonicalWorker(w: MapReduceWorkerState): MapReduceWorkerState {
-  
   return {
     ...w,
     watchdog: null,

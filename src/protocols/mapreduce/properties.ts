@@ -1,8 +1,3 @@
-import { sumOverItems } from '../collections.ts'
-import { sumOfField } from '../collections.ts'
-import { mapWholeFiles } from './chain/directRun.ts'
-import { getOrCompute } from '../collections.ts'
-import type { JobWithInput } from './chain/directRun.ts'
 import {
   createPropertySuite,
   type IncrementalChecker,
@@ -16,6 +11,7 @@ import {
 } from '../../engine/checker/property.ts'
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { getOrCompute, sumOfField, sumOverItems } from '../collections.ts'
 import {
   checkAppendedAtLeastOnce,
   checkBlocksReplicated,
@@ -26,7 +22,8 @@ import {
   type UnderReplicationSearch,
 } from '../hdfs/checks/invariants.ts'
 import type { BlockInfo } from '../hdfs/state.ts'
-import { lastJobWithInput } from './chain/directRun.ts'
+import type { JobWithInput } from './chain/directRun.ts'
+import { lastJobWithInput, mapWholeFiles } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { countOutputLines, findUnexpectedPairs, type OutputLineCounts } from './data/compareOutput.ts'
 import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
@@ -164,7 +161,12 @@ function checkOutputFile(
 ): OutputFileCheck {
   return getOrCompute(outputFileChecks, blocks, () => {
     const pairs = parsePairs(readHdfsFileContent(blocks, cluster.workers) ?? '')
-    return { words: pairs.length, sum: sumOf(pairs), wrong: wrongPairs(pairs, expected), ...(expected.lines && { pairs }) }
+    return {
+      words: pairs.length,
+      sum: sumOf(pairs),
+      wrong: wrongPairs(pairs, expected),
+      ...(expected.lines && { pairs }),
+    }
   })
 }
 
@@ -361,4 +363,3 @@ function createIncrementalChecker(world: World<MapReduceState>): IncrementalChec
 
 /** The safety and liveness properties of MapReduce and HDFS. */
 export const mapReduceProperties = createPropertySuite(survey, PROPERTIES, createIncrementalChecker)
-

@@ -1,4 +1,3 @@
-import { sumOverItems } from '../collections.ts'
 import { countInputSplits } from '../../engine/input/inputSplits.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
@@ -9,6 +8,7 @@ import { isViolation } from '../../engine/run/violations.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { sumOverItems } from '../collections.ts'
 import { checkAppendedAtLeastOnce, findFilesReadIncorrectly } from '../hdfs/checks/invariants.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import {
@@ -145,7 +145,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
         return [userInstruction(own.client, { do: own.do, file: own.file, bytes: own.bytes })]
       case 'delete':
         return [userInstruction(own.client, { do: 'delete', file: own.file })]
-      
+
       case 'rebalance':
         return [createCommandInstruction(NAMENODE, { do: 'rebalance' })]
     }

@@ -1,6 +1,5 @@
-import type { MapReduceSettings } from './settings.ts'
 import type { TimerId } from '../../engine/kernel/role.ts'
-import type { MapReduceContext } from './settings.ts'
+import type { MapReduceContext, MapReduceSettings } from './settings.ts'
 
 /** Starts the timeout of a request about the job, which the client or the master has just sent. */
 export const startReplyTimer = (settings: MapReduceSettings, ctx: MapReduceContext): TimerId =>

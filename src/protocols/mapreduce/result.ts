@@ -1,17 +1,23 @@
-import { splitOutputLines } from './recorded/replay.ts'
-import { readOutputFile } from './cluster.ts'
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import { findOperationById, type UserOperation, type World } from '../../engine/kernel/world.ts'
 import { hdfsWriteResultOf } from '../hdfs/checks/writeOutcomes.ts'
 import { hdfsBytesOfJob, inputFileNames, outputFileNames } from './chain/files.ts'
 import { chainProgressOf } from './chain/progress.ts'
-import { type MapReduceCluster, mapReduceClusterOf } from './cluster.ts'
+import { type MapReduceCluster, mapReduceClusterOf, readOutputFile } from './cluster.ts'
 import { hadoopTaskCounters } from './counters.ts'
 import { decodePairValue } from './data/byteStrings.ts'
 import { keyAsText } from './data/keys.ts'
 import { findReportOfReduceTask, parseOutputFile } from './data/outputFile.ts'
 import { parseKeysWithValues } from './data/pairs.ts'
-import { formatAttemptId, type MapReduceJob, type MapReduceState, type MapReduceTask, type TrackedTaskAttempt, type ValueOfPair } from './state.ts'
+import { splitOutputLines } from './recorded/replay.ts'
+import {
+  formatAttemptId,
+  type MapReduceJob,
+  type MapReduceState,
+  type MapReduceTask,
+  type TrackedTaskAttempt,
+  type ValueOfPair,
+} from './state.ts'
 import { formatJobFailure } from './text/failures.ts'
 import { findCombinerOutputMismatch } from './user-functions/combinerMismatch.ts'
 

@@ -1,8 +1,8 @@
-import { withoutUndefinedFields } from '../collections.ts'
 import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import type { MessageDelaySource } from '../../engine/network/transit.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { withoutUndefinedFields } from '../collections.ts'
 import { jobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { countInputFiles } from './data/inputFiles.ts'
@@ -125,8 +125,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
       const isForwarded =
         (message.kind === 'write' || message.kind === 'push') &&
         message.at > (message.route[0] === message.route[1] ? 2 : 1)
-      const bytes = isForwarded
-        ? Math.min(PACKET_BYTES, dataBytes) : dataBytes
+      const bytes = isForwarded ? Math.min(PACKET_BYTES, dataBytes) : dataBytes
       // The balancer is throttled to leave bandwidth for other traffic.
       const isMove = message.kind === 'replica' && message.moves === true
       return delay_us + (isMove ? blockMoveTime(bytes) : transfer_us(bytes))

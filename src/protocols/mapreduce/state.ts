@@ -424,7 +424,8 @@ export function formatAttemptId(kind: MapReduceTaskKind, task: number, attempt: 
   return `${kind === 'map' ? 'm' : 'r'}${task}.${attempt}`
 }
 
-export const idOfTrackedAttempt = ({ id }: MapReduceTask, { attempt }: TrackedTaskAttempt): TaskAttemptId => `${id}.${attempt}`
+export const idOfTrackedAttempt = ({ id }: MapReduceTask, { attempt }: TrackedTaskAttempt): TaskAttemptId =>
+  `${id}.${attempt}`
 
 /**
  * A message must not share objects with a node's state, so a report is copied when it is sent and when it is stored.

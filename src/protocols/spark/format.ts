@@ -1,10 +1,3 @@
-import { validateNodesOfAction } from '../formatChecks.ts'
-import { selectOptionByField } from '../configSchemas.ts'
-import { nonEmptyListSchema } from '../configSchemas.ts'
-import { nodeNameSchema } from '../configSchemas.ts'
-import { countOrListSchema } from '../configSchemas.ts'
-import { catchUserCodeError } from '../../sandbox/failures.ts'
-import { builtInTextPathsOf } from '../textInput.ts'
 import * as v from 'valibot'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import {
@@ -14,11 +7,18 @@ import {
   scenarioSchema,
   textSchema,
 } from '../../engine/scenario/schema.ts'
-import { optionalField, shapeBasedUnionSchema, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import {
+  optionalField,
+  shapeBasedUnionSchema,
+  strictObjectSchema,
+  withDescription,
+} from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
-import { type ValidationError } from '../../engine/scenario/validationError.ts'
-import { actionsAcceptedBySchema, validateUnique } from '../formatChecks.ts'
-import { createTextInputSchemas } from '../textInput.ts'
+import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import { catchUserCodeError } from '../../sandbox/failures.ts'
+import { countOrListSchema, nodeNameSchema, nonEmptyListSchema, selectOptionByField } from '../configSchemas.ts'
+import { actionsAcceptedBySchema, validateNodesOfAction, validateUnique } from '../formatChecks.ts'
+import { builtInTextPathsOf, createTextInputSchemas } from '../textInput.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
 import { SPARK_PROGRAM_LIMITS } from './program/limits.ts'
 import { describePausedSparkProgram } from './program/resultCache.ts'
@@ -33,8 +33,6 @@ export const SPARK_INPUT_LIMITS = {
   files: SPARK_PROGRAM_LIMITS.partitionsPerRdd,
   nameCharacters: 255,
 } as const
-
-
 
 const fileNameSchema = v.pipe(
   textSchema(SPARK_INPUT_LIMITS.nameCharacters),
@@ -87,7 +85,7 @@ export const sparkScenarioFormat: ScenarioFormat = {
     const nodes = [SPARK_DRIVER, ...sparkExecutorNames(parsed.output)]
     const { input } = parsed.output
     const fileNames = input !== undefined && 'files' in input ? input.files.map(({ name }) => name) : []
-    
+
     const actions = actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution'])
     return [
       ...validateUnique(nodes.slice(1), (i) => ['config', 'executors', i], 'a name that is not already used'),
@@ -103,6 +101,8 @@ export const sparkScenarioFormat: ScenarioFormat = {
  * too slow for this quick check, appear only when the scenario runs.
  */
 function validateProgram(config: SparkConfig): ValidationError[] {
-  const outcome = catchUserCodeError(() => finishesQuickly(() => describePausedSparkProgram(sparkProgramOf(config), [])))
+  const outcome = catchUserCodeError(() =>
+    finishesQuickly(() => describePausedSparkProgram(sparkProgramOf(config), [])),
+  )
   return outcome instanceof UserCodeError ? [{ path: 'config.program', text: outcome.message }] : []
 }

@@ -1,23 +1,25 @@
-import type { UnionByKind } from '../unionByKind.ts'
-import { sumOfField } from '../collections.ts'
 import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { sumOfField } from '../collections.ts'
+import type { UnionByKind } from '../unionByKind.ts'
 import type { SparkFact } from './facts.ts'
 import type { SparkRecords } from './program/types.ts'
 import type { SparkTask, TaskOutcome } from './state.ts'
 
-export type SparkMessage = TaskOutcome | UnionByKind<{
-  /** Driver to executor: run this task. The driver sends the message again if the executor does not reply in time. */
-  launchTask: { task: SparkTask }
-  stillRunning: { task: SparkTask }
-  /** Asks another executor for those of the task's inputs that are stored on that executor. */
-  fetchBlocks: { task: SparkTask }
-  /** `blocks` is in the order of the sender's entries in `task.inputs`. It is null if the sender has lost the data. */
-  blocks: { task: SparkTask; blocks: readonly SparkRecords[] | null }
-  registerExecutor: { incarnation: number }
-  /** The driver sends this message periodically to each executor that it has marked lost. */
-  restartExecutor: { incarnation: number }
-}>
+export type SparkMessage =
+  | TaskOutcome
+  | UnionByKind<{
+      /** Driver to executor: run this task. The driver sends the message again if the executor does not reply in time. */
+      launchTask: { task: SparkTask }
+      stillRunning: { task: SparkTask }
+      /** Asks another executor for those of the task's inputs that are stored on that executor. */
+      fetchBlocks: { task: SparkTask }
+      /** `blocks` is in the order of the sender's entries in `task.inputs`. It is null if the sender has lost the data. */
+      blocks: { task: SparkTask; blocks: readonly SparkRecords[] | null }
+      registerExecutor: { incarnation: number }
+      /** The driver sends this message periodically to each executor that it has marked lost. */
+      restartExecutor: { incarnation: number }
+    }>
 
 export type SparkTimer =
   | { readonly kind: 'runProgram' | 'probeLostExecutors' | 'taskComputed' | 'fetchTimeout' }

@@ -1,5 +1,3 @@
-import { getOrCompute } from '../collections.ts'
-import { cacheByIdentity } from '../collections.ts'
 import {
   createPropertySuite,
   nothingToCheckVerdict,
@@ -8,6 +6,7 @@ import {
 } from '../../engine/checker/property.ts'
 import { isEqualData } from '../../engine/checker/storage/plainData.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { cacheByIdentity, getOrCompute } from '../collections.ts'
 import { blocksCachedByTask } from './driver/taskPlan.ts'
 import { runSparkProgram } from './program/programSandbox.ts'
 import { computeWithSparkCache } from './program/resultCache.ts'
@@ -21,7 +20,11 @@ interface DirectRun {
   readonly shuffleFiles: Map<string, readonly SparkRecords[]>
 }
 
-const directRunOf = cacheByIdentity<SparkProgram, DirectRun>(() => ({ results: [], cache: new Map(), shuffleFiles: new Map() }))
+const directRunOf = cacheByIdentity<SparkProgram, DirectRun>(() => ({
+  results: [],
+  cache: new Map(),
+  shuffleFiles: new Map(),
+}))
 
 /** Evaluates the next action without stages, tasks or messages. */
 function evaluateNextAction(program: SparkProgram, { results, cache, shuffleFiles }: DirectRun): SparkRecord {
@@ -51,10 +54,7 @@ function evaluateNextAction(program: SparkProgram, { results, cache, shuffleFile
   return paused.mergeTaskResults(taskResults)
 }
 
-
-
 function directResultOf(program: SparkProgram, action: number): SparkRecord | undefined {
-  
   return computeWithSparkCache(program, ['direct', action], undefined, () => {
     const direct = directRunOf(program)
     // The second condition stops at the program's end. If the simulated run got a wrong result, it may have called more

@@ -1,9 +1,6 @@
-import { sumOverItems } from '../collections.ts'
-import { sumOfField } from '../collections.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { sumOfField, sumOverItems } from '../collections.ts'
 import { findTaskReport, type SparkState, sparkDriverOf, type TaskReport } from './state.ts'
-
-
 
 function bytesOfReports(reports: readonly TaskReport[]) {
   return {

@@ -91,6 +91,10 @@ export interface SparkTask extends ExecutorLocation {
   readonly results: SparkRecords
 }
 
+/** Returns the first cached partition that a task reads, if any. */
+export const findCachedInputOfTask = ({ inputs }: Pick<SparkTask, 'inputs'>): TaskInput | undefined =>
+  inputs.find(({ block }) => block === null)
+
 /** The size and the first records of a partition or block. */
 export interface RecordSample {
   readonly count: number

@@ -1,5 +1,5 @@
-import { cacheByIdentity } from '../collections.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { cacheByIdentity } from '../collections.ts'
 import type { ThreadProgramName, ThreadsConfig } from './config.ts'
 import type { ProgramLine, SharedObjectSpec, ThreadLocalContext, ThreadProgram, ThreadRoutine } from './program.ts'
 import { sleepingBarberProgram } from './programs/barber.ts'
@@ -42,8 +42,6 @@ export function programSetupOf({ config, without = [] }: Pick<Scenario, 'config'
 /** Returns the name and definition of each line that a routine has in this variant. */
 export const codeLinesOfRoutine = ({ lines }: ThreadRoutine): [string, ProgramLine][] =>
   Object.entries(lines).filter((entry): entry is [string, ProgramLine] => entry[1] !== false)
-
-
 
 /** A program instantiated with a scenario's variant, thread count and disabled lines. */
 export class ThreadProgramCode {

@@ -1,9 +1,8 @@
-import { validateKnownName } from '../formatChecks.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
-import { actionsAcceptedBySchema } from '../formatChecks.ts'
+import { actionsAcceptedBySchema, validateKnownName } from '../formatChecks.ts'
 import { programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import {
   MAX_THREAD_ROUNDS,
@@ -55,6 +54,7 @@ function validateConfig(config: ThreadsConfig): ValidationError[] {
   const { variant, threads } = programSetupOf({ config })
   const { variants, threads: range } = THREAD_PROGRAMS[config.program]
   const errors = validateKnownName('config.variant', variant, Object.keys(variants))
-  if (threads < range.min || threads > range.max) errors.push(validationError('config.threads', formatThreadRange(range), threads))
+  if (threads < range.min || threads > range.max)
+    errors.push(validationError('config.threads', formatThreadRange(range), threads))
   return errors
 }

@@ -1,9 +1,7 @@
-import type { ThreadsOutcomeWithoutCount } from './releasedCodes.ts'
-import type { SharedMemoryState } from './state.ts'
 import type { Property } from '../../engine/checker/property.ts'
 import type { ThreadProgramFact } from './facts.ts'
-import type { ThreadsOutcome, ThreadViolation } from './releasedCodes.ts'
-import type { MemoryAccess, ThreadProgramSetup } from './state.ts'
+import type { ThreadsOutcome, ThreadsOutcomeWithoutCount, ThreadViolation } from './releasedCodes.ts'
+import type { MemoryAccess, SharedMemoryState, ThreadProgramSetup } from './state.ts'
 
 /** The thread's own data that a line can read. */
 export interface ThreadLocalContext {

@@ -49,9 +49,7 @@ export function encodeThreadsOutcome(outcome: ThreadsOutcome): string {
 }
 
 export function parseThreadsOutcome(code: string): ThreadsOutcome {
-  const kind = typedKeys(THREADS_OUTCOME_CODES).find(
-    (item) => THREADS_OUTCOME_CODES[item] === code,
-  )
+  const kind = typedKeys(THREADS_OUTCOME_CODES).find((item) => THREADS_OUTCOME_CODES[item] === code)
   if (kind !== undefined) return { kind }
   return { kind: code.startsWith('counter') ? 'counter' : 'haircuts', count: Number(/\d+/.exec(code)?.[0]) }
 }

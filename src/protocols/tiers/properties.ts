@@ -1,4 +1,3 @@
-import { getOrCompute } from '../collections.ts'
 import {
   createPropertySuite,
   type PropertySuite,
@@ -7,6 +6,7 @@ import {
 } from '../../engine/checker/property.ts'
 import { createOperationSummarizer, putInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { getOrCompute } from '../collections.ts'
 import type { TiersNodeState, TiersRequest, TiersResponse } from './messages.ts'
 
 export const getTiersRequest = ({ description }: UserOperation): TiersRequest => description as TiersRequest

@@ -1,5 +1,4 @@
-import { sizeWithLengthField } from '../../../protocols/hadoopSizes.ts'
-import { PARTITION_FILE_OVERHEAD_BYTES } from '../../../protocols/hadoopSizes.ts'
+import { PARTITION_FILE_OVERHEAD_BYTES, sizeWithLengthField } from '../../../protocols/hadoopSizes.ts'
 import type { StreamingResult } from '../streamingResult.ts'
 
 /** Hadoop's default for `mapreduce.job.counters.max`. */
@@ -64,4 +63,3 @@ export class JobReport {
 }
 
 const sortedByKey = <T>(map: ReadonlyMap<string, T>): [string, T][] => [...map].sort(([a], [b]) => (a < b ? -1 : 1))
-

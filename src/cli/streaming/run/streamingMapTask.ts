@@ -1,6 +1,6 @@
-import { sizeWithLengthField } from '../../../protocols/hadoopSizes.ts'
 import { rmSync } from 'node:fs'
 import type { ByteString } from '../../../engine/input/utf8.ts'
+import { sizeWithLengthField } from '../../../protocols/hadoopSizes.ts'
 import type { StreamingMapRecording, StreamingPair } from '../streamingResult.ts'
 import { combineSortedRuns } from './combiner.ts'
 import type { StreamingJobContext } from './jobContext.ts'
@@ -101,4 +101,3 @@ function recordPartitions({ job, recorder }: StreamingJobContext, runs: Streamin
     return pairs
   })
 }
-

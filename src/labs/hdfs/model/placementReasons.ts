@@ -1,6 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isSameData } from '../../../engine/record/difference.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatPlacementReason } from '../../../narration/hdfs/formatPlacementReason.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import { liveDatanodesOfBlock } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import {
@@ -8,7 +9,7 @@ import {
   type ReplicaPlacementRequest,
 } from '../../../protocols/hdfs/namenode/replicaPlacement.ts'
 import type { BlockId, NamenodeState, PlacementReason, UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
-import { formatBlockMoveReason, formatPlacementReason } from '../../../protocols/hdfs/text/reasonTexts.ts'
+import { formatBlockMoveReason } from '../../../protocols/hdfs/text/reasonTexts.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'

@@ -1,8 +1,8 @@
-import type { SandboxEntryPoint } from '../../../sandbox/interpreter.ts'
-import { SNAPSHOT_BYTES_PER_WORK_UNIT } from '../../../sandbox/limits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { parseSandboxReply, runWithinSandboxLimits, type SandboxWorkBudget } from '../../../sandbox/failures.ts'
+import type { SandboxEntryPoint } from '../../../sandbox/interpreter.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
+import { SNAPSHOT_BYTES_PER_WORK_UNIT } from '../../../sandbox/limits.ts'
 import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
 import { assertDurableFieldsExist, parseProtocolDescription, type SandboxValueOutline } from './description.ts'
 import { nameChangedConstant, PROTOCOL_FILE_NAME, type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
@@ -13,7 +13,6 @@ import { PROTOCOL_SETUP_SCRIPT } from './setupScript.ts'
 import { findSourceWarnings } from './sourceWarnings.ts'
 import { listSyntaxNodes, type SyntaxNode } from './syntaxTree.ts'
 import type { ProtocolModule, ProtocolNodeState } from './types.ts'
-
 
 /** Loading a module may do more work than one call, because it parses the module and runs `init` for every node. */
 const WORK_PER_LOAD = 4 * PROTOCOL_LIMITS.workPerCall
@@ -58,7 +57,9 @@ export class ProtocolInterpreter {
     // The interpreter has no module loader, so this module is the only one that an import can find.
     const library = 'export const defineProtocol = (protocol) => protocol'
     context.unwrapResult(context.evalCode(library, 'clusterscope', { type: 'module' }))
-    this.#enter = interpreter.wrapEntryPoint(context.unwrapResult(context.evalCode(PROTOCOL_SETUP_SCRIPT, 'setup', { type: 'global' })))
+    this.#enter = interpreter.wrapEntryPoint(
+      context.unwrapResult(context.evalCode(PROTOCOL_SETUP_SCRIPT, 'setup', { type: 'global' })),
+    )
     this.#interpreter = interpreter
     this.#withoutModule = interpreter.takeSnapshot()
   }
@@ -106,7 +107,9 @@ export class ProtocolInterpreter {
     const toError = (failure: ProtocolCallFailure) => call.toError(locate(failure))
     this.#interpreter.reset(PROTOCOL_LIMITS.memoryBytes, snapshot)
     // Large constants in the module make the snapshot slow to restore, so that time counts toward the work limit.
-    budget.remaining -= Math.ceil((snapshot.heap.length - this.#withoutModule.heap.length) / SNAPSHOT_BYTES_PER_WORK_UNIT)
+    budget.remaining -= Math.ceil(
+      (snapshot.heap.length - this.#withoutModule.heap.length) / SNAPSHOT_BYTES_PER_WORK_UNIT,
+    )
     return runWithinSandboxLimits(this.#interpreter, budget, toError, () => {
       const reply = parseSandboxReply(this.#enter(operation, json), toError)
       if (this.#interpreter.context.runtime.hasPendingJob())
@@ -137,6 +140,4 @@ export class ProtocolInterpreter {
     if (json.length > MAX_OUTLINE_CHARACTERS) throw new UserCodeError('The exported object is too large.')
     return parseSandboxReply(json, toError) as SandboxValueOutline
   }
-
-  
 }

@@ -1,6 +1,6 @@
-import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
-import { catchUserCodeError } from '../../../sandbox/failures.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { catchUserCodeError } from '../../../sandbox/failures.ts'
+import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import { type ProtocolCallFailure, toProtocolCodeError } from './failures.ts'
 import { PROTOCOL_LIMITS } from './limits.ts'
 import type { EvaluatedProtocol } from './protocolInterpreter.ts'
@@ -18,7 +18,9 @@ import type {
 /** The cache is small, because each module holds a snapshot of the interpreter's memory, usually about 0.5 MB. */
 const MAX_CACHED_MODULES = 8
 
-const interpreter = createLazyInterpreter(async () => (await import('./protocolInterpreter.ts')).ProtocolInterpreter.load())
+const interpreter = createLazyInterpreter(async () =>
+  (await import('./protocolInterpreter.ts')).ProtocolInterpreter.load(),
+)
 /** The evaluated modules, keyed by source code. Errors are cached too, because detecting an infinite loop is slow. */
 const cache = new Map<string, EvaluatedProtocol | UserCodeError>()
 
@@ -124,8 +126,6 @@ function withSortedKeys<T>(value: T): T {
   for (const key of Object.keys(value).sort() as (keyof T)[]) sorted[key] = withSortedKeys(value[key])
   return sorted
 }
-
-
 
 function getEvaluated(source: string): EvaluatedProtocol {
   if (source.length > PROTOCOL_LIMITS.sourceCharacters)

@@ -1,5 +1,3 @@
-import { getOrCompute } from '../../collections.ts'
-import { cacheByIdentity } from '../../collections.ts'
 import {
   nothingToCheckVerdict,
   type PropertyVerdict,
@@ -11,6 +9,7 @@ import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { createOperationSummarizer, putInInvocationOrder } from '../../../engine/kernel/operationChanges.ts'
 import { idKnownToNodes, type UserOperation, type World } from '../../../engine/kernel/world.ts'
 import { changedTableKeys } from '../../../engine/record/sharedTable.ts'
+import { cacheByIdentity, getOrCompute } from '../../collections.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
 import { fileDataBytesInMessage } from '../../mapreduce/settings.ts'
@@ -125,7 +124,10 @@ const summarizeFileOperations = createOperationSummarizer<FileOperations>(
     if (request.do === 'read') {
       if (dataOfRead(operation) !== undefined) putInInvocationOrder(suspectReads, operation)
     } else if ('file' in request) {
-      putInInvocationOrder(getOrCompute(byFile, request.file, () => []), operation)
+      putInInvocationOrder(
+        getOrCompute(byFile, request.file, () => []),
+        operation,
+      )
     }
   },
 )
@@ -196,8 +198,6 @@ function isWhatWasWritten(
     )
   })
 }
-
-
 
 /**
  * Returns the positions of the records in a block, as strings such as "3 at 128" (record 3 at offset 128). The result

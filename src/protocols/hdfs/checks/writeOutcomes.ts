@@ -1,5 +1,5 @@
-import { sumOfField } from '../../collections.ts'
 import { idKnownToNodes, type UserOperation } from '../../../engine/kernel/world.ts'
+import { sumOfField } from '../../collections.ts'
 import { acknowledgedBlocks, writerIdForUserOperation } from '../namenode/writeLeases.ts'
 import type { NamenodeState } from '../state.ts'
 
@@ -51,4 +51,3 @@ export function lengthsOfFilesWritten(write: UserOperation, bytes: number, n: Na
     ...(revoked?.cause === 'expired' ? [revoked.bytes] : []),
   ]
 }
-

@@ -1,11 +1,10 @@
-import { failFileOperation } from './endOperation.ts'
-import { endFileOperation } from './endOperation.ts'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { clearTimer } from '../../mapreduce/requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
 import type { RecordAppendProgress } from '../state.ts'
+import { endFileOperation, failFileOperation } from './endOperation.ts'
 
 /** Starts appending a record to a file: GFS (SOSP 2003), section 3.3 and figure 2. */
 export function startRecordAppend(
@@ -75,7 +74,16 @@ function onPrimaryReplicaLocated(
   if (block === null && index === 0) return failFileOperation(append, { kind: 'noDatanode', file, index }, ctx)
   if (block === null) return failFileOperation(append, { kind: 'noSuchFile', file }, ctx)
   if (replicas.length === 0) return failFileOperation(append, { kind: 'lastBlockUnavailable', file }, ctx)
-  Object.assign(append, { phase: 'push', block, index, stamp, replicas: [...replicas], pushed: [], isFull: false, failed: null })
+  Object.assign(append, {
+    phase: 'push',
+    block,
+    index,
+    stamp,
+    replicas: [...replicas],
+    pushed: [],
+    isFull: false,
+    failed: null,
+  })
   ctx.send(replicas[0] as string, { kind: 'push', writer, data, route: [ctx.self, ...replicas], at: 1 })
   restartTimer(append, settings.replyTimeout(data.length, replicas.length), ctx)
   ctx.note?.({ kind: 'recordPushed', block, replicas, bytes: data.length })
@@ -155,7 +163,8 @@ function retry(
   requestPrimary(append, settings, ctx)
 }
 
-const giveUp = (append: RecordAppendProgress, ctx: MapReduceContext) => failFileOperation(append, { kind: 'tooManyTries' }, ctx)
+const giveUp = (append: RecordAppendProgress, ctx: MapReduceContext) =>
+  failFileOperation(append, { kind: 'tooManyTries' }, ctx)
 
 /** Asks the namenode for the last block and its primary. */
 function requestPrimary(append: RecordAppendProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
@@ -171,5 +180,3 @@ function restartTimer(append: RecordAppendProgress, delay_us: number, ctx: MapRe
   clearTimer(append, ctx)
   append.timer = ctx.setTimer({ kind: 'noAppend', writer: append.writer }, delay_us, 'foreground')
 }
-
-

@@ -1,10 +1,14 @@
 import { clearTimer } from '../../mapreduce/requestTimers.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
-import type { HdfsOperationProgress } from '../state.ts'
 import type { HdfsFailure } from '../failures.ts'
+import type { HdfsOperationProgress } from '../state.ts'
 
 /** Ends a read, a write or an append, and cancels its timeout. Blocks that are already stored stay on the datanodes. */
-export function endFileOperation(operation: HdfsOperationProgress, phase: 'done' | 'failed', ctx: MapReduceContext): void {
+export function endFileOperation(
+  operation: HdfsOperationProgress,
+  phase: 'done' | 'failed',
+  ctx: MapReduceContext,
+): void {
   clearTimer(operation, ctx)
   operation.phase = phase
 }

@@ -1,15 +1,11 @@
-import { failFileOperation } from './endOperation.ts'
-import { endFileOperation } from './endOperation.ts'
 import { ownEntryOf } from '../../collections.ts'
-import type { DatanodeDisk } from '../state.ts'
 import { clearTimer } from '../../mapreduce/requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import { concatFileData, type FileData, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
-import type { FileReadProgress } from '../state.ts'
-
-
+import type { DatanodeDisk, FileReadProgress } from '../state.ts'
+import { endFileOperation, failFileOperation } from './endOperation.ts'
 
 /** Starts reading a file from offset `from` up to, but excluding, offset `to`. `reader` is the id of this read. */
 export function startFileRead(
@@ -49,8 +45,6 @@ export function extendFileRead(
   read.to = to
   readNextBlock(read, settings, ctx)
 }
-
-
 
 /** Handles a reply or a timeout that belongs to this read. */
 export function handleFileReadEvent(
@@ -186,5 +180,3 @@ function rangeInBlock(
   const start = index * settings.blockBytes
   return [from + data.length - start, Math.min(to - start, blockBytes)]
 }
-
-

@@ -1,5 +1,3 @@
-import type { HdfsOperationProgress } from '../state.ts'
-import type { DatanodeDisk } from '../state.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
@@ -7,13 +5,17 @@ import { NAMENODE } from '../../mapreduce/state.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
 import { createDataWithoutContents, type FileData, hasFileContents, MAX_BYTES_WITH_CONTENTS } from '../fileData.ts'
 import { writerIdForUserOperation } from '../namenode/writeLeases.ts'
-import type { FileReadProgress, FileWriteProgress, HdfsClientState, RecordAppendProgress } from '../state.ts'
+import type {
+  DatanodeDisk,
+  FileReadProgress,
+  FileWriteProgress,
+  HdfsClientState,
+  HdfsOperationProgress,
+  RecordAppendProgress,
+} from '../state.ts'
 import { handleRecordAppendEvent, startRecordAppend } from './appender.ts'
 import { handleFileReadEvent, startFileRead } from './reader.ts'
 import { handleFileWriteEvent, startFileWrite } from './writer.ts'
-
-
-
 
 /** The length of each line of sample text. Each line contains its own byte offset. */
 const SAMPLE_LINE_BYTES = 16

@@ -1,5 +1,3 @@
-import { failFileOperation } from './endOperation.ts'
-import { endFileOperation } from './endOperation.ts'
 import { clearTimer } from '../../mapreduce/requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
@@ -7,6 +5,7 @@ import { type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage, HdfsMessageOf, HdfsTimer } from '../messages.ts'
 import { isWriterIdOfUser } from '../namenode/writeLeases.ts'
 import type { FileWriteProgress } from '../state.ts'
+import { endFileOperation, failFileOperation } from './endOperation.ts'
 
 /** Starts writing a file. `writer` identifies the write: the client, a reduce attempt, or a user's operation. */
 export function startFileWrite(
@@ -33,8 +32,6 @@ export function startFileWrite(
   sendRequest(write, settings, ctx)
   return write
 }
-
-
 
 /** Handles a reply or a timeout that belongs to this write. */
 export function handleFileWriteEvent(
@@ -154,8 +151,6 @@ function exclude(write: FileWriteProgress, datanode: string, settings: MapReduce
   ctx.note?.({ kind: 'datanodeExcluded', datanode })
   sendRequest(write, settings, ctx)
 }
-
-
 
 /** Sends the request for the current phase, and starts its timeout. */
 function sendRequest(write: FileWriteProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {

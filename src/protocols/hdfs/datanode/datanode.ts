@@ -1,14 +1,11 @@
-import { withoutUndefinedFields } from '../../collections.ts'
-import { ownEntryOf } from '../../collections.ts'
-import type { StoredBlock } from '../state.ts'
-import type { BlockAwaitingPipelineAck } from '../state.ts'
 import { forReading } from '../../../engine/record/draft.ts'
 import { tableEntries } from '../../../engine/record/sharedTable.ts'
+import { ownEntryOf, withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import { hasFileContents, sliceFileData } from '../fileData.ts'
 import type { HdfsMessageOf } from '../messages.ts'
-import type { BlockId } from '../state.ts'
+import type { BlockAwaitingPipelineAck, BlockId, StoredBlock } from '../state.ts'
 
 /** The part of a worker's state that belongs to its datanode. */
 type Datanode = Pick<MapReduceWorkerState, 'blocks' | 'relays' | 'heartbeatsUntilReport'>
@@ -50,7 +47,11 @@ function forward(
 }
 
 /** Passes the acknowledgment from the rest of the pipeline on to the previous node. */
-export function onPipelineAck(d: Datanode, { block, replicas, failed }: HdfsMessageOf<'stored'>, ctx: MapReduceContext): void {
+export function onPipelineAck(
+  d: Datanode,
+  { block, replicas, failed }: HdfsMessageOf<'stored'>,
+  ctx: MapReduceContext,
+): void {
   const relay = d.relays[block]
   if (relay === undefined) return
   const { route, at } = relay
@@ -79,8 +80,7 @@ export function onPipelineTimeout(
   // `stored` is undefined if the file was deleted in the meantime. The writer learns of the deletion when it asks the
   // namenode for a new pipeline.
   const stored = d.blocks[block]
-  if (!settings.isHdfsOnly || stored === undefined)
-    return acknowledge(block, relay, [], next, ctx)
+  if (!settings.isHdfsOnly || stored === undefined) return acknowledge(block, relay, [], next, ctx)
   // Continue the pipeline without the failed datanode. The namenode replaces the missing replica later.
   const survivors = [...route.slice(0, at + 1), ...route.slice(at + 2)]
   if (survivors.length === at + 1) return acknowledge(block, relay, [], null, ctx)
@@ -134,14 +134,21 @@ export function sendReplica(
   // The replica is sent with the stamp (version number) from the request, not with the stamp on disk. If a record is
   // appended after the request, this older stamp tells the namenode that the new replica is stale.
   const { file, index, data, parts } = stored
-  ctx.send(to, withoutUndefinedFields({ kind: 'replica', block, file, index, data, parts: copySegments(parts), stamp, moves }))
+  ctx.send(
+    to,
+    withoutUndefinedFields({ kind: 'replica', block, file, index, data, parts: copySegments(parts), stamp, moves }),
+  )
   ctx.note?.({ kind: 'replicaSent', block, data, to })
 }
 
 const copySegments = (parts: StoredBlock['parts']) => parts?.map((part) => ({ ...part }))
 
 /** Stores a replica that another datanode has sent, and reports it to the namenode. */
-export function storeBlockReplica(d: Datanode, { block, file, index, data, parts, stamp }: HdfsMessageOf<'replica'>, ctx: MapReduceContext): void {
+export function storeBlockReplica(
+  d: Datanode,
+  { block, file, index, data, parts, stamp }: HdfsMessageOf<'replica'>,
+  ctx: MapReduceContext,
+): void {
   if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp)
     return ctx.note?.({ kind: 'outdatedReplicaIgnored', block })
   d.blocks[block] = withoutUndefinedFields({ file, index, data, parts: copySegments(parts), stamp })
@@ -197,4 +204,3 @@ function clearRelay(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   ctx.cancelTimer(relay.timer)
   delete d.relays[block]
 }
-

@@ -109,14 +109,23 @@ function appendAsPrimary(
   writeRecord(d, block, { writer, record, offset, isFull }, settings)
   const { file, index } = stored
   for (const datanode of secondaries) {
-    ctx.send(datanode, { kind: 'apply', writer, record, file, index, block, stamp: stamp as number, base, offset, isFull })
+    ctx.send(datanode, {
+      kind: 'apply',
+      writer,
+      record,
+      file,
+      index,
+      block,
+      stamp: stamp as number,
+      base,
+      offset,
+      isFull,
+    })
   }
   ctx.note?.({ kind: 'recordOrdered', block, offset, isFull, secondaries: [...secondaries] })
   if (secondaries.length === 0) return answer(d, ordered, null, ctx)
   ordered.timer = ctx.setTimer({ kind: 'noApply', writer }, settings.replyTimeout(0), 'foreground')
 }
-
-
 
 /**
  * Writes a record at the offset that the primary chose, or pads the block to its end. Returns false if the datanode
@@ -128,7 +137,6 @@ function writeRecord(
   { writer, record, offset, isFull }: Pick<HdfsMessageOf<'apply'>, 'writer' | 'record' | 'offset' | 'isFull'>,
   { blockBytes }: MapReduceSettings,
 ): boolean {
-  
   const stored = d.blocks[block] as StoredBlock
   const data = d.buffers?.[writer]
   const isAlreadyWritten = stored.parts?.some((part) => part.from === offset && part.record === record)

@@ -1,13 +1,12 @@
-import type { HdfsMessageOf } from '../messages.ts'
 import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../mapreduce/messages.ts'
 import { type MapReduceState, type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
+import type { HdfsMessageOf } from '../messages.ts'
 import type { NamenodeState } from '../state.ts'
 
 type Context = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer>
 type Message = PendingMessage<MapReduceMessage>
-
 
 /**
  * Partial-order reduction: finds a message of a write pipeline or a record push that is independent of all other

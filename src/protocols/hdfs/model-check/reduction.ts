@@ -1,7 +1,7 @@
-import { mapRecordValues } from '../../collections.ts'
 import type { ModelCheckBounds, ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { mapRecordValues } from '../../collections.ts'
 import type { MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
 import type { MapReduceState } from '../../mapreduce/state.ts'
 import type { RecordAppendProgress } from '../state.ts'

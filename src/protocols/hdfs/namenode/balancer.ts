@@ -1,7 +1,5 @@
-import { withoutUndefinedFields } from '../../collections.ts'
-import { sumOverItems } from '../../collections.ts'
-import { sumOfField } from '../../collections.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { sumOfField, sumOverItems, withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { MAX_BYTES_WITH_CONTENTS } from '../fileData.ts'
@@ -112,12 +110,14 @@ export function planBalancerRound(n: NamenodeState, round: number): BlockMove[] 
             source.left -= info.bytes
             target.left -= info.bytes
             const reason = { sourceUse: source.use, targetUse: target.use, meanUse: mean, isSameRack: inRack }
-            
+
             moves.push({
               block: info.id,
               file,
               index,
-              bytes: info.bytes, from: source.name, to: target.name,
+              bytes: info.bytes,
+              from: source.name,
+              to: target.name,
               reason,
               round,
               phase: 'waiting',
@@ -259,4 +259,3 @@ function end(b: BalancerRun, outcome: BalancerOutcome, ctx: MapReduceContext): v
 export function abortBalancer(n: NamenodeState, ctx: MapReduceContext): void {
   if (n.balancing?.phase === 'running') end(n.balancing, { kind: 'crashed', node: ctx.self }, ctx)
 }
-

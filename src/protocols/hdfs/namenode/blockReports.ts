@@ -91,10 +91,7 @@ function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly Blo
 }
 
 /** Returns the reported replicas that the namenode no longer counts, because they missed appends or were moved. */
-function findStaleReplicas(
-  n: NamenodeState,
-  from: string,
-  { blocks, grown }: BlockReport): BlockId[] {
+function findStaleReplicas(n: NamenodeState, from: string, { blocks, grown }: BlockReport): BlockId[] {
   if (n.leases === undefined && n.balancing === undefined) return []
   const onDisk = new Set(blocks)
   const isStale = ({ id, replicas, stamp = 0 }: BlockInfo) =>
@@ -109,10 +106,7 @@ function findStaleReplicas(
  * Updates the namenode's metadata from a block report. It records the new lengths of blocks that have grown, and
  * removes the replicas that the datanode should have but did not report.
  */
-function reconcileReplicas(
-  n: NamenodeState,
-  from: string,
-  { blocks, grown }: BlockReport): void {
+function reconcileReplicas(n: NamenodeState, from: string, { blocks, grown }: BlockReport): void {
   const onDisk = new Set(blocks)
   // A new block is not on any disk until its first record is written. The block has a lease during that time, so leased
   // blocks never count as missing.

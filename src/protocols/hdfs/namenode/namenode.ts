@@ -111,7 +111,12 @@ function refuse(
   ctx.note?.({ kind: 'writeRefused', client, request, why })
 }
 
-function complete(n: NamenodeState, { writer, file, blocks }: HdfsMessageOf<'complete'>, from: Address, ctx: MapReduceContext): void {
+function complete(
+  n: NamenodeState,
+  { writer, file, blocks }: HdfsMessageOf<'complete'>,
+  from: Address,
+  ctx: MapReduceContext,
+): void {
   const revocation = leaseRevocationReason(n, writer, file)
   if (revocation !== undefined) return refuse(writer, revocation, 'complete', from, ctx)
   const allocated = n.open[writer]?.blocks ?? []
@@ -157,8 +162,6 @@ function locate(
   ctx.note?.({ kind: 'blockLocated', client: from, file, index, block, locations, isGone })
 }
 
-
-
 function listBlocks(n: NamenodeState, files: readonly string[], from: Address, ctx: MapReduceContext): void {
   const known = files.every((file) => Object.hasOwn(n.files, file))
   const blocks = known
@@ -172,7 +175,12 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
 }
 
 /** Removes the file name immediately. The blocks are garbage-collected when their datanodes report them. */
-function deleteFile(n: NamenodeState, { user, file }: HdfsMessageOf<'delete'>, from: Address, ctx: MapReduceContext): void {
+function deleteFile(
+  n: NamenodeState,
+  { user, file }: HdfsMessageOf<'delete'>,
+  from: Address,
+  ctx: MapReduceContext,
+): void {
   const isKnown = deleteOpenFile(n, file) || Object.hasOwn(n.files, file)
   delete n.files[file]
   ctx.send(from, { kind: 'deleted', user, file })

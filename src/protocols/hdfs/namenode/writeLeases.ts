@@ -9,7 +9,6 @@ import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockId, BlockInfo, HdfsFileBeingWritten, NamenodeState, WriteLease } from '../state.ts'
 import { freezeBlockInfo } from './blockMetadata.ts'
 
-
 type LeasedFile = HdfsFileBeingWritten & { lease: WriteLease }
 
 /** Returns the writer id for a user's write operation. */
@@ -36,7 +35,10 @@ export function leaseRevocationReason(n: NamenodeState, writer: string, file: st
 }
 
 /** The reason why a user may not add a block to a file; undefined if the user holds the lease or can get it. */
-export function allocationRefusalReason(n: NamenodeState, { writer, file, index }: HdfsMessageOf<'allocate'>): HdfsFailure | undefined {
+export function allocationRefusalReason(
+  n: NamenodeState,
+  { writer, file, index }: HdfsMessageOf<'allocate'>,
+): HdfsFailure | undefined {
   if (Object.hasOwn(n.open, writer)) return undefined
   const revocation = leaseRevocationReason(n, writer, file)
   if (revocation !== undefined) return revocation
@@ -134,4 +136,3 @@ function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: M
   n.revokedLeases[writer] = { cause: 'expired', bytes }
   ctx.note?.({ kind: 'leaseRecovered', file: open.file, holder: open.lease.holder, blockCount: blocks.length, bytes })
 }
-

@@ -1,25 +1,7 @@
 import { formatHdfsFailure } from '../failures.ts'
-import type { BalancerOutcome, BlockMove, PlacementReason } from '../state.ts'
+import type { BalancerOutcome, BlockMove } from '../state.ts'
 
 export const formatDiskUsage = (fraction: number) => `${Math.round(fraction * 100)}%`
-
-/** Returns a few words that say why a datanode was chosen for a replica, such as "different rack". */
-export function formatPlacementReason(reason: PlacementReason): string {
-  switch (reason.kind) {
-    case 'writer':
-      return 'local to the writer'
-    case 'roundRobin':
-      return 'round robin'
-    case 'sameRack':
-      return `same rack as ${reason.node}`
-    case 'otherRack':
-      return 'different rack'
-    case 'fewestReplicas':
-      return 'rack with the fewest replicas'
-    case 'fallback':
-      return 'has free space'
-  }
-}
 
 export function formatBlockMoveReason({ from, to, reason }: BlockMove): string {
   const { sourceUse, targetUse, meanUse, isSameRack } = reason

@@ -1,7 +1,7 @@
-import type { MapOutputPartition } from '../state.ts'
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { formatOutputFile } from '../data/outputFile.ts'
 import { executeMapTask, executeReduceTask, type JobProcessingOptions } from '../data/taskExecution.ts'
+import type { MapOutputPartition } from '../state.ts'
 import { type ChainPosition, type JobInputFile, type MapReduceClientState, nameOfOutputFile } from '../state.ts'
 import { checkMapOutputSize, checkReduceOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
@@ -23,7 +23,11 @@ export function mapWholeFiles(input: readonly JobInputFile[], shape: JobProcessi
 }
 
 /** Computes a job's output files without the simulation. Throws a `UserFunctionError` if a user function fails. */
-function computeOutputFiles(input: readonly JobInputFile[], shape: JobProcessingOptions, position: ChainPosition): JobInputFile[] {
+function computeOutputFiles(
+  input: readonly JobInputFile[],
+  shape: JobProcessingOptions,
+  position: ChainPosition,
+): JobInputFile[] {
   const mapOutputs = mapWholeFiles(input, shape)
   return Array.from({ length: shape.reducers }, (_, reducer) => {
     const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])

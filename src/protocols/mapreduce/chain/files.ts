@@ -20,4 +20,3 @@ export function hdfsBytesOfJob({ maps, reduces }: MapReduceJob): { readonly read
     written: sumOverItems(reduces, ({ winner }) => winner?.report.writtenBytes ?? 0),
   }
 }
-

@@ -22,7 +22,13 @@ export function jobsOf(config: Pick<MapReduceConfig, 'job' | 'reducers'>): reado
       Array.from(
         { length: repeat },
         (_, i): PlannedJob =>
-          withoutUndefinedFields({ name, round: repeat === 1 ? undefined : i + 1, skipCombiner: skipCombiner || undefined, functions, reducers }),
+          withoutUndefinedFields({
+            name,
+            round: repeat === 1 ? undefined : i + 1,
+            skipCombiner: skipCombiner || undefined,
+            functions,
+            reducers,
+          }),
       ),
   )
   return [first, ...later]

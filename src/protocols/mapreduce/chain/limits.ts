@@ -1,6 +1,6 @@
-import { sumOverItems } from '../../collections.ts'
 import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { sumOverItems } from '../../collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../config.ts'
 import { JOB_LIMITS } from '../jobSchema.ts'
 import { type ChainLimitFailure, formatChainLimit } from '../text/failures.ts'
@@ -56,4 +56,3 @@ export function validateChain(config: MapReduceConfig, inputSizes: readonly numb
   }
   return []
 }
-

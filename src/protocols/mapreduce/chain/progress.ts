@@ -11,10 +11,7 @@ export interface ChainedJobProgress extends PlannedJob {
 }
 
 /** Returns the progress of each job of the chain, or an empty list if the scenario has no chain. */
-export function chainProgressOf({
-  client,
-  master,
-}: Pick<MapReduceCluster, 'client' | 'master'>): ChainedJobProgress[] {
+export function chainProgressOf({ client, master }: Pick<MapReduceCluster, 'client' | 'master'>): ChainedJobProgress[] {
   const records = [...(master.finishedJobs ?? []), ...(master.job === null ? [] : [master.job])]
   return (client.chain?.jobs ?? []).map((planned, i) => {
     const record = records[i]

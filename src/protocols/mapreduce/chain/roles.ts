@@ -2,13 +2,12 @@
 // current job's settings, and ignore delayed messages of earlier jobs. Such messages could otherwise be confused with
 // current ones, because task numbers start at 0 in every job.
 
-import { killAllAttempts } from '../roles/workerRole.ts'
-import { clearTimer } from '../requestTimers.ts'
 import { isJobRunning } from '../cluster.ts'
 import type { JobMessage, MapReduceMessage } from '../messages.ts'
+import { clearTimer } from '../requestTimers.ts'
 import { endJob } from '../roles/jobLifecycle.ts'
 import { mapReduceMasterRole } from '../roles/master.ts'
-import { mapReduceWorkerRole } from '../roles/workerRole.ts'
+import { killAllAttempts, mapReduceWorkerRole } from '../roles/workerRole.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import { type ChainTag, MAPREDUCE_CLIENT, type MapReduceMasterState, type MapReduceWorkerState } from '../state.ts'
 

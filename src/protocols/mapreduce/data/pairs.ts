@@ -1,6 +1,5 @@
-import { sizeWithLengthField } from '../../hadoopSizes.ts'
-import { sizeOfLengthField } from '../../hadoopSizes.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
+import { sizeOfLengthField, sizeWithLengthField } from '../../hadoopSizes.ts'
 import type { KeyValuePair, ValueOfPair } from '../state.ts'
 import { withoutStringTypePrefix } from './byteStrings.ts'
 import { isTupleKey } from './keys.ts'
@@ -29,8 +28,6 @@ export function serializedSizeOfPair(pair: KeyValuePair): number {
   return sizeOfLengthField(keyBytes(pair[0])) + payloadSizeOfPair(pair)
 }
 
-
-
 /**
  * Returns the size of a pair in Hadoop's partition file (IFile). The file stores the key's length and the value's
  * length before each pair.
@@ -40,8 +37,6 @@ export function sizeOfPairInPartitionFile(pair: KeyValuePair): number {
   const value = valueBytes(pair[1])
   return sizeOfLengthField(bytes - value) + sizeOfLengthField(value) + bytes
 }
-
-
 
 /** Orders keys by their bytes, as Hadoop compares Text. */
 export function comparePairKeys(

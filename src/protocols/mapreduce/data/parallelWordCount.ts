@@ -236,9 +236,7 @@ export async function countWordsInChunks(
 }
 
 /** Returns a chunk processor that counts on the current thread, without a worker. */
-export function createSameThreadWordCounter(
-  options: WordCountOptions,
-): WordCountProcessor {
+export function createSameThreadWordCounter(options: WordCountOptions): WordCountProcessor {
   const counter = new ChunkWordCounter()
   return async ({ spent, ...task }) => ({ ...task, table: counter.count(task.piece, options, spent), isPlain: true })
 }

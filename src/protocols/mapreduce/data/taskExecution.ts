@@ -1,8 +1,7 @@
-import { sumOverItems } from '../../collections.ts'
-import { sumOfField } from '../../collections.ts'
-import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { sumOfField, sumOverItems } from '../../collections.ts'
+import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import type { Partitioner } from '../config.ts'
 import type { RecordedJob } from '../recorded/schema.ts'
 import type {
@@ -16,7 +15,16 @@ import type {
 } from '../state.ts'
 import { applyUserMap, applyUserReduce } from '../user-functions/functionCalls.ts'
 import { splitIntoNormalizedWords } from './normalizeWords.ts'
-import { comparePairValues, type KeyWithValues, parsePair, parsePairs, payloadSizeOfPair, serializedSizeOfPair, serializePairs, sizeOfPairInPartitionFile } from './pairs.ts'
+import {
+  comparePairValues,
+  type KeyWithValues,
+  parsePair,
+  parsePairs,
+  payloadSizeOfPair,
+  serializedSizeOfPair,
+  serializePairs,
+  sizeOfPairInPartitionFile,
+} from './pairs.ts'
 import { reducersForKeys, sortKeysIntoGroups } from './shuffleRules.ts'
 
 /** How a job maps, combines, partitions and reduces its pairs. */
@@ -77,11 +85,7 @@ export function mapEachRecord(
  * Computes the output of a map task: map, combine, partition and sort (OSDI 2004, sections 3.1, 4.1, 4.3). `file` is
  * passed to a user-defined map function. Throws a `UserFunctionError` if a user function fails.
  */
-export function executeMapTask(
-  records: readonly ByteString[],
-  shape: JobProcessingOptions,
-  file = '',
-): MapTaskResult {
+export function executeMapTask(records: readonly ByteString[], shape: JobProcessingOptions, file = ''): MapTaskResult {
   const { combiner, own } = shape
   const valuesOf = new Map<ByteString, ValueOfPair[]>()
   const counts = { inputRecords: records.length, outputRecords: 0, outputBytes: 0, pairBytes: 0 }
@@ -108,7 +112,11 @@ export function countEmittedPair(counts: MapCounts, pair: KeyValuePair): void {
   counts.pairBytes += payloadSizeOfPair(pair)
 }
 
-export function createMapTaskResult(counts: MapCounts, output: MapOutputPartition[], hasCombiner: boolean): MapTaskResult {
+export function createMapTaskResult(
+  counts: MapCounts,
+  output: MapOutputPartition[],
+  hasCombiner: boolean,
+): MapTaskResult {
   const report = {
     ...counts,
     combineInputRecords: hasCombiner ? counts.outputRecords : 0,
@@ -232,4 +240,3 @@ export function createReduceTaskResult(
   }
   return { groups, output, report }
 }
-

@@ -1,6 +1,6 @@
-import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import { CARRIAGE_RETURN, indexAfterLineEnding, isLineEnding, LINE_FEED } from '../../../engine/input/lineEndings.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
+import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import type { KeyValuePair } from '../state.ts'
 import { splitIntoNormalizedWords } from './normalizeWords.ts'
 import { payloadSizeOfPair, serializedSizeOfPair, sizeOfPairInPartitionFile } from './pairs.ts'
@@ -289,4 +289,3 @@ function compareBytes(a: Uint8Array, b: Uint8Array): number {
   for (let i = 0; i < length; i++) if (a[i] !== b[i]) return (a[i] as number) - (b[i] as number)
   return a.length - b.length
 }
-

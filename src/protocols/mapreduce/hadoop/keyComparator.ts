@@ -1,5 +1,5 @@
-import { compareByteStrings } from '../data/pairs.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
+import { compareByteStrings } from '../data/pairs.ts'
 import {
   endOfKeyRange,
   fieldOffsetsOfKey,
@@ -43,8 +43,6 @@ export function createKeyComparator(keyFields: KeyFieldOptions | undefined): Key
   }
   return { isByteOrder: false, sortKeyOf, compare: (a, b) => compareByteStrings(sortKeyOf(a), sortKeyOf(b)) }
 }
-
-
 
 // No encoded field is a prefix of another. Encoded fields can therefore be joined, and inverting their bytes reverses
 // their order. The first byte gives the kind of field, and a missing field sorts first.

@@ -1,4 +1,3 @@
-import { getOrCompute } from '../../collections.ts'
 import {
   type Property,
   type PropertyVerdict,
@@ -6,6 +5,7 @@ import {
   VERDICT_HOLDS,
   VERDICT_NOT_APPLICABLE,
 } from '../../../engine/checker/property.ts'
+import { getOrCompute } from '../../collections.ts'
 import type { BlockInfo } from '../../hdfs/state.ts'
 import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
 import { recordedJobOf } from './schema.ts'
@@ -37,5 +37,3 @@ export function checkRecordedOutput({ client, master, namenode, workers }: MapRe
   })
   return holds ? VERDICT_HOLDS : { holds: false }
 }
-
-

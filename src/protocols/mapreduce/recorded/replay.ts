@@ -1,15 +1,16 @@
 // Replays a recorded job: a task's recorded output takes the place of running its command.
 
-import { partitionFromPairs } from '../data/taskExecution.ts'
-import { createReduceTaskResult } from '../data/taskExecution.ts'
-import { createMapTaskResult } from '../data/taskExecution.ts'
-import { countEmittedPair } from '../data/taskExecution.ts'
-import type { ReduceTaskResult } from '../data/taskExecution.ts'
-import type { MapTaskResult } from '../data/taskExecution.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { STRING_TYPE_PREFIX } from '../data/byteStrings.ts'
 import { type KeyWithValues, serializePairs } from '../data/pairs.ts'
+import type { MapTaskResult, ReduceTaskResult } from '../data/taskExecution.ts'
+import {
+  countEmittedPair,
+  createMapTaskResult,
+  createReduceTaskResult,
+  partitionFromPairs,
+} from '../data/taskExecution.ts'
 import type { KeyValuePair, MapOutputPartition, ValueOfPair } from '../state.ts'
 import type { RecordedJob, RecordedMapTask, RecordedPair, RecordedReduceTask } from './schema.ts'
 import { partitionRecordedMapOutput } from './shuffle.ts'
@@ -25,19 +26,13 @@ const toTextPair = ([key, value]: RecordedPair): KeyValuePair => [
 
 const toSimulatedPair = ([key, value]: RecordedPair): KeyValuePair => toTextPair([escapeRecordedKey(key), value])
 
-
-
 /** Returns the pairs that the mapper wrote. The recording does not say which input line gave a pair. */
 export function recordedMapperOutput(job: RecordedJob, task: number): KeyValuePair[] {
   return (job.maps[task] as RecordedMapTask).output.map(toSimulatedPair)
 }
 
 /** Returns the partitions and the report of a map task that has read `inputRecords` lines. */
-export function replayMapTask(
-  job: RecordedJob,
-  task: number,
-  inputRecords: number,
-): MapTaskResult {
+export function replayMapTask(job: RecordedJob, task: number, inputRecords: number): MapTaskResult {
   const recorded = job.maps[task] as RecordedMapTask
   const counts = { inputRecords, outputRecords: 0, outputBytes: 0, pairBytes: 0 }
   for (const pair of recorded.output) countEmittedPair(counts, toTextPair(pair))
@@ -61,8 +56,6 @@ export function recordedOutputFile(job: RecordedJob, task: number): ByteString {
 /** Divides each line of an output file at its first tab. A line without a tab is a key with an empty value. */
 export const splitOutputLines = (content: string): RecordedPair[] =>
   content.split('\n').slice(0, -1).map(splitAtFirstTab)
-
-
 
 /** Returns the result of a reduce task that has fetched `pieces`, the partitions that are not empty. */
 export function replayReduceTask(
@@ -99,4 +92,3 @@ function groupAdjacentKeys(pairs: readonly KeyValuePair[]): KeyWithValues[] {
   }
   return groups
 }
-

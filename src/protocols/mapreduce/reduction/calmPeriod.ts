@@ -2,10 +2,10 @@
 // arrives. We call such a time a calm period. Timeouts, retries and backup tasks cannot interrupt it, because the model
 // checker fires their timers only when no message is in flight. The functions in this file rule out the other causes.
 
-import { cacheByIdentity } from '../../collections.ts'
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
 import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { cacheByIdentity } from '../../collections.ts'
 import { isBlockMaintenanceActive } from '../../hdfs/namenode/reReplication.ts'
 import type { NamenodeState } from '../../hdfs/state.ts'
 import type { MapReduceCluster } from '../cluster.ts'
@@ -152,4 +152,3 @@ export function areFailureDetectorsIdle(
     return alive === isUp && !isOverdue && namenode.datanodes[name]?.alive === isUp
   })
 }
-

@@ -1,7 +1,7 @@
 // Removes data that no later step and no property reads, so that states that differ only in this data count as one.
 
-import { mapRecordValues } from '../../collections.ts'
 import type { NodeStatus } from '../../../engine/kernel/world.ts'
+import { mapRecordValues } from '../../collections.ts'
 import type { JobMessage, MapReduceMessage } from '../messages.ts'
 import type {
   MapReduceMasterState,

@@ -5,9 +5,9 @@
 // Two block allocations commute up to the numbers of the new blocks, which no property reads. Closing an output file
 // is visible only to liveness properties. Their verdict depends on where runs end, and reordering does not change that.
 
-import { cacheByIdentity } from '../../collections.ts'
 import type { PendingMessage, PendingTimer } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { cacheByIdentity } from '../../collections.ts'
 import { isFileDataSentViaNamenode } from '../../hdfs/checks/invariants.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../cluster.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
@@ -242,4 +242,3 @@ function isReducerEventIndependent(
       return true
   }
 }
-

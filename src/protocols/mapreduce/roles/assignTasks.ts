@@ -1,6 +1,6 @@
-import type { MapTask } from '../state.ts'
 import type { MapReduceOperation } from '../messages.ts'
 import type { MapReduceContext } from '../settings.ts'
+import type { MapTask } from '../state.ts'
 import {
   type DataLocality,
   findTaskOfJob,
@@ -79,5 +79,8 @@ export function mapOutputLocations(job: MapReduceJob, reduce: number): (MapOutpu
 }
 
 /** Returns where a reducer can fetch its partition of one map task's output, or null if the task has no output. */
-export const findMapOutputLocation = ({ output, report }: MapTask, map: number, reduce: number): MapOutputLocation | null =>
-  output && report && { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 }
+export const findMapOutputLocation = (
+  { output, report }: MapTask,
+  map: number,
+  reduce: number,
+): MapOutputLocation | null => output && report && { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 }

@@ -1,4 +1,3 @@
-import type { AttemptPlan } from './assignTasks.ts'
 import type {
   DataLocality,
   MapReduceJob,
@@ -9,6 +8,7 @@ import type {
   TrackedWorker,
 } from '../state.ts'
 import { findTaskOfJob } from '../state.ts'
+import type { AttemptPlan } from './assignTasks.ts'
 
 export function attemptsOfTask(
   job: MapReduceJob,
@@ -35,7 +35,9 @@ export function chooseWorker(
 ): string | undefined {
   // A reduce task has no locality, because its input comes from all map tasks.
   const candidates =
-    locality === null || locality === 'remote' ? [...free] : workersNearSplit(m, job.maps[task] as MapTask, locality, free)
+    locality === null || locality === 'remote'
+      ? [...free]
+      : workersNearSplit(m, job.maps[task] as MapTask, locality, free)
   return leastLoaded(m, eligibleWorkers(m, attemptsOfTask(job, kind, task), candidates))
 }
 
@@ -65,8 +67,6 @@ function eligibleWorkers(
   const allTried = live.every((name) => hasAttempt(name, 'running', 'failed'))
   return allTried ? free.filter((name) => !hasAttempt(name, 'running')) : fresh
 }
-
-
 
 export function hasFreeTaskSlot(w: TrackedWorker | undefined, kind: MapReduceTaskKind): boolean {
   return w?.alive === true && (kind === 'map' ? w.maps : w.reduces).length < w.slots

@@ -1,11 +1,10 @@
-import { startReplyTimer } from '../requestTimers.ts'
 import { endFileOperation } from '../../hdfs/client/endOperation.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import { handleFileWriteEvent, startFileWrite } from '../../hdfs/client/writer.ts'
 import type { HdfsMessage, HdfsTimer } from '../../hdfs/messages.ts'
 import { inputFileNames } from '../chain/files.ts'
-import { clearTimer } from '../requestTimers.ts'
 import type { JobMessageOf } from '../messages.ts'
+import { clearTimer, startReplyTimer } from '../requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import {
   type ChainPosition,

@@ -1,13 +1,21 @@
-import { startReplyTimer } from '../requestTimers.ts'
-import { sumOverItems } from '../../collections.ts'
-import { sumOfField } from '../../collections.ts'
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
+import { sumOfField, sumOverItems } from '../../collections.ts'
 import { hdfsBytesOfJob } from '../chain/files.ts'
 import { findExceededChainLimit } from '../chain/limits.ts'
-import { clearTimer } from '../requestTimers.ts'
 import type { FileBlockLocations, JobMessageOf, MapReduceOperation } from '../messages.ts'
+import { clearTimer, startReplyTimer } from '../requestTimers.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
-import { type InputSplit, MAPREDUCE_CLIENT, type MapReduceJob, type MapReduceMasterState, type MapReduceTask, type MapReduceTaskId, type MapTask, NAMENODE, type ReduceTask } from '../state.ts'
+import {
+  type InputSplit,
+  MAPREDUCE_CLIENT,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceTask,
+  type MapReduceTaskId,
+  type MapTask,
+  NAMENODE,
+  type ReduceTask,
+} from '../state.ts'
 import { failureInChain, freezeFailure, type JobFailure } from '../text/failures.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
@@ -106,10 +114,7 @@ function newTask(id: MapReduceTaskId, previous: MapReduceTask | undefined): MapR
 
 const sizeOfFile = ({ blocks }: FileBlockLocations): number => sumOfField(blocks, 'bytes')
 
-function splitsOf(
-  files: readonly FileBlockLocations[],
-  { splitBytes, blockBytes }: MapReduceSettings,
-): InputSplit[] {
+function splitsOf(files: readonly FileBlockLocations[], { splitBytes, blockBytes }: MapReduceSettings): InputSplit[] {
   return files.flatMap(({ file, blocks }) => {
     const fileBytes = sizeOfFile({ file, blocks })
     return inputSplitRanges(fileBytes, splitBytes).map(({ offset, length }): InputSplit => {
@@ -168,4 +173,3 @@ export function onJobEndAcknowledged(
     reports: job.reduces.flatMap(({ winner }) => (winner ? { ...winner.report } : [])),
   })
 }
-

@@ -1,8 +1,6 @@
-import { endFileOperation } from '../../hdfs/client/endOperation.ts'
-import { sumOfField } from '../../collections.ts'
-import { failAttempt } from './reportAttemptFailure.ts'
-import { cloneMapTaskReport } from '../state.ts'
 import { isLastRecordIncomplete, readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
+import { sumOfField } from '../../collections.ts'
+import { endFileOperation } from '../../hdfs/client/endOperation.ts'
 import { extendFileRead, startFileRead } from '../../hdfs/client/reader.ts'
 import { contentsOfFileData } from '../../hdfs/fileData.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
@@ -12,6 +10,7 @@ import { startMapOutputFile } from '../recorded/recordedAttempts.ts'
 import { recordedMapperOutput, replayMapTask } from '../recorded/replay.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
+  cloneMapTaskReport,
   formatAttemptId,
   hdfsUserIdOfAttempt,
   MAPREDUCE_MASTER,
@@ -19,9 +18,10 @@ import {
   type MapReduceWorkerState,
   type MapTaskReport,
 } from '../state.ts'
-import { type JobFailure } from '../text/failures.ts'
+import type { JobFailure } from '../text/failures.ts'
 import { checkMapOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
+import { failAttempt } from './reportAttemptFailure.ts'
 
 /** The number of bytes that a map task requests at a time to finish its last record: Hadoop's `io.file.buffer.size`. */
 const BUFFER_BYTES = 4096
@@ -187,6 +187,3 @@ function stopMap(a: MapAttempt, ctx: MapReduceContext): void {
   if (a.write !== undefined) endFileOperation(a.write, 'failed', ctx)
   for (const timer of a.timers) ctx.cancelTimer(timer)
 }
-
-
-

@@ -1,6 +1,6 @@
-import { startReplyTimer } from '../requestTimers.ts'
 import { isJobRunning } from '../cluster.ts'
 import type { JobMessageOf } from '../messages.ts'
+import { startReplyTimer } from '../requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import {
   MAPREDUCE_CLIENT,
@@ -83,8 +83,7 @@ export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<
       if (job === null) return
       job.timer = null
       // "Our current implementation aborts the MapReduce computation if the master fails" (section 3.3).
-      if (isJobRunning({ master: m }))
-        endJob(m, job, { kind: 'crashed', node: ctx.self }, settings, ctx)
+      if (isJobRunning({ master: m })) endJob(m, job, { kind: 'crashed', node: ctx.self }, settings, ctx)
     },
   }
 }

@@ -1,17 +1,15 @@
-import { endFileOperation } from '../../hdfs/client/endOperation.ts'
-import { sumOfField } from '../../collections.ts'
-import { ownEntryOf } from '../../collections.ts'
-import { failAttempt } from './reportAttemptFailure.ts'
-import type { FetchedPartition } from '../state.ts'
 import { forReading } from '../../../engine/record/draft.ts'
+import { ownEntryOf, sumOfField } from '../../collections.ts'
+import { endFileOperation } from '../../hdfs/client/endOperation.ts'
 import { startFileWrite } from '../../hdfs/client/writer.ts'
-import { clearTimer } from '../requestTimers.ts'
 import { formatOutputFile, linesWithNumberLikeStrings } from '../data/outputFile.ts'
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import { executeReduceTask } from '../data/taskExecution.ts'
 import type { JobMessageOf } from '../messages.ts'
 import { replayReducer } from '../recorded/recordedAttempts.ts'
+import { clearTimer } from '../requestTimers.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import type { FetchedPartition } from '../state.ts'
 import {
   formatAttemptId,
   hdfsUserIdOfAttempt,
@@ -24,9 +22,10 @@ import {
   type ReduceAttempt,
   type ReduceTaskReport,
 } from '../state.ts'
-import { type JobFailure } from '../text/failures.ts'
+import type { JobFailure } from '../text/failures.ts'
 import { checkReduceOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
+import { failAttempt } from './reportAttemptFailure.ts'
 
 /** Starts a reduce task that the master has assigned to this worker. */
 export function startReduceAttempt(
@@ -331,4 +330,3 @@ function stopReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
   stopFetching(a, ctx)
   if (a.write !== null) endFileOperation(a.write, 'failed', ctx)
 }
-

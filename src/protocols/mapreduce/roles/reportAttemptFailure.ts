@@ -1,9 +1,8 @@
-import { freezeFailure } from '../text/failures.ts'
-import type { ReduceAttempt } from '../state.ts'
-import type { MapAttempt } from '../state.ts'
 import type { MapReduceContext } from '../settings.ts'
+import type { MapAttempt, ReduceAttempt } from '../state.ts'
 import { MAPREDUCE_MASTER, type TaskAttemptId } from '../state.ts'
 import type { JobFailure } from '../text/failures.ts'
+import { freezeFailure } from '../text/failures.ts'
 
 /** Marks an attempt as failed, and reports the failure to the master. */
 export function failAttempt(a: MapAttempt | ReduceAttempt, failure: JobFailure, ctx: MapReduceContext): void {

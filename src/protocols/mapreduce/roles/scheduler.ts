@@ -1,6 +1,3 @@
-import { hasFreeTaskSlot } from './chooseWorker.ts'
-import { chooseWorker } from './chooseWorker.ts'
-import type { AttemptPlan } from './assignTasks.ts'
 import { forReading } from '../../../engine/record/draft.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
@@ -11,8 +8,9 @@ import {
   parseAttemptId,
   type TaskAssignment,
 } from '../state.ts'
+import type { AttemptPlan } from './assignTasks.ts'
 import { assignTask } from './assignTasks.ts'
-import { attemptsOfTask, workersWithFreeSlot } from './chooseWorker.ts'
+import { attemptsOfTask, chooseWorker, hasFreeTaskSlot, workersWithFreeSlot } from './chooseWorker.ts'
 
 /**
  * Where a map task may run, relative to its input, in order of preference. MapReduce moves the computation to the data

@@ -1,11 +1,23 @@
-import { idOfTrackedAttempt } from '../state.ts'
-import { findMapOutputLocation } from './assignTasks.ts'
-import { cloneMapTaskReport } from '../state.ts'
-import type { JobFailure } from '../text/failures.ts'
 import type { JobMessageOf } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
-import { findTaskOfJob, formatAttemptId, type MapOutputLocation, type MapReduceJob, type MapReduceMasterState, type MapReduceTask, type MapReduceTaskKind, type MapTask, parseAttemptId, type TrackedTaskAttempt, type TrackedWorker } from '../state.ts'
+import {
+  cloneMapTaskReport,
+  findTaskOfJob,
+  formatAttemptId,
+  idOfTrackedAttempt,
+  type MapOutputLocation,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceTask,
+  type MapReduceTaskKind,
+  type MapTask,
+  parseAttemptId,
+  type TrackedTaskAttempt,
+  type TrackedWorker,
+} from '../state.ts'
+import type { JobFailure } from '../text/failures.ts'
 import { freezeFailure } from '../text/failures.ts'
+import { findMapOutputLocation } from './assignTasks.ts'
 import { endJob } from './jobLifecycle.ts'
 
 /** The job fails when this many attempts at one task have failed: Hadoop's `mapred.map.max.attempts`. */
@@ -209,11 +221,7 @@ function outputLocation(job: MapReduceJob, map: number, reduce: number): MapOutp
 }
 
 /** Kills the remaining attempts at a task after one attempt has finished. */
-function killOtherAttempts(
-  m: MapReduceMasterState,
-  task: MapReduceTask,
-  ctx: MapReduceContext,
-): void {
+function killOtherAttempts(m: MapReduceMasterState, task: MapReduceTask, ctx: MapReduceContext): void {
   for (const record of task.attempts) {
     if (record.state !== 'running') continue
     const attempt = idOfTrackedAttempt(task, record)

@@ -305,4 +305,3 @@ function withReduceAttempt(w: MapReduceWorkerState, id: TaskAttemptId, act: (a: 
   const a = ownEntryOf(w.reduces, id)
   if (a !== undefined) act(a)
 }
-

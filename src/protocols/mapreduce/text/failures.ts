@@ -1,5 +1,5 @@
-import type { ChainPosition } from '../state.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../../hdfs/failures.ts'
+import type { ChainPosition } from '../state.ts'
 import { formatMapReduceTask } from './taskNames.ts'
 
 /** The functions of a job, as named in its scenario. */
@@ -94,8 +94,5 @@ export const rootCauseOfFailure = (failure: JobFailure): JobFailure =>
   'cause' in failure ? rootCauseOfFailure(failure.cause) : failure
 
 /** Adds the position of the job to a failure, if the job is part of a chain. */
-export const failureInChain = (
-  cause: JobFailure,
-  position: ChainPosition | undefined,
-): JobFailure =>
+export const failureInChain = (cause: JobFailure, position: ChainPosition | undefined): JobFailure =>
   position === undefined ? cause : { kind: 'inChain', job: position.job, jobCount: position.jobCount, cause }

@@ -1,8 +1,7 @@
-import { sumOverItems } from '../../collections.ts'
-import { readOutputFile } from '../cluster.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { type MapReduceCluster } from '../cluster.ts'
+import { sumOverItems } from '../../collections.ts'
+import { type MapReduceCluster, readOutputFile } from '../cluster.ts'
 import { pairValueForDisplay } from '../data/byteStrings.ts'
 import { findUnexpectedPairs } from '../data/compareOutput.ts'
 import { parsePairs } from '../data/pairs.ts'
@@ -47,4 +46,3 @@ export function findCombinerOutputMismatch(cluster: MapReduceCluster): CombinerO
     reason: REASON,
   }
 }
-

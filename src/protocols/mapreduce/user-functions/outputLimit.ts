@@ -2,11 +2,10 @@
 // limits
 // of the sandbox could exhaust the memory together.
 
-import { sumOverItems } from '../../collections.ts'
-import type { ReduceTaskResult } from '../data/taskExecution.ts'
-import type { MapTaskResult } from '../data/taskExecution.ts'
 import { countInputSplits } from '../../../engine/input/inputSplits.ts'
 import { JOB_OUTPUT_LIMIT_BYTES } from '../../../sandbox/limits.ts'
+import { sumOverItems } from '../../collections.ts'
+import type { MapTaskResult, ReduceTaskResult } from '../data/taskExecution.ts'
 import type { MapReduceSettings } from '../settings.ts'
 import type { InputSplit } from '../state.ts'
 import type { JobFunctionName } from '../text/failures.ts'
@@ -30,12 +29,12 @@ export function checkMapOutputSize(
 }
 
 /** Returns the result of a reduce task, or throws a `UserFunctionError` if user functions made it too large. */
-export function checkReduceOutputSize<
-  T extends ReduceTaskResult,
->(result: T, { shape }: Pick<MapReduceSettings, 'shape'>): T {
+export function checkReduceOutputSize<T extends ReduceTaskResult>(
+  result: T,
+  { shape }: Pick<MapReduceSettings, 'shape'>,
+): T {
   if (shape.own === undefined) return result
   const bytes = sumOverItems(result.output, ([key, value]) => key.length + String(value).length)
   check('reduce', bytes, result.report.shuffledBytes, shape.reducers)
   return result
 }
-

@@ -1,8 +1,8 @@
-import { sumOverItems } from '../../collections.ts'
 import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
 import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
+import { sumOverItems } from '../../collections.ts'
 import { jobsOf, userJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
@@ -98,4 +98,3 @@ export const mapReduceUserCodeRunner: UserCodeRunner = {
     return difference === undefined ? [] : [`${difference} ${advice}`]
   },
 }
-

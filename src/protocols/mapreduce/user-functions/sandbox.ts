@@ -1,6 +1,5 @@
-import { sumOverItems } from '../../collections.ts'
-import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import type { SandboxInterpreter } from '../../../sandbox/interpreter.ts'
+import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import {
   limitForInputSize,
   MAX_EXCEPTION_MESSAGE_LENGTH,
@@ -12,6 +11,7 @@ import {
   SANDBOX_WORK_LIMIT,
   WORK_UNITS_PER_SANDBOX_RESET,
 } from '../../../sandbox/limits.ts'
+import { sumOverItems } from '../../collections.ts'
 import {
   formatJobFailure,
   type JobFunctionName,
@@ -237,4 +237,3 @@ function lineIn(stack: string, name: JobFunctionName): number | null {
   const digits = new RegExp(`\\b${name}:(\\d{1,9})`).exec(stack)?.[1]
   return digits === undefined ? null : Number(digits)
 }
-

@@ -1,7 +1,7 @@
-import { withoutUndefinedFields } from '../../collections.ts'
 import { splitTextIntoLines } from '../../../engine/input/lineEndings.ts'
 import { firstRecordOffset } from '../../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
+import { withoutUndefinedFields } from '../../collections.ts'
 import { jobsOf, userJobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
@@ -44,7 +44,7 @@ export function tryJobs(
   for (const task of runTasksDirectly(settingsOfEachJob(config), jobInputFiles(config, texts))) {
     if (task.error === undefined) continue
     const { failure } = task.error
-    
+
     return withoutUndefinedFields({
       job: listIndexes[task.job] ?? 0,
       round: jobsOf(config)[task.job]?.round,

@@ -1,9 +1,11 @@
 // The names of the functions follow DAGScheduler.scala in Spark.
+
 import type { SparkHandlerContext } from '../messages.ts'
 import { type SparkSettings, sparkTaskDuration } from '../settings.ts'
 import {
   addSparkWarnings,
   type ExecutorLocation,
+  findCachedInputOfTask,
   type LaunchedTask,
   rddBlockId,
   type SparkDriverState,
@@ -62,7 +64,7 @@ export function submitStages(
       const plan = planSparkTask(state, stage, partition)
       const beingCached = runningSparkTasks(state).flatMap(blocksCachedByTask)
       if (blocksCachedByTask(plan).some((id) => beingCached.includes(id))) continue
-      const cacheLocation = plan.inputs.find(({ block }) => block === null)?.executor
+      const cacheLocation = findCachedInputOfTask(plan)?.executor
       const candidates =
         cacheLocation === undefined ? [names[partition % names.length] as string, ...names] : [cacheLocation]
       const executor = candidates.find(isFree)

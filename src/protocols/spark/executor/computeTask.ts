@@ -1,5 +1,5 @@
-import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
+import { PARTITION_FILE_OVERHEAD_BYTES } from '../../hadoopSizes.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import { computeWithSparkCache, identifySparkRecords } from '../program/resultCache.ts'
 import type { Rdd, SparkProgram, SparkRecords } from '../program/types.ts'

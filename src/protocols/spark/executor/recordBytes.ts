@@ -1,11 +1,7 @@
-import { sumOverItems } from '../../collections.ts'
-import { sizeWithLengthField } from '../../hadoopSizes.ts'
-import { sizeOfLengthField } from '../../hadoopSizes.ts'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { sumOverItems } from '../../collections.ts'
+import { sizeOfLengthField, sizeWithLengthField } from '../../hadoopSizes.ts'
 import type { SparkRecord, SparkRecords } from '../program/types.ts'
-
-
-
 
 function sizeOfValue(value: SparkRecord): number {
   if (typeof value === 'number') return Number.isInteger(value) ? 4 : 8

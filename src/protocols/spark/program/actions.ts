@@ -1,6 +1,5 @@
-import { sumOverItems } from '../../collections.ts'
-import { sumOfField } from '../../collections.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { sumOfField, sumOverItems } from '../../collections.ts'
 import type { SparkFunctionRunner } from './transformations.ts'
 import type { RddAction, SparkRecord, SparkRecords } from './types.ts'
 

@@ -1,5 +1,5 @@
-import { withoutUndefinedFields } from '../../collections.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { withoutUndefinedFields } from '../../collections.ts'
 import { DEFAULT_INPUT_NAME } from '../../textInput.ts'
 import { spendQuickWork } from './workBudget.ts'
 

@@ -1,6 +1,6 @@
-import { sumOverItems } from '../../collections.ts'
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { sumOverItems } from '../../collections.ts'
 import { matchInputFiles } from './inputPaths.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import type { Rdd, RddDependency, SparkProgram, SparkRecords, SparkWarning } from './types.ts'

@@ -1,8 +1,6 @@
-import type { SandboxEntryPoint } from '../../../sandbox/interpreter.ts'
-import type { SandboxErrorFactory } from '../../../sandbox/failures.ts'
-import { SNAPSHOT_BYTES_PER_WORK_UNIT } from '../../../sandbox/limits.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { findSpellingCorrections, formatSuggestions } from '../../../engine/text/similarNames.ts'
+import type { SandboxErrorFactory } from '../../../sandbox/failures.ts'
 import {
   findPositionInStack,
   parseSandboxReply,
@@ -11,8 +9,13 @@ import {
   type SandboxWorkBudget,
   toUserCodeError,
 } from '../../../sandbox/failures.ts'
+import type { SandboxEntryPoint } from '../../../sandbox/interpreter.ts'
 import { loadInterpreter, type SandboxInterpreter, type SandboxSnapshot } from '../../../sandbox/interpreter.ts'
-import { limitForInputSize, WORK_UNITS_PER_SANDBOX_RESET } from '../../../sandbox/limits.ts'
+import {
+  limitForInputSize,
+  SNAPSHOT_BYTES_PER_WORK_UNIT,
+  WORK_UNITS_PER_SANDBOX_RESET,
+} from '../../../sandbox/limits.ts'
 import { explainPastedCode } from '../../../sandbox/pastedCode.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import type { RddCall } from './lineage.ts'
@@ -21,7 +24,6 @@ import { type CheckedSource, checkSparkSource } from './source/checkedSource.ts'
 import { adviseOnProgramError } from './source/errorAdvice.ts'
 import type { Rdd, RddAction, SparkRecords, SparkWarning } from './types.ts'
 import { remainingQuickWork, spendQuickWork } from './workBudget.ts'
-
 
 /**
  * The interpreter checks for interrupts only occasionally. These extra units of work let it run until the next check.
@@ -49,7 +51,6 @@ export type SparkFunctionMode = 'map' | 'flatMap' | 'test' | 'fold' | 'partition
 
 /** An object as the sandbox returns it, with a stack trace in place of its line and column. */
 type WithStack<T> = Omit<T, 'line' | 'column' | 'name'> & { readonly stack: string }
-
 
 /** Runs Spark programs and their functions. All methods throw a `UserCodeError` for bad code. */
 export class SparkInterpreter {
@@ -79,7 +80,9 @@ export class SparkInterpreter {
       this.#isPausing = true
     })
     const setUp = context.unwrapResult(context.evalCode(SPARK_SETUP_SCRIPT, 'setup', { type: 'global' }))
-    this.#enter = interpreter.wrapEntryPoint(context.unwrapResult(context.callFunction(setUp, context.undefined, requestInterrupt)))
+    this.#enter = interpreter.wrapEntryPoint(
+      context.unwrapResult(context.callFunction(setUp, context.undefined, requestInterrupt)),
+    )
     this.#interpreter = interpreter
     this.#withoutProgram = interpreter.takeSnapshot()
   }
@@ -174,8 +177,6 @@ export class SparkInterpreter {
     spendQuickWork(allowed - quick.remaining)
     return reply
   }
-
-  
 }
 
 interface SparkFailure extends SandboxFailure {

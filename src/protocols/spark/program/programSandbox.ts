@@ -1,16 +1,16 @@
-import { isSameSparkProgram } from './types.ts'
-import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
-import { catchUserCodeError } from '../../../sandbox/failures.ts'
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
+import { catchUserCodeError } from '../../../sandbox/failures.ts'
+import { createLazyInterpreter } from '../../../sandbox/lazyInterpreter.ts'
 import { applyActionToPartition, choosePartitionsOfJob, mergeActionResults } from './actions.ts'
 import { SPARK_PROGRAM_LIMITS } from './limits.ts'
 import { buildLineage } from './lineage.ts'
 import type { PausedSparkProgram } from './programInterpreter.ts'
 import { checkRecordLimits, divideIntoBuckets, type SparkFunctionRunner, transformRecords } from './transformations.ts'
 import type { Rdd, RddAction, SparkProgram, SparkProgramState, SparkRecords } from './types.ts'
+import { isSameSparkProgram } from './types.ts'
 import { chargeSparkWork, spendQuickWork } from './workBudget.ts'
 
 /**
@@ -101,8 +101,6 @@ function readSource(rdd: Rdd, partition: number, { files }: SparkProgram, collec
   return readRecordsOfSplit({ ...split, fileBytes: data.length }, data.slice(split.offset)).map(decodeUtf8)
 }
 
-
-
 /** The lineage depends on the sizes of the input files, but not on their contents. */
 const hasSameLineage = (a: SparkProgram, b: SparkProgram) => isSameSparkProgram(a, b, (data) => data.length)
 
@@ -123,12 +121,12 @@ function runToPause(program: SparkProgram, resultsJson: string): Pause {
   if (resultsJson.length > charactersPerPartition)
     throw new UserCodeError(`The results of the actions are larger than ${charactersPerPartition} characters of JSON.`)
   const paused = interpreter.get().runToNextAction(program.source, resultsJson)
-    const { rdds, warnings } = buildLineage(paused.calls, program)
-    const isFinished = paused.action === null && resultsJson !== '[]'
-    const unused = paused.calls.filter(({ isUsed, name }) => isFinished && !isUsed && name === null)
-    for (const { operation, line } of unused) {
-      const text = `No action uses the result of ${operation}, so it never runs. A transformation does not change its RDD, but returns a new one.`
-      warnings.push({ code: 'unusedRdd', line, text })
-    }
-    return { ...paused, rdds, warnings: [...paused.warnings, ...warnings] }
+  const { rdds, warnings } = buildLineage(paused.calls, program)
+  const isFinished = paused.action === null && resultsJson !== '[]'
+  const unused = paused.calls.filter(({ isUsed, name }) => isFinished && !isUsed && name === null)
+  for (const { operation, line } of unused) {
+    const text = `No action uses the result of ${operation}, so it never runs. A transformation does not change its RDD, but returns a new one.`
+    warnings.push({ code: 'unusedRdd', line, text })
+  }
+  return { ...paused, rdds, warnings: [...paused.warnings, ...warnings] }
 }

@@ -1,10 +1,10 @@
-import { isSameSparkProgram } from './types.ts'
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SandboxWorkBudget } from '../../../sandbox/failures.ts'
 import { runSparkProgram } from './programSandbox.ts'
 import type { SparkProgram, SparkProgramState, SparkRecord, SparkRecords } from './types.ts'
+import { isSameSparkProgram } from './types.ts'
 
 // Every step that runs the user's code or handles whole partitions caches its result here. A worker can therefore do
 // that work first and post the entries, so that the page only simulates the cluster.
@@ -39,8 +39,6 @@ const cachesByProgram = new WeakMap<SparkProgram, ProgramCache>()
 const origins = new WeakMap<object, string>()
 
 const hashText = (text: string): string => bytesToHex(sha1(utf8ToBytes(text)))
-
-
 
 export function sparkCacheOf(program: SparkProgram): ProgramCache {
   let cache = cachesByProgram.get(program) ?? recentCaches.find((other) => isSameSparkProgram(other.program, program))

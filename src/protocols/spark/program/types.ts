@@ -20,7 +20,11 @@ export interface SparkProgram {
 /**
  * Whether two programs have the same code, settings and files. `keyOfData` selects what is compared of a file's data.
  */
-export const isSameSparkProgram = (a: SparkProgram, b: SparkProgram, keyOfData: (data: string) => unknown = String): boolean =>
+export const isSameSparkProgram = (
+  a: SparkProgram,
+  b: SparkProgram,
+  keyOfData: (data: string) => unknown = String,
+): boolean =>
   a.source === b.source &&
   a.defaultParallelism === b.defaultParallelism &&
   a.files.length === b.files.length &&

@@ -1,7 +1,12 @@
-import { createFixedAccess } from '../program.ts'
-import { UNLOCK_MUTEX_LINE } from '../program.ts'
-import { LOCK_MUTEX_LINE } from '../program.ts'
-import { createAtomicAddAccess, createSynchronizationCallLine, numberedThreadNames, type ThreadProgram } from '../program.ts'
+import {
+  createAtomicAddAccess,
+  createFixedAccess,
+  createSynchronizationCallLine,
+  LOCK_MUTEX_LINE,
+  numberedThreadNames,
+  type ThreadProgram,
+  UNLOCK_MUTEX_LINE,
+} from '../program.ts'
 
 const CHAIRS = 2
 

@@ -1,10 +1,10 @@
-import { UNLOCK_MUTEX_LINE } from '../program.ts'
-import { LOCK_MUTEX_LINE } from '../program.ts'
 import {
   createAtomicAddAccess,
   createSynchronizationCallLine,
+  LOCK_MUTEX_LINE,
   numberedThreadNames,
   type ThreadProgram,
+  UNLOCK_MUTEX_LINE,
 } from '../program.ts'
 
 const SLOTS = 2

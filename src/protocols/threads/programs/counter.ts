@@ -1,7 +1,10 @@
-import { createFixedAccess } from '../program.ts'
-import { UNLOCK_MUTEX_LINE } from '../program.ts'
-import { LOCK_MUTEX_LINE } from '../program.ts'
-import { alphabeticThreadNames, type ThreadProgram } from '../program.ts'
+import {
+  alphabeticThreadNames,
+  createFixedAccess,
+  LOCK_MUTEX_LINE,
+  type ThreadProgram,
+  UNLOCK_MUTEX_LINE,
+} from '../program.ts'
 
 /** Threads increment a shared counter. Without a lock, an update can be lost. */
 export const sharedCounterProgram: ThreadProgram = {

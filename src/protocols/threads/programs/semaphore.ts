@@ -1,5 +1,10 @@
-import { createFixedAccess } from '../program.ts'
-import { alphabeticThreadNames, createAtomicAddAccess, createSynchronizationCallLine, type ThreadProgram } from '../program.ts'
+import {
+  alphabeticThreadNames,
+  createAtomicAddAccess,
+  createFixedAccess,
+  createSynchronizationCallLine,
+  type ThreadProgram,
+} from '../program.ts'
 
 const CAPACITY = 2
 

@@ -1,7 +1,13 @@
-import { createFixedAccess } from '../program.ts'
-import { UNLOCK_MUTEX_LINE } from '../program.ts'
-import { LOCK_MUTEX_LINE } from '../program.ts'
-import { createSynchronizationCallLine, numberedThreadNames, type ProgramLine, type ThreadProgram, type ThreadRoutine } from '../program.ts'
+import {
+  createFixedAccess,
+  createSynchronizationCallLine,
+  LOCK_MUTEX_LINE,
+  numberedThreadNames,
+  type ProgramLine,
+  type ThreadProgram,
+  type ThreadRoutine,
+  UNLOCK_MUTEX_LINE,
+} from '../program.ts'
 
 const INGREDIENTS = ['tobacco', 'paper', 'matches'] as const
 

@@ -1,7 +1,10 @@
-import { createFixedAccess } from '../program.ts'
-import { UNLOCK_MUTEX_LINE } from '../program.ts'
-import { LOCK_MUTEX_LINE } from '../program.ts'
-import { numberedThreadNames, type ThreadProgram } from '../program.ts'
+import {
+  createFixedAccess,
+  LOCK_MUTEX_LINE,
+  numberedThreadNames,
+  type ThreadProgram,
+  UNLOCK_MUTEX_LINE,
+} from '../program.ts'
 
 const JOBS = 3
 
