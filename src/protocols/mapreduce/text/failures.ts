@@ -1,5 +1,4 @@
 import { formatHdfsFailure, type HdfsFailure } from '../../hdfs/failures.ts'
-import type { ChainPosition } from '../state.ts'
 import { formatMapReduceTask } from './taskNames.ts'
 
 /** The functions of a job, as named in its scenario. */
@@ -94,5 +93,8 @@ export const rootCauseOfFailure = (failure: JobFailure): JobFailure =>
   'cause' in failure ? rootCauseOfFailure(failure.cause) : failure
 
 /** Adds the position of the job to a failure, if the job is part of a chain. */
-export const failureInChain = (cause: JobFailure, position: ChainPosition | undefined): JobFailure =>
+export const failureInChain = (
+  cause: JobFailure,
+  position: { job: number; jobCount: number } | undefined,
+): JobFailure =>
   position === undefined ? cause : { kind: 'inChain', job: position.job, jobCount: position.jobCount, cause }
