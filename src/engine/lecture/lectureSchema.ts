@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { keyStepSchema, resultChecksSchema, textSchema } from '../scenario/schema.ts'
+import { keyStepSchema, limitedListSchema, resultChecksSchema, textSchema } from '../scenario/schema.ts'
 import {
   isObject,
   optionalField,
@@ -11,10 +11,6 @@ import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
 
 /** The limits of a lecture file. `stops` applies to the whole lecture, and `keySteps` to each stop. */
 export const LECTURE_LIMITS = { characters: 5_000_000, sections: 50, stops: 200, keySteps: 100, title: 200 } as const
-
-function limitedList<Item extends v.GenericSchema>(item: Item, max: number, noun: string) {
-  return v.pipe(v.array(item), v.maxLength(max, `at most ${max} ${noun}`))
-}
 
 const title = textSchema(LECTURE_LIMITS.title)
 
@@ -42,7 +38,7 @@ const stop = strictObjectSchema({
   slides: optionalField('The matching slides of your course, such as "slides 15 to 28".', title),
   figures: optionalField(
     'Labels for the figures of your course that the stop shows, such as "C3".',
-    limitedList(textSchema(20), 20, 'figures'),
+    limitedListSchema(textSchema(20), 20, 'figures'),
   ),
   optional: optionalField('If true, presenting and exporting skip this stop.', v.boolean()),
   scenario: optionalField('The name of a built-in scenario, or a whole scenario. Give this field or "page".', scenario),
@@ -52,7 +48,7 @@ const stop = strictObjectSchema({
   ),
   beats: optionalField(
     "The key steps, one for each screen. The default for a scenario is the scenario's own key steps.",
-    limitedList(keyStep, LECTURE_LIMITS.keySteps, 'key steps'),
+    limitedListSchema(keyStep, LECTURE_LIMITS.keySteps, 'key steps'),
   ),
 })
 
@@ -61,7 +57,7 @@ const section = strictObjectSchema({
   summary: optionalField('One sentence for the first screen of the section.', textSchema(300)),
   stops: withDescription(
     'The runs and pages of the section, in order.',
-    limitedList(stop, LECTURE_LIMITS.stops, 'stops'),
+    limitedListSchema(stop, LECTURE_LIMITS.stops, 'stops'),
   ),
 })
 
@@ -70,7 +66,7 @@ export const lectureSchema = strictObjectSchema({
   schema: withDescription('The version of the file format.', v.literal(LECTURE_SCHEMA_VERSION)),
   title: withDescription('The title of the lecture.', title),
   summary: optionalField('One or two sentences for the overview of the lecture.', textSchema(500)),
-  sections: withDescription('The sections, in order.', limitedList(section, LECTURE_LIMITS.sections, 'sections')),
+  sections: withDescription('The sections, in order.', limitedListSchema(section, LECTURE_LIMITS.sections, 'sections')),
 })
 
 /** A lecture file that matches the schema. Its scenarios are not validated yet. */

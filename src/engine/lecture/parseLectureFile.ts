@@ -1,6 +1,5 @@
 import * as v from 'valibot'
-import { describeJsonSyntaxError } from '../scenario/jsonSyntaxError.ts'
-import { isDeeperThan } from '../scenario/parse.ts'
+import { findNestingError, parseJsonDocument } from '../scenario/jsonDocument.ts'
 import { isObject } from '../scenario/schemaHelpers.ts'
 import {
   errorsFromSchemaIssues,
@@ -12,32 +11,20 @@ import {
 import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
 import { LECTURE_LIMITS, type LectureFile, lectureSchema } from './lectureSchema.ts'
 
-/** Deeper than any valid field, and far below the stack limit. */
-const MAX_DEPTH = 100
-
 type ParsedLectureFile =
   | { readonly ok: true; readonly file: LectureFile }
   | { readonly ok: false; readonly errors: readonly ValidationError[] }
 
-/** Whether a text claims to be a lecture file of any version. The text does not have to be valid JSON. */
+/** Whether a file's `schema` field names any version of the lecture format. The text does not have to be valid JSON. */
 export function looksLikeLectureFile(text: string): boolean {
   return /"schema"\s*:\s*"clusterscope-lecture\\?\//.test(text)
 }
 
 /** Checks the size, the syntax and the schema of a lecture file. `readLecture` also validates its scenarios. */
 export function parseLectureFile(text: string): ParsedLectureFile {
-  if (text.length > LECTURE_LIMITS.characters) {
-    const [size, limit] = [(text.length / 1e6).toFixed(1), LECTURE_LIMITS.characters / 1e6]
-    return refuse({ path: '', text: `the lecture has ${size} million characters, but the limit is ${limit} million` })
-  }
-  // Some editors put a byte order mark at the start.
-  const json = text.replace(/^\uFEFF/, '')
-  let document: unknown
-  try {
-    document = JSON.parse(json)
-  } catch {
-    return refuse({ path: '', text: `invalid JSON: ${describeJsonSyntaxError(json)}` })
-  }
+  const json = parseJsonDocument(text, 'lecture', LECTURE_LIMITS.characters)
+  if (!json.ok) return refuse(json.error)
+  const { document } = json
   const error = findDocumentError(document)
   if (error !== undefined) return refuse(error)
   const parsed = v.safeParse(lectureSchema, document)
@@ -47,9 +34,8 @@ export function parseLectureFile(text: string): ParsedLectureFile {
 
 /** Finds the errors that make it pointless, or too slow, to check each field. */
 function findDocumentError(document: unknown): ValidationError | undefined {
-  if (isDeeperThan(MAX_DEPTH, document)) {
-    return { path: '', text: `lists and objects are nested more than ${MAX_DEPTH} levels deep` }
-  }
+  const nestingError = findNestingError(document)
+  if (nestingError !== undefined) return nestingError
   if (!isObject(document)) return validationError('', 'an object with the fields schema, title and sections', document)
   const { schema, sections } = document
   if (typeof schema === 'string' && Number(/^clusterscope-lecture\/(\d+)$/.exec(schema)?.[1]) > 1) {

@@ -4,17 +4,16 @@ import { fromMilliseconds, type Microseconds } from '../kernel/time.ts'
 /** A distribution of one-way delays. All time parameters are in milliseconds. */
 export type LatencyDistribution =
   | number
-  | { readonly kind: 'uniform'; readonly min: number; readonly max: number }
-  | { readonly kind: 'exponential'; readonly mean: number }
-  | { readonly kind: 'pareto'; readonly xm: number; readonly alpha: number }
+  | SimpleDistribution
   | { readonly kind: 'mixture'; readonly parts: readonly LatencyPart[] }
 
-/** One component of a mixture. It is chosen with a probability proportional to its weight. */
-type LatencyPart = { readonly weight: number } & (
+type SimpleDistribution =
   | { readonly kind: 'uniform'; readonly min: number; readonly max: number }
   | { readonly kind: 'exponential'; readonly mean: number }
   | { readonly kind: 'pareto'; readonly xm: number; readonly alpha: number }
-)
+
+/** One component of a mixture. It is chosen with a probability proportional to its weight. */
+type LatencyPart = SimpleDistribution & { readonly weight: number }
 
 /** Every delay is capped at this value, because a heavy-tailed distribution is unbounded but virtual time is not. */
 const MAX_DELAY_ms = 1e7
@@ -41,7 +40,7 @@ export function createUnroundedDelaySampler(latency: LatencyDistribution): (rand
     }
     case 'exponential': {
       const { mean } = latency
-      // 1 - u is in (0, 1], so that the logarithm is finite.
+      // Subtract the random number from 1, because it may be 0 and log(0) is infinite.
       return (random) => -Math.log(1 - random.float()) * mean
     }
     case 'pareto': {

@@ -27,16 +27,11 @@ const LOSS_DESCRIPTIONS: Readonly<Record<LossReason, string>> = {
 
 /** Returns the full narration of a step: the node's decision, followed by the messages that it sends. */
 export function narrateStep<S>(step: Step<S>, labels: NarrationLabels): Sentence {
-  const says = saysOf(step, labels)
-  const sends = sendsOf(step)
+  const says = narrateStepDecision(step, labels)
+  const sends = joinClauses(step.notes, 'sends', ' and ')
   if (sends === undefined) return says === undefined ? defaultNarration(step, labels) : [...says, '.']
   if (says === undefined) return [...subject(step.node as Address), ' ', ...sends, '.']
   return [...says, '. It ', ...sends, '.']
-}
-
-/** Returns the narration of a step's decision, without the messages that it sends and without a final period. */
-export function narrateStepDecision<S>(step: Step<S>, labels: NarrationLabels): Sentence | undefined {
-  return saysOf(step, labels)
 }
 
 /** Returns the narration as plain text, for the command line and the ARIA live region. */
@@ -44,7 +39,8 @@ export function narrateStepAsText<S>(step: Step<S>, labels: NarrationLabels): st
   return sentenceToText(narrateStep(step, labels))
 }
 
-function saysOf<S>(step: Step<S>, labels: NarrationLabels): Sentence | undefined {
+/** Returns the narration of a step's decision, without the messages that it sends and without a final period. */
+export function narrateStepDecision<S>(step: Step<S>, labels: NarrationLabels): Sentence | undefined {
   const said = joinClauses(step.notes, 'says', '. ')
   if (said !== undefined) return said
   return step.kind === 'message' || step.kind === 'command' || step.kind === 'timer'
@@ -52,11 +48,7 @@ function saysOf<S>(step: Step<S>, labels: NarrationLabels): Sentence | undefined
     : withoutPeriod(defaultNarration(step, labels))
 }
 
-function sendsOf<S>(step: Step<S>): Sentence | undefined {
-  return joinClauses(step.notes, 'sends', ' and ')
-}
-
-/** Returns a generic sentence, including its period, for a step that no role explains. */
+/** Returns a generic sentence, including its period, for a step that has no narration of its own. */
 function defaultNarration<S>(step: Step<S>, labels: NarrationLabels): Sentence {
   const at = step.node as Address
   const message = () => messageNounPhrase(labels.label(step.input), step.from as Address)
@@ -111,7 +103,7 @@ function describeLossReason<S>(step: Step<S>): Sentence {
 
 /** An address that is only an identifier, such as 58, a, S1 or 2b. */
 const IDENTIFIER = /^(\w|\w*\d\w*)$/
-/** An address that is itself the noun for its node. */
+/** Matches an address that already says what the node is, so the text reads "the client" and not "node client". */
 const ROLE_NAME = /^(client|reader|writer|master|driver|namenode|jobtracker)$/
 
 /** Returns a node with its noun or article: "node S1", "the writer". A proper name such as Hadoop needs neither. */

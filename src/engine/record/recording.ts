@@ -171,11 +171,7 @@ export class Recording<S> implements FrameDataSource<S> {
   operationsAt(cursor: number): UserOperation[] {
     return this.#operations
       .filter((history) => history.invokedStep <= cursor)
-      .map(({ operation, returnedStep }) =>
-        returnedStep <= cursor
-          ? operation
-          : { ...operation, returned_us: undefined, result: undefined, judgement: undefined },
-      )
+      .map(({ operation, returnedStep }) => (returnedStep <= cursor ? operation : withoutResult(operation)))
   }
 
   inFlightAt(cursor: number): MessageRecord[] {
@@ -203,7 +199,7 @@ export class Recording<S> implements FrameDataSource<S> {
     if (statusAfter !== undefined && statuses.at(-1)?.[1] !== statusAfter) statuses.push([step.index, statusAfter])
   }
 
-  /** Messages and timers share one counter, so their numbers never collide. */
+  /** Messages and timers can share `#recordIndices`, because the kernel numbers both with the same counter. */
   addMessage(record: MessageRecord): void {
     this.#recordIndices[record.id] = this.messages.length
     this.messages.push(record)
@@ -274,9 +270,7 @@ export class Recording<S> implements FrameDataSource<S> {
       copy.#operations.push({
         invokedStep,
         returnedStep: returned ? returnedStep : Number.POSITIVE_INFINITY,
-        operation: returned
-          ? operation
-          : { ...operation, returned_us: undefined, result: undefined, judgement: undefined },
+        operation: returned ? operation : withoutResult(operation),
       })
     }
     for (let step = 1; step <= cursor; step++) copy.#oldestInFlight.push(this.#oldestInFlight[step] as number)
@@ -284,8 +278,8 @@ export class Recording<S> implements FrameDataSource<S> {
   }
 
   /**
-   * Finds an operation by binary search. Its id cannot serve as an index, because the ids have gaps in the recording of
-   * one subprotocol.
+   * Finds an operation by binary search. Its id cannot serve as an index, because the ids are not consecutive in the
+   * recording of one subprotocol.
    */
   #operation(id: OperationId): MutableOperationRecord | undefined {
     const all = this.#operations
@@ -298,6 +292,11 @@ export class Recording<S> implements FrameDataSource<S> {
     const node = index === undefined ? undefined : this.#nodes[index]
     return node !== undefined && node.createdStep <= cursor ? node : undefined
   }
+}
+
+/** Returns an operation as it was while it was still pending. */
+function withoutResult(operation: UserOperation): UserOperation {
+  return { ...operation, returned_us: undefined, result: undefined, judgement: undefined }
 }
 
 /** Returns the message with the arrival time that it had after `cursor` steps, ignoring later delays. */

@@ -12,7 +12,7 @@ export interface CodeMutation {
   readonly canDisable?: true
   /** The line's variants by name, each with its text for the listing: `{ "closed": "if x ∈ (n, succ]" }`. */
   readonly instead?: Readonly<Record<string, string>>
-  /** Returns a sentence if the line cannot be changed in a scenario with this `config`, which may be invalid. */
+  /** If the line cannot be changed with this `config`, returns the reason. `config` has not been validated yet. */
   readonly whyUnavailable?: (config: unknown) => string | undefined
 }
 
@@ -43,7 +43,7 @@ export function validateCodeMutations(
     const lines = allowed.map(({ line }) => line)
     return validationError(path, `one of ${lines.join(', ')}`, got, lines)
   }
-  const removable = mutations.filter(({ canDisable: canGo }) => canGo)
+  const removable = mutations.filter(({ canDisable }) => canDisable)
   const disabled = Array.isArray(without) ? (without as readonly unknown[]) : []
   const replaced = typeof instead === 'object' && instead !== null ? Object.entries(instead) : []
   const unavailable = (path: string, line: unknown): ValidationError[] => {

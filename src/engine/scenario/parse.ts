@@ -1,12 +1,14 @@
 import * as v from 'valibot'
 import { type CodeMutation, validateCodeMutations } from './codeMutations.ts'
-import { describeJsonSyntaxError } from './jsonSyntaxError.ts'
+import { findNestingError, parseJsonDocument } from './jsonDocument.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario, toScenarioDocument } from './scenario.ts'
 import { isObject } from './schemaHelpers.ts'
 import {
+  type DocumentPath,
   errorsFromSchemaIssues,
   formatDocumentPath,
   formatValueForError,
+  type IsValidAtPath,
   unknownFieldError,
   type ValidationError,
   validationError,
@@ -20,14 +22,9 @@ import type { ScenarioLintWarning } from './warning.ts'
  */
 export const MAX_SCENARIO_CHARACTERS = 32_000_000
 
-/**
- * The maximum nesting depth of lists and objects. It is far deeper than any valid field, and far below the stack limit.
- */
-const MAX_DEPTH = 100
-
 /** Runs the functions that a scenario defines. They may be slow, so the page runs them in a worker first. */
 export interface UserCodeRunner {
-  /** Completes the sentence "Running …". */
+  /** What to call the user's code in the progress message "Running …". */
   readonly codeName: string
   /**
    * Whether the scenario can run now without a worker. This is true if the results of its functions are cached, or if
@@ -38,7 +35,7 @@ export interface UserCodeRunner {
   precompute(scenario: Scenario, report: (progress: UserCodeProgress) => void): unknown
   /**
    * Caches the results that `precompute` returned in a worker. Afterward `isReady` returns true for this scenario, even
-   * if the worker produced no results, unless the results are only the part from a progress report.
+   * if the worker produced no results. The exception is `isPartial`, which marks early results from a progress report.
    */
   adopt(scenario: Scenario, results: unknown, isPartial?: boolean): void
   /** Describes the probable mistakes that show only after the functions have run. */
@@ -79,7 +76,7 @@ export interface ScenarioFormat {
    * Validates constraints between fields, which the schema cannot express, such as an identifier that does not fit in
    * `bits`. `isValid(path)` returns whether the schema accepted the value at `path`. Only such values may be read.
    */
-  check(document: Record<string, unknown>, isValid: (path: readonly (string | number)[]) => boolean): ValidationError[]
+  check(document: Record<string, unknown>, isValid: IsValidAtPath): ValidationError[]
   /** Probable mistakes in a scenario that passed `check`. They do not stop the run. */
   warnings?(scenario: Scenario): ScenarioLintWarning[]
 }
@@ -95,22 +92,8 @@ export type ScenarioParseResult =
 
 /** Parses and validates a scenario from JSON text. Returns either the whole scenario or all validation errors. */
 export function parseScenario(text: string, formats: Readonly<Record<string, ScenarioFormat>>): ScenarioParseResult {
-  if (text.length > MAX_SCENARIO_CHARACTERS) {
-    const size = (text.length / 1e6).toFixed(1)
-    return failWith({
-      path: '',
-      text: `the scenario has ${size} million characters, but the limit is ${MAX_SCENARIO_CHARACTERS / 1e6} million`,
-    })
-  }
-  // Some editors put a byte order mark at the start.
-  const json = text.replace(/^\uFEFF/, '')
-  let document: unknown
-  try {
-    document = JSON.parse(json)
-  } catch {
-    return failWith({ path: '', text: `invalid JSON: ${describeJsonSyntaxError(json)}` })
-  }
-  return validateScenario(document, formats)
+  const parsed = parseJsonDocument(text, 'scenario', MAX_SCENARIO_CHARACTERS)
+  return parsed.ok ? validateScenario(parsed.document, formats) : failWith(parsed.error)
 }
 
 /** Validates a scenario that has already been parsed into an object. */
@@ -118,9 +101,8 @@ export function validateScenario(
   document: unknown,
   formats: Readonly<Record<string, ScenarioFormat>>,
 ): ScenarioParseResult {
-  if (isDeeperThan(MAX_DEPTH, document)) {
-    return failWith({ path: '', text: `lists and objects are nested more than ${MAX_DEPTH} levels deep` })
-  }
+  const nestingError = findNestingError(document)
+  if (nestingError !== undefined) return failWith(nestingError)
   if (!isObject(document)) {
     return failWith(
       validationError('', 'a scenario object with the fields schema, lab, title, config and actions', document),
@@ -155,7 +137,7 @@ function checkFields(fields: Record<string, unknown>, format: ScenarioFormat): S
   const parsed = v.safeParse(format.schema, fields)
   const schemaErrors = parsed.success ? [] : errorsFromSchemaIssues(parsed.issues)
   const invalidPaths = new Set(schemaErrors.flatMap(({ path }) => withParents(path)))
-  const isValid = (path: readonly (string | number)[]) => !invalidPaths.has(formatDocumentPath(path))
+  const isValid = (path: DocumentPath) => !invalidPaths.has(formatDocumentPath(path))
   const errors = [
     ...schemaErrors,
     ...validateTotalAdvance(fields, isValid),
@@ -183,17 +165,11 @@ function failWith(error: ValidationError): ScenarioParseResult {
   return { ok: false, errors: withSpellingSuggestions([error]) }
 }
 
-/** Detects nesting that would overflow the stack of recursive code. `JSON.parse` itself accepts such nesting. */
-export function isDeeperThan(levels: number, value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false
-  return levels === 0 || Object.values(value).some((inner) => isDeeperThan(levels - 1, inner))
-}
-
 /**
  * Rejects field names that objects or functions inherit, such as `constructor`, because valibot silently skips some of
  * them.
  */
-function validateReservedNames(value: unknown, path: readonly (string | number)[]): ValidationError[] {
+function validateReservedNames(value: unknown, path: DocumentPath): ValidationError[] {
   if (typeof value !== 'object' || value === null) return []
   if (Array.isArray(value)) return value.flatMap((inner, i) => validateReservedNames(inner, [...path, i]))
   return Object.entries(value).flatMap(([name, inner]) => {
@@ -221,7 +197,7 @@ function validateFifoSupport({ network }: Record<string, unknown>, format: Scena
 function validateExpectations(
   fields: Record<string, unknown>,
   { properties }: ScenarioFormat,
-  isValid: (path: readonly (string | number)[]) => boolean,
+  isValid: IsValidAtPath,
 ): ValidationError[] {
   if (properties === undefined || !Array.isArray(fields.expect)) return []
   return fields.expect.flatMap((expectation: { property: string }, i) => {
@@ -237,10 +213,7 @@ function validateExpectations(
  */
 const MAX_ADVANCE_s = 1e8
 
-function validateTotalAdvance(
-  fields: Record<string, unknown>,
-  isValid: (path: readonly (string | number)[]) => boolean,
-): ValidationError[] {
+function validateTotalAdvance(fields: Record<string, unknown>, isValid: IsValidAtPath): ValidationError[] {
   if (!Array.isArray(fields.actions)) return []
   const total = fields.actions.reduce<number>(
     (sum, action: { do?: unknown; seconds?: unknown } | null, i) =>
@@ -253,10 +226,7 @@ function validateTotalAdvance(
 }
 
 /** Actions run in order, so an action's time must not be earlier than the time of a previous action. */
-function validateActionTimes(
-  fields: Record<string, unknown>,
-  isValid: (path: readonly (string | number)[]) => boolean,
-): ValidationError[] {
+function validateActionTimes(fields: Record<string, unknown>, isValid: IsValidAtPath): ValidationError[] {
   if (!Array.isArray(fields.actions)) return []
   const errors: ValidationError[] = []
   let latest = 0

@@ -19,6 +19,14 @@ export function numberSchema(min: number, max = 1e9) {
   return v.pipe(v.number(expected), v.finite(expected), v.minValue(min, expected), v.maxValue(max, expected))
 }
 
+/** Returns a schema for a string of at most `max` characters. */
+export const textSchema = (max: number) => v.pipe(v.string(), v.maxLength(max, `at most ${max} characters`))
+
+/** Returns a schema for a list of at most `max` items. `noun` is the plural for the items in the error message. */
+export function limitedListSchema<Item extends v.GenericSchema>(item: Item, max: number, noun: string) {
+  return v.pipe(v.array(item), v.maxLength(max, `at most ${max} ${noun}`))
+}
+
 const probability = numberSchema(0, 1)
 const positive = v.pipe(
   v.number('a number above 0'),
@@ -98,8 +106,8 @@ function isInOrder(latency: LatencyDistribution): boolean {
   return latency.kind !== 'uniform' || latency.min <= latency.max
 }
 
-/** The limit is long enough for an event name, which has two node names and a kind. */
-const nameSchema = v.pipe(v.string(), v.maxLength(300, 'at most 300 characters'))
+/** The schema of an event name or milestone id. The limit leaves space for a message kind and two node names. */
+const nameSchema = textSchema(300)
 
 const commonActionFields = {
   at_ms: optionalField(
@@ -116,7 +124,7 @@ const commonActionFields = {
   ),
   mark: optionalField(
     'A name for this action, such as "N3 recovers". The app’s timeline shows the name at the step in which the action starts.',
-    v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')),
+    textSchema(60),
   ),
   mark_id: optionalField(
     'The name by which a key step (a step at which a lecture stops) refers to this action. By default, it is the text of the field "mark". Set it if you want to reword that text without editing the key steps.',
@@ -142,8 +150,8 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
     nameSchema,
   )
   const node = withDescription('The node that the action applies to.', target)
-  const group = v.pipe(v.array(address), v.maxLength(SCENARIO_LIMITS.nodes, `at most ${SCENARIO_LIMITS.nodes} nodes`))
-  const groups = v.pipe(v.array(group), v.maxLength(1000, 'at most 1000 groups'))
+  const group = limitedListSchema(address, SCENARIO_LIMITS.nodes, 'nodes')
+  const groups = limitedListSchema(group, 1000, 'groups')
   return [
     defineActionSchema('crash', 'Crashes a node. Its timers are canceled, and it stays down until it recovers.', {
       node,
@@ -153,7 +161,7 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
       node,
       timer: withDescription(
         'The timer to fire, such as `{"kind": "heartbeat"}` for a Raft leader. You rarely write this action yourself: the model checker uses it to replay a run that it found.',
-        v.record(v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')), v.union([v.string(), v.number()])),
+        v.record(textSchema(60), v.union([v.string(), v.number()])),
       ),
     }),
     defineActionSchema(
@@ -182,8 +190,6 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
     }),
   ] as const
 }
-
-export const textSchema = (max: number) => v.pipe(v.string(), v.maxLength(max, `at most ${max} characters`))
 
 export const resultChecksSchema = (meaning: string, minimum = 1) =>
   withDescription(
@@ -235,11 +241,11 @@ export const keyStepSchema = strictObjectSchema({
       timestamps: withDescription('The timestamps beside the events.', v.picklist(['none', 'lamport', 'vector'])),
       events: optionalField(
         'The letters of one or two events to choose, such as ["i", "k"].',
-        v.pipe(v.array(textSchema(3)), v.maxLength(2, 'at most 2 events')),
+        limitedListSchema(textSchema(3), 2, 'events'),
       ),
       cut: optionalField(
         'For each node from top to bottom, the number of its events inside the cut.',
-        v.pipe(v.array(integerSchema(0, 1e6)), v.maxLength(128, 'at most 128 numbers')),
+        limitedListSchema(integerSchema(0, 1e6), 128, 'numbers'),
       ),
     }),
   ),
@@ -275,7 +281,7 @@ function challengeFields<Step extends Schema>(step: Step) {
     times: optionalField('How many times the student may use the action.', integerSchema(1, 100), 1),
     nodes: optionalField(
       'The nodes that the action may be applied to. By default, any node.',
-      v.pipe(v.array(v.union([v.string(), v.number()], 'the name of a node')), v.maxLength(100, 'at most 100 nodes')),
+      limitedListSchema(v.union([v.string(), v.number()], 'the name of a node'), 100, 'nodes'),
     ),
   })
   return {
@@ -293,7 +299,7 @@ function challengeFields<Step extends Schema>(step: Step) {
     ),
     hints: optionalField(
       'Hints for a student who is stuck. They are revealed one at a time.',
-      v.pipe(v.array(textSchema(300)), v.maxLength(10, 'at most 10 hints')),
+      limitedListSchema(textSchema(300), 10, 'hints'),
     ),
     solution: optionalField(
       'One of the shortest solutions: a list of actions that reach the goal. In each action, at_step is the number of the step after which the action happens.',
@@ -358,11 +364,11 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     config: withDescription('The initial configuration of the system.', config),
     actions: withDescription(
       'The actions to perform, in order. An action without a time starts when the previous one has finished.',
-      v.pipe(v.array(step), v.maxLength(SCENARIO_LIMITS.actions, `at most ${SCENARIO_LIMITS.actions} actions`)),
+      limitedListSchema(step, SCENARIO_LIMITS.actions, 'actions'),
     ),
     without: optionalField(
       'Turns off lines of the algorithm’s pseudocode, to show why they are needed. Name each line by its id, such as "vote.once" in Raft.',
-      v.pipe(v.array(textSchema(60)), v.maxLength(100, 'at most 100 lines')),
+      limitedListSchema(textSchema(60), 100, 'lines'),
     ),
     instead: optionalField(
       'The pseudocode lines to replace. Each key is the id of a line, and its value names a built-in replacement. For example, "put.wait" with the value "oneLess" makes a quorum write wait for one acknowledgment too few.',
@@ -370,7 +376,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     may: optionalField(
       'Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at any time and any number of times.',
-      v.pipe(v.array(step), v.maxLength(100, 'at most 100 actions')),
+      limitedListSchema(step, 100, 'actions'),
     ),
     until_ms: optionalField(
       'The simulated time at which the run ends. By default, the run ends when no work is left.',
@@ -378,19 +384,16 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     choices: optionalField(
       'Sets the results of the first random choices that nodes make, so that a run can be replayed. Options are numbered from 0. For example, [0, 2] selects the first option of the first choice and the third option of the second choice. Later choices depend on the seed.',
-      v.pipe(
-        v.array(integerSchema(0, 1_000_000)),
-        v.maxLength(SCENARIO_LIMITS.actions, `at most ${SCENARIO_LIMITS.actions} choices`),
-      ),
+      limitedListSchema(integerSchema(0, 1_000_000), SCENARIO_LIMITS.actions, 'choices'),
     ),
     expect: optionalField(
       'The expected status of invariants at the end of the run. If an invariant ends with another status, the command line exits with status 1.',
-      v.pipe(v.array(expectation), v.maxLength(100, 'at most 100 expectations')),
+      limitedListSchema(expectation, 100, 'expectations'),
       [],
     ),
     beats: optionalField(
       'The key steps: the moments at which a lecture stops, in order.',
-      v.pipe(v.array(keyStepSchema), v.maxLength(50, 'at most 50 key steps')),
+      limitedListSchema(keyStepSchema, 50, 'key steps'),
     ),
     changed_at_step: optionalField(
       'The first step that differs from the run for which the key steps were written. From this step onward, their headlines, questions and notes are not shown. The page sets this field when you change a run.',

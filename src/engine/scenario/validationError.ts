@@ -98,7 +98,7 @@ export function formatValueForError(value: unknown): string {
 }
 
 /** Formats `['actions', 3, 'node']` as `actions[3].node`. */
-export function formatDocumentPath(path: readonly (string | number)[]): string {
+export function formatDocumentPath(path: DocumentPath): string {
   return path.map((part, i) => (typeof part === 'number' ? `[${part}]` : i === 0 ? part : `.${part}`)).join('')
 }
 
@@ -113,7 +113,7 @@ export function errorsFromSchemaIssues(issues: readonly BaseIssue<unknown>[]): V
   return [...errors.values()]
 }
 
-function innermostErrors(issue: BaseIssue<unknown>, parentPath: readonly (string | number)[]): ValidationError[] {
+function innermostErrors(issue: BaseIssue<unknown>, parentPath: DocumentPath): ValidationError[] {
   const path = [...parentPath, ...(issue.path ?? []).map((item) => item.key as string | number)]
   const deeper = (issue.issues ?? []).filter((inner) => (inner.path?.length ?? 0) > 0)
   if (deeper.length > 0) return deeper.flatMap((inner) => innermostErrors(inner, path))

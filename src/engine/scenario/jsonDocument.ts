@@ -1,0 +1,36 @@
+import { describeJsonSyntaxError } from './jsonSyntaxError.ts'
+import type { ValidationError } from './validationError.ts'
+
+/** The maximum nesting depth of lists and objects. No valid file is this deep, and the call stack allows far more. */
+const MAX_DEPTH = 100
+
+type ParsedJsonDocument =
+  | { readonly ok: true; readonly document: unknown }
+  | { readonly ok: false; readonly error: ValidationError }
+
+/** Checks the size of a JSON file and parses it. `noun` names the file in error messages, such as "scenario". */
+export function parseJsonDocument(text: string, noun: string, maxCharacters: number): ParsedJsonDocument {
+  const fail = (text: string): ParsedJsonDocument => ({ ok: false, error: { path: '', text } })
+  if (text.length > maxCharacters) {
+    const size = (text.length / 1e6).toFixed(1)
+    return fail(`the ${noun} has ${size} million characters, but the limit is ${maxCharacters / 1e6} million`)
+  }
+  // Remove the byte order mark that some editors add, because `JSON.parse` rejects it.
+  const json = text.replace(/^\uFEFF/, '')
+  try {
+    return { ok: true, document: JSON.parse(json) }
+  } catch {
+    return fail(`invalid JSON: ${describeJsonSyntaxError(json)}`)
+  }
+}
+
+/** Detects nesting that would overflow the stack of recursive code. `JSON.parse` itself accepts such nesting. */
+export function findNestingError(document: unknown): ValidationError | undefined {
+  if (!isDeeperThan(MAX_DEPTH, document)) return undefined
+  return { path: '', text: `lists and objects are nested more than ${MAX_DEPTH} levels deep` }
+}
+
+function isDeeperThan(levels: number, value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false
+  return levels === 0 || Object.values(value).some((inner) => isDeeperThan(levels - 1, inner))
+}
