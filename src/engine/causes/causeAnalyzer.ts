@@ -17,17 +17,15 @@ import { StateWriteIndex } from './writeIndex.ts'
 
 type AnyStep = Step<unknown>
 
-/**
- * An earlier step that wrote to a node's state and so changed the outcome of a later step. The later step is the one
- * whose causes are being searched for.
- */
+/** A cause of the step that is being explained: an earlier step whose write to the node's state changed the outcome. */
 export interface OutcomeChangingWrite {
   readonly step: AnyStep
   readonly paths: readonly StatePath[]
   /** The node state from which the handler read `paths`. */
   readonly state: unknown
   /**
-   * The notes (narration) that the later step would have produced without this write. Undefined if unknown, for example
+   * The notes (narration) that the explained step would have produced without this write. Undefined if unknown, for
+   * example
    * because other steps changed the same fields in between.
    */
   readonly otherwise: readonly StepNote[] | undefined
@@ -66,7 +64,7 @@ export class CauseAnalyzer {
   readonly #recording: Recording<unknown>
   readonly #handlers: HandlerRerunExplainer<unknown, unknown, unknown, unknown>
   readonly #writeIndex: StateWriteIndex
-  /** For each step whose origin is known, the first step of its chain of messages and timers. */
+  /** Caches the origin of each step: the first step in the chain of messages and timers that led to it. */
   readonly #origins = new Map<number, number>()
   #faults: RunFaults | undefined
 
@@ -182,7 +180,7 @@ export class CauseAnalyzer {
       })
   }
 
-  /** Returns the crash or partition step that prevented a step's message from reaching its receiver. */
+  /** For a step in which a message was lost, returns the earlier crash or network partition that caused the loss. */
   obstacle({ lost, node, index }: AnyStep): AnyStep | undefined {
     if (lost !== 'partition' && lost !== 'receiverDown') return undefined
     return findLastStep(this.#findFaults().steps, index - 1, (item) =>

@@ -32,7 +32,7 @@ const MAX_READS = 300_000
 
 const nothingRead = (): TrackedFieldReads => ({ parts: new Map(), listed: false })
 
-/** Access to a list in a read-tracking copy, without recording a read of each item. */
+/** Lets a handler use a list in its state without every item being recorded as read. */
 interface TrackedList<T> {
   /** The items that the list had before the handler ran. Reading them is not recorded. */
   readonly items: readonly T[]
@@ -43,8 +43,8 @@ interface TrackedList<T> {
 const trackedLists = new WeakMap<object, TrackedList<unknown>>()
 
 /**
- * Lets a handler search or extend a long list that it never modifies in place. Returns undefined if the list is not part
- * of a read-tracking copy.
+ * Lets a handler search or extend a long list without recording a read of every item. The handler must never modify the
+ * list in place. Returns undefined unless the list comes from `createReadTrackingCopy`.
  */
 export const asTrackedList = <T>(list: readonly T[]): TrackedList<T> | undefined =>
   trackedLists.get(list) as TrackedList<T> | undefined
@@ -115,7 +115,7 @@ export function removeOverwrittenReads(
   return written
 }
 
-/** Reverts the change from `before` to `after` in the current value, and keeps all later changes. */
+/** Returns `current` with one earlier change (from `before` to `after`) undone. All later changes are kept. */
 export function revertChange(current: unknown, before: unknown, after: unknown): unknown {
   if (before === after) return current
   if (current === after) return before

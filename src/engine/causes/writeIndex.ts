@@ -10,18 +10,20 @@ type AnyStep = Step<unknown>
 interface PartWrites {
   readonly path: StatePath
   readonly steps: AnyStep[]
-  /** The number of the enclosing part's steps that have been examined. */
+  /** `steps` is built by filtering the parent part's steps. This counts the parent's steps filtered so far. */
   examined: number
   readonly parts: Map<string, PartWrites>
 }
 
-/** Indexing costs a pass over the enclosing part's steps, which is not worthwhile for deep or numerous parts. */
+/** Indexing a field takes a pass over all writes to its parent, so deeply nested or numerous fields get no index. */
 const MAX_INDEXED_DEPTH = 5
 const MAX_INDEXED_PARTS = 32
 
-/** No state has this field, so it counts as changed only if the enclosing value is not an array or object. */
+/** A field name that no state has. Looking up its writes finds the steps that replaced the parent value as a whole. */
 const ABSENT_FIELD = '\0'
-/** Represents the list of an object's keys, which a handler reads when it enumerates the object. */
+/**
+ * A made-up field name that stands for an object's list of keys, which a handler reads when it loops over the object.
+ */
 const KEY_LIST = '\0keys'
 
 /**

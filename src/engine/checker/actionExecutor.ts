@@ -21,7 +21,7 @@ export class ModelCheckActionExecutor<S, M, T, C> {
   readonly #inputs: NodeInputApplier<S, M, T, C>
   /** Caches the instructions of actions that do not depend on the state, by action and then by time. */
   readonly #instructions: Record<'act' | 'may', InstructionCache<C>> = { act: new Map(), may: new Map() }
-  /** The interned id of each command, so that a cached instruction is interned only once. */
+  /** Caches the integer id of each command, because looking the id up requires hashing the whole command. */
   readonly #commandIds = new WeakMap<KernelInstruction<C>, number>()
 
   constructor(
@@ -64,7 +64,10 @@ export class ModelCheckActionExecutor<S, M, T, C> {
     return successors
   }
 
-  /** A run skips a command at a crashed node. The search must do so too if the command holds up the node's later ones. */
+  /**
+   * Whether an action that is not enabled, such as a command at a crashed node, may be skipped. A normal run skips it
+   * too, and without skipping, the node's later actions could never start.
+   */
   #canSkip(vector: StateVector, part: number): boolean {
     const sequence = this.#script.parts[part]
     if (!this.#spec.isFullyAsynchronous || sequence?.node === undefined) return false

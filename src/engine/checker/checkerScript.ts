@@ -16,8 +16,8 @@ interface ActionSequence {
 export const ENVIRONMENT_ACTIONS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
 
 /**
- * Groups equal user actions into one sequence, because their order among each other cannot matter. Adds each extra
- * action that no user action covers.
+ * Groups equal user actions into one sequence, because swapping equal actions changes nothing. Each of `extraActions`
+ * gets its own sequence, unless it equals a user action.
  */
 export function groupUnorderedActions(
   userActions: readonly ScenarioAction[],

@@ -13,7 +13,7 @@ export class SearchCodeError<M = unknown, T = unknown> extends UserCodeError {
 
 /** A `SearchCodeError` whose trace has been converted for the command line and the library. */
 export class ReplayableCodeError extends UserCodeError {
-  /** The steps after the start of the nodes, one sentence each. */
+  /** The steps that lead to the error, one sentence each. The nodes' startup steps are omitted. */
   readonly steps: readonly string[]
   /** The run as a scenario document. */
   readonly counterexample: object

@@ -17,5 +17,6 @@ export function isTimerEarly(
 /** Returns how many timers have fired early on the path to this state. */
 export const getEarlyTimeoutCount = (vector: StateVector): number => vector[EARLY_TIMEOUTS_SLOT] as number
 
+/** Returns a copy of the state in which one more timer has fired early. */
 export const countEarlyTimeout = (vector: StateVector): StateVector =>
   vector.with(EARLY_TIMEOUTS_SLOT, getEarlyTimeoutCount(vector) + 1)

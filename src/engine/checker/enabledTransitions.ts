@@ -63,7 +63,7 @@ export class EnabledTransitions<S, M, T, C> {
     return undefined
   }
 
-  /** Returns how many more transitions of its kind a bound allows. */
+  /** Returns how many more events of one kind, such as crashes or lost messages, are allowed after this state. */
   budgetLeft(row: StateVector, bound: keyof FaultBounds): number {
     if (bound === 'timeouts') return this.#bounds.timeouts - getEarlyTimeoutCount(row)
     if (bound === 'rounds' && this.#space.spec.hasUnlimitedRounds) return Number.POSITIVE_INFINITY
@@ -100,8 +100,8 @@ export class EnabledTransitions<S, M, T, C> {
   }
 
   /**
-   * Omits the messages that a node sends to itself, because the network never loses or duplicates them. An action of a
-   * run can, so a fully asynchronous search keeps them.
+   * Returns the messages that may be lost or duplicated. The network never does this to a message that a node sends to
+   * itself. A user action can, so a fully asynchronous search includes such messages too.
    */
   #onNetwork(messages: readonly number[]): readonly number[] {
     if (this.#space.spec.isFullyAsynchronous) return messages

@@ -13,7 +13,7 @@ const NO_EDGE = -1
  */
 export class LivenessGraph {
   readonly #statuses: LivenessStatus[] = []
-  /** The incoming edges of each state form a linked list. */
+  /** The edges into each state form a linked list, which starts at `#firstEdge[state]` and follows `#nextEdge`. */
   readonly #firstEdge: number[] = []
   readonly #nextEdge: number[] = []
   readonly #source: number[] = []

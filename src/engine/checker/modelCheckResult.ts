@@ -25,8 +25,8 @@ export interface ModelCheckResult {
   readonly outcome: 'violated' | 'holds' | 'bounded' | 'unfinished'
   readonly states: number
   /**
-   * The number of transitions on the counterexample, or else on the longest path searched. On such a path, a chain of
-   * transitions without a choice counts as one.
+   * The number of transitions on the counterexample, or else on the longest path searched. In the second case,
+   * consecutive transitions for which the search had no alternative count as one.
    */
   readonly depth: number
   /** The name of the violated property, or else of the property that was requested. */
@@ -52,7 +52,7 @@ export interface ModelCheckResult {
 /** A sequence of transitions that starts at the initial state of a search. */
 export interface ModelCheckTrace<M, T> {
   readonly transitions: readonly ModelCheckTransition<M, T>[]
-  /** The outcomes of `choose`, in call order. */
+  /** The outcomes of the handlers' random choices (`ctx.choose`), in call order. */
   readonly choices: readonly number[]
   /** The addresses of all nodes in the search. Operation ids are derived from the indices in this list. */
   readonly addresses: readonly Address[]

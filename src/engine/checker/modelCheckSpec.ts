@@ -23,14 +23,14 @@ export type TimerCategory = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
 
 /**
  * Why a search cannot tell whether a liveness property stays false. `user` means that a node waits for the user's
- * decision. `approximation` means that the state's key also represents states that may behave differently.
+ * decision. `approximation` means that the search has merged this state with others that may behave differently.
  */
 export type LivenessLimitKind = 'user' | 'approximation'
 
 /** A protocol's settings for the model checker. They select the relevant transitions and merge equivalent states. */
 export interface ModelCheckSpec<S, M, T> {
   /**
-   * Set for code about which the lab knows nothing, so the search must not take the usual shortcuts:
+   * True for arbitrary code, such as a protocol that the user wrote. The search then makes no simplifying assumptions:
    *
    * - The nodes' startup steps are part of the search, and every outcome of a random choice is tried.
    * - Any timeout may fire at any time, and each one counts against the bound `timeouts`.
@@ -41,7 +41,10 @@ export interface ModelCheckSpec<S, M, T> {
    * - A scripted action may be skipped while its preconditions are false.
    */
   readonly isFullyAsynchronous?: boolean
-  /** Whether the messages from one node to another arrive in sending order. It excludes ample sets and symmetry. */
+  /**
+   * Whether the messages from one node to another arrive in sending order. If so, the spec must not use ample sets or
+   * symmetry reduction.
+   */
   readonly isFifo?: boolean
   /** Actions that the search tries once each, at any time, in addition to the scenario's actions. */
   readonly extraActions?: readonly ScenarioAction[]
@@ -68,16 +71,16 @@ export interface ModelCheckSpec<S, M, T> {
   /** Returns the node's state without data that no longer matters, such as operations that have returned. */
   canonicalState?(state: S, status?: NodeStatus | 'absent'): S
   /**
-   * Identifies the nodes and timers of a state in which no message is in flight. States with equal keys count as one.
-   * Unlike `canonicalState`, a key can rename IDs that several nodes share, because the search continues from the
-   * unchanged state. Returns undefined if the state has no such key.
+   * Returns a string that describes the nodes and timers of a state in which no message is in flight, or undefined.
+   * States with equal strings count as one. The string is only compared and never executed, so unlike `canonicalState`
+   * it may renumber IDs that several nodes share.
    */
   stateKey?(context: AmpleSetContext<S, M, T>): string | undefined
   /** Whether periodic timers fire any number of times, whatever the bound `rounds` says. */
   readonly hasUnlimitedRounds?: boolean
   /**
-   * Called for a state in which a liveness property is false. Returns a reason if the real system may have a way to make
-   * the property true that the search lacks. Such a state never counts as a violation.
+   * Called for a state in which a liveness property is false. If the real system could make the property true in a way
+   * that the search does not model, returns the reason. Such a state never counts as a violation.
    */
   findLivenessLimit?(world: World<S>): LivenessLimitKind | undefined
   /** Returns the part of a completed operation that matters to the property. By default, the whole result matters. */
@@ -108,7 +111,7 @@ export interface ModelCheckSpec<S, M, T> {
    */
   readonly settles?: boolean
   /**
-   * What to call one whole operation in results. If given, the length of a trace is reported as a number of such
+   * The noun for one whole operation in results. If given, the length of a trace is reported as a number of such
    * operations, not as a number of steps.
    */
   readonly move?: string
@@ -124,7 +127,7 @@ export interface ModelCheckSpec<S, M, T> {
   readonly restrictions?: readonly string[]
   /** Further rules about which runs the search covers or omits, one sentence each. */
   readonly rules?: readonly string[]
-  /** Returns the reasons to distrust a verdict, one or two sentences each. */
+  /** Returns warnings that the search's result may prove less than it seems to, one or two sentences each. */
   findWarnings?(coverage: ModelCheckCoverage<S>): readonly string[]
   /** Rules that make the search smaller without changing its verdict. The plain search ignores them. */
   readonly reduction?: ModelCheckReduction<S, M, T>
@@ -155,7 +158,7 @@ export interface ModelCheckReduction<S, M, T> {
    */
   ampleSet?(context: AmpleSetContext<S, M, T>): readonly (PendingMessage<M> | PendingTimer<T>)[] | undefined
   /**
-   * Set if events of an ample set may change whether the property holds, and the lab has another argument why no
+   * True if the ample sets break the invisibility condition above, but the lab can show in another way that no
    * violation is missed. The search then checks the property after every event.
    */
   readonly hasVisibleAmpleEvents?: boolean
@@ -170,14 +173,17 @@ export interface ModelCheckReduction<S, M, T> {
   /** Replaces the spec's own `symmetricNodes`. Only the nodes of the same class are interchangeable. */
   readonly symmetryClasses?: readonly (readonly Address[])[]
   /**
-   * Whether a message stays in flight while its delivery would have no effect, and is never lost. This is valid if the
-   * invariants read only node states, timers do not wait for messages, and channels are not FIFO: a message in flight
-   * then blocks nothing.
+   * Whether a message stays in flight while its delivery would have no effect, and is never lost. This is valid only if
+   * leaving a message in flight cannot affect anything else: the invariants read only node states, timers do not wait
+   * for messages, and channels are not FIFO.
    */
   readonly postponesIgnoredMessages?: boolean
   /** Whether a large search also follows random runs, which find long counterexamples much sooner. */
   readonly triesRandomRuns?: boolean
-  /** Whether an action adds no runs, such as a delay or an action that `may` allows anyway. The search omits it. */
+  /**
+   * Whether the search can omit a scenario action and still cover the same runs. Examples are a delay, and an action
+   * that `may` allows anyway.
+   */
   hasNoEffect?(action: ScenarioAction): boolean
   /** Replaces the spec's own `relevantResult`. */
   readonly relevantResult?: ModelCheckSpec<S, M, T>['relevantResult']

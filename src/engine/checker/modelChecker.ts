@@ -42,7 +42,7 @@ interface Expansion extends TransitionList {
   readonly isReduced: boolean
   tried: number
   isEnd: boolean
-  /** The outcome of the last tried transition that is being checked. */
+  /** The successor state that is being checked right now. It is kept to build the trace if an invariant throws. */
   successor?: SuccessorState
 }
 
@@ -75,7 +75,7 @@ export class ModelChecker<S, M, T, C> {
   /** Called with each state in which a run ends. If it is set, the search follows every run to its end. */
   onTerminalState: ((world: World<S>) => void) | undefined
   readonly #seen: VisitedStateSet
-  /** The states that are not yet expanded. The first has the index `#nextToExpand` in `#seen`. */
+  /** The states whose successors have not been computed yet. `#nextToExpand` is the first one's index in `#seen`. */
   readonly #queue: StateQueue
   #nextToExpand = 0
   #expansion: Expansion | undefined
@@ -87,15 +87,17 @@ export class ModelChecker<S, M, T, C> {
   #hasReachedTimeoutLimit = false
   #depth = 0
   #levelEnd = 1
-  /** A violation has the index of a visited state, or the path of the random run that found it. */
+  /** The violation found, if any. `place` is the index of the violating state, or the path of a random run to it. */
   #violation: { readonly place: number | readonly TakenTransition[]; readonly property: string } | undefined
   /** The best counterexample so far. It is set as soon as the violation is known. */
   #counterexample: FoundCounterexample<M, T> | undefined
   #shortening: Iterator<void> | undefined
   readonly #verdicts: VerdictCache<S, M, T, C>
   /** Defined if the property is a liveness property. */
-  readonly #recovery: LivenessGraph | undefined
-  /** The states in which the liveness property is false, and from which the lab says that the search is incomplete. */
+  readonly #liveness: LivenessGraph | undefined
+  /**
+   * For each state in which the liveness property is false but the search cannot tell if it stays false, the reason.
+   */
   readonly #livenessLimits = new Map<number, LivenessLimitKind>()
   /** The number of visited states in which some node has not started yet. Results do not count these states. */
   #startupStates = 0
@@ -134,7 +136,7 @@ export class ModelChecker<S, M, T, C> {
     if (spec.reduction?.triesRandomRuns && method !== undefined && !query.skipsAmpleSets)
       this.#probe = new RandomRunProbe(space, this.#enabled, this.#ample)
     if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
-      this.#recovery = new LivenessGraph()
+      this.#liveness = new LivenessGraph()
       this.#isLimitedByTimers = query.areTimersStopped === true
       // Also check the states in the middle of an operation. The page shows these states, so the result must report if
       // the property is temporarily false in one of them.
@@ -198,7 +200,7 @@ export class ModelChecker<S, M, T, C> {
     return this.#result('violated')
   }
 
-  /** Adds the path on which the breadth-first search or a random run has reached the error. */
+  /** Wraps an error in the user's code together with the transitions that led to it, so that it can be replayed. */
   #withTrace(error: UserCodeError): SearchCodeError<M, T> {
     const expansion = this.#expansion
     const path = expansion ? this.#pathTo(expansion.stateIndex) : [...(this.#probe?.path ?? [])]
@@ -230,11 +232,11 @@ export class ModelChecker<S, M, T, C> {
       return
     }
     // One state cannot show that a liveness property stays false, so only a safety violation can be checked again.
-    if (this.#recovery !== undefined) return
+    if (this.#liveness !== undefined) return
     const isViolation = (row: StateVector) => this.#verdicts.findFalse(row) === property
     let shortest: readonly TakenTransition[] = path
     for (shortest of removeTransitions(path, this.#space, this.#enabled, isViolation)) yield
-    // The second search has found no violation within `result.depth` transitions.
+    // The exact search found no violation within `result.depth` transitions, so a path with one more is a shortest one.
     this.#counterexample = createCounterexample(this.#space, shortest, property, shortest.length <= result.depth + 1)
   }
 
@@ -254,13 +256,13 @@ export class ModelChecker<S, M, T, C> {
   #conclude(): ModelCheckResult | undefined {
     if (this.#successors.hasUnfinishedAction) return this.#result('bounded', 'settling')
     if (this.#stateCodec.nodeTransitions.hasUntriedChoices) return this.#result('bounded', 'choices')
-    if (this.#recovery === undefined) return this.#result('holds')
-    const [trapped] = this.#recovery.findTrapped(['true', 'waiting'])
+    if (this.#liveness === undefined) return this.#result('holds')
+    const [trapped] = this.#liveness.findTrapped(['true', 'waiting'])
     if (trapped !== undefined) {
       this.#setViolation(trapped, this.#query.property as string)
       return undefined
     }
-    const undecided = this.#recovery.findTrapped(['true'])
+    const undecided = this.#liveness.findTrapped(['true'])
     const limit = undecided.map((state) => this.#livenessLimits.get(state)).find((kind) => kind !== undefined)
     if (limit !== undefined) return this.#result('bounded', limit)
     this.#isLimitedByTimers ||= undecided.length > 0
@@ -318,9 +320,12 @@ export class ModelChecker<S, M, T, C> {
     return this.#space.spec.findWarnings?.({ holds, statesByNode }) ?? []
   }
 
-  /** Returns the property that one state shows to be violated. For a liveness property, the run must end there. */
+  /**
+   * Returns the name of the property that this state violates, or null. A liveness property is violated only if the run
+   * ends in this state.
+   */
   #findViolation(row: StateVector, isEnd: boolean): string | null {
-    const isFinal = this.#recovery === undefined || (isEnd && !this.#query.areTimersStopped && !this.#needsTimers(row))
+    const isFinal = this.#liveness === undefined || (isEnd && !this.#query.areTimersStopped && !this.#needsTimers(row))
     return isFinal ? this.#verdicts.findFalse(row) : null
   }
 
@@ -343,13 +348,13 @@ export class ModelChecker<S, M, T, C> {
     this.#sleep?.addState()
     this.#hasReachedTimeoutLimit ||= this.#hasBlockedTimeout(row)
     const falseProperty = this.#verdicts.findFalse(row)
-    if (falseProperty === null) this.#recovery?.addState('true')
-    else if (this.#recovery === undefined) this.#setViolation(stateIndex, falseProperty)
+    if (falseProperty === null) this.#liveness?.addState('true')
+    else if (this.#liveness === undefined) this.#setViolation(stateIndex, falseProperty)
     else {
       this.#wasFalse = true
       const limit = this.#space.spec.findLivenessLimit?.(this.#stateCodec.worldOf(row))
       const isWaiting = limit !== undefined || this.#query.areTimersStopped || this.#needsTimers(row)
-      this.#recovery.addState(isWaiting ? 'waiting' : 'false')
+      this.#liveness.addState(isWaiting ? 'waiting' : 'false')
       if (limit !== undefined) {
         this.#livenessLimits.set(stateIndex, limit)
         this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
@@ -364,7 +369,7 @@ export class ModelChecker<S, M, T, C> {
     if (ample !== undefined) this.#proviso.setStatus(stateIndex, 'false')
     const enabled = ample ?? this.#ample?.allWithEffect(row) ?? this.#enabled.all(row)
     // The liveness graph needs every transition that leaves a state in which the property is false.
-    const maySkip = this.#recovery === undefined || this.#recovery.statusOf(stateIndex) === 'true'
+    const maySkip = this.#liveness === undefined || this.#liveness.statusOf(stateIndex) === 'true'
     const { kinds, targets } = this.#sleep?.beginExpansion(stateIndex, enabled, maySkip) ?? enabled
     const isEnd = ample === undefined && kinds.length === enabled.kinds.length
     return { stateIndex, row, kinds, targets, isReduced: ample !== undefined, tried: 0, isEnd }
@@ -374,7 +379,7 @@ export class ModelChecker<S, M, T, C> {
   #isDecided(row: StateVector, stateIndex: number): boolean {
     // No later transition can change the results of operations that have returned.
     if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return true
-    if (this.#recovery !== undefined && this.#recovery.statusOf(stateIndex) !== 'true') return false
+    if (this.#liveness !== undefined && this.#liveness.statusOf(stateIndex) !== 'true') return false
     return this.#space.spec.reduction?.isDecided?.(this.#stateCodec.worldOf(row)) === true
   }
 
@@ -391,7 +396,8 @@ export class ModelChecker<S, M, T, C> {
       const successor = expansion.successor.row
       const chainEnd = this.#ample?.runChain(successor) ?? successor
       const next = this.#add(chainEnd, stateIndex, encodeTransition(kind, branch, target))
-      // The loss or duplication of a message does not count, because other faults can use up its bound.
+      // For the cycle proviso, ignore edges that lose or duplicate a message. Other faults can use up the allowed
+      // number, so these edges are not always available.
       if (expansion.isReduced && kind !== 'drop' && kind !== 'duplicate') {
         this.#proviso.addEdge(stateIndex, next)
         this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
@@ -399,8 +405,8 @@ export class ModelChecker<S, M, T, C> {
       // A state still counts as terminal if its only transitions are crashes or lead back to the same state.
       if ((next === stateIndex && chainEnd === successor) || kind === 'crash') continue
       expansion.isEnd = false
-      if (this.#recovery === undefined || this.#recovery.statusOf(stateIndex) === 'true') continue
-      this.#recovery.addEdge(stateIndex, next)
+      if (this.#liveness === undefined || this.#liveness.statusOf(stateIndex) === 'true') continue
+      this.#liveness.addEdge(stateIndex, next)
       this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
     }
   }
@@ -410,7 +416,7 @@ export class ModelChecker<S, M, T, C> {
     if (!isEnd) return
     this.onTerminalState?.(this.#stateCodec.worldOf(row))
     // A liveness property must hold in every terminal state.
-    if (this.#recovery?.statusOf(stateIndex) === 'false') this.#setViolation(stateIndex, this.#query.property as string)
+    if (this.#liveness?.statusOf(stateIndex) === 'false') this.#setViolation(stateIndex, this.#query.property as string)
     else this.#isLimitedByTimers ||= this.#needsTimers(row)
   }
 

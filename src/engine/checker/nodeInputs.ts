@@ -4,7 +4,7 @@ import { HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { PairIndex } from './storage/pairIndex.ts'
 
-/** A possible next state, with the outcomes of `choose` that lead to it. */
+/** A possible next state, with the outcomes of the random choices that lead to it. */
 export interface SuccessorState {
   readonly row: StateVector
   readonly choices: readonly number[]
@@ -18,11 +18,13 @@ const NO_MESSAGE = -1
 export class NodeInputApplier<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
-  /** Numbers each pair of a history of operations and a node's transition. */
+  /** Assigns an index in `#historyCache` to each pair of an operation history and a node's transition. */
   readonly #historySteps: PairIndex
-  /** The resulting history of each pair. It stays undefined if it depends on the nodes or the messages in flight. */
+  /** The id of the history after each such transition. A result that depends on nodes or messages is not cached. */
   readonly #historyCache: (number | undefined)[] = []
-  /** The messages of the initial state that are irrelevant from the start. The first input removes them. */
+  /**
+   * The messages in the initial state that can no longer have an effect. They are removed when a handler first runs.
+   */
   readonly #irrelevantAtStart: readonly number[]
 
   constructor(protocol: Protocol<S, M, T, C>, stateCodec: StateVectorCodec<S, M, T, C>) {

@@ -3,7 +3,7 @@ import type { NetworkPartition } from '../network/partition.ts'
 import type { HandlerInput, NodeTransitionCache } from './nodeTransitions.ts'
 import type { OperationHistoryTable } from './operationHistories.ts'
 
-/** Each state is hashed once for each permutation, so their number is limited. Four nodes have 24 permutations. */
+/** Each state is hashed once per permutation, so more would be too slow. Four nodes have 24 permutations. */
 const MAX_PERMUTATIONS = 24
 
 /**
@@ -14,7 +14,7 @@ export class NodePermutation<S, M, T, C> {
   readonly #names: ReadonlyMap<Address, Address>
   readonly #cells: NodeTransitionCache<S, M, T, C>
   readonly #histories: OperationHistoryTable
-  /** The id after the permutation, by the id before it. */
+  /** Caches for node snapshots (`cells`), handler inputs and histories. Each maps an id to the permuted value's id. */
   readonly #known: Record<'cells' | 'inputs' | 'histories', (number | undefined)[]> = {
     cells: [],
     inputs: [],
@@ -96,15 +96,15 @@ export class NodePermutation<S, M, T, C> {
 const byText = (a: unknown, b: unknown) => (String(a) < String(b) ? -1 : 1)
 
 function remember(known: (number | undefined)[], number: number, permuted: number): number {
-  // An array with large gaps would become a slow dictionary.
+  // Fill the skipped indices, because JavaScript engines store an array with large holes as a slow hash table.
   while (known.length < number) known.push(undefined)
   known[number] = permuted
   return permuted
 }
 
 /**
- * Returns the permutations that keep each node in its class as address mappings, including the identity. Nodes that
- * would exceed the limit on permutations are mapped to themselves.
+ * Returns every way to swap addresses within each class of interchangeable nodes, including the identity. If there
+ * would be more than `MAX_PERMUTATIONS`, the remaining nodes keep their addresses.
  */
 export function addressPermutations(classes: readonly (readonly Address[])[]): ReadonlyMap<Address, Address>[] {
   let mappings = [new Map(classes.flat().map((name) => [name, name]))]

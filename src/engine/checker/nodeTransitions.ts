@@ -56,7 +56,7 @@ export interface NodeTransition {
   /** The interned ids of the sent messages, in sending order. */
   readonly sent: readonly number[]
   readonly effects: readonly OperationEffect[]
-  /** The outcomes of `choose`, in call order. */
+  /** The outcomes of the handler's random choices (`ctx.choose`), in call order. */
   readonly choices: readonly number[]
 }
 
@@ -85,7 +85,7 @@ export const isModelCheckerOperationId = (value: unknown): boolean =>
  */
 export const MAX_RANDOM_CHOICE_OUTCOMES = 12
 
-/** A handler that makes random choices in a loop can have endless combinations of them. */
+/** A limit is needed because a handler that makes random choices in a loop can have infinitely many outcomes. */
 const MAX_CHOICE_COMBINATIONS = 4096
 
 /**
@@ -100,7 +100,7 @@ export class NodeTransitionCache<S, M, T, C> {
   readonly #nodeIndices: ReadonlyMap<Address, number>
   readonly #behavior: Behavior<S, M, T, C>
   readonly #spec: ModelCheckSpec<S, M, T>
-  /** Numbers each pair of a snapshot and an input. `#steps` holds the transitions of each pair. */
+  /** Assigns an index to each pair of a snapshot and an input. `#steps` caches the pair's transitions at that index. */
   readonly #pairs: PairIndex
   readonly #steps: (readonly NodeTransition[])[] = []
   #count = 0

@@ -109,8 +109,8 @@ export function isPropertyViolated(
 }
 
 /**
- * The properties of a protocol and the functions that check them. They are checked together, because they read the same
- * data.
+ * The properties of a protocol and the functions that check them. The properties are checked together, because they
+ * read the same data.
  */
 export interface PropertySuite<S> {
   readonly properties: readonly Property[]

@@ -117,7 +117,7 @@ function buildCounterexample<S, M, T, C>(
   }
 }
 
-/** Events without a delay may never stop. */
+/** Limits the replay after a violation, because events with zero delay could trigger each other forever. */
 const MAX_STEPS_AFTER_VIOLATION = 1000
 
 function isViolatedAtEnd<S, M, T, C>(

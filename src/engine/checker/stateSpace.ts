@@ -116,7 +116,8 @@ export function symmetryClassesOf<S, M, T>(
   { symmetricNodes = [], reduction }: ModelCheckSpec<S, M, T>,
   settles: boolean,
 ): readonly (readonly Address[])[] {
-  // If operations run one at a time, messages arrive in sending order, which tells the nodes of a class apart.
+  // If operations run one at a time, messages arrive in sending order. The node that is contacted first then differs
+  // from the others, so the nodes are not interchangeable.
   const classes = settles ? [] : (reduction?.symmetryClasses ?? [])
   return classes.some((nodes) => nodes.length > 1) ? classes : [symmetricNodes]
 }

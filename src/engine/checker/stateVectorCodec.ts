@@ -136,7 +136,7 @@ export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
     vector.splice(at, 0, message)
   }
 
-  /** Returns the different messages that may arrive next. On a FIFO channel, only the oldest message may. */
+  /** Returns the messages that may arrive next, without duplicates. On a FIFO channel, that is only the oldest one. */
   nextMessages(vector: StateVector): readonly number[] {
     const messages = vector.slice(this.messagesAt)
     if (!this.isFifo) return messages.filter((message, i) => message !== messages[i - 1])

@@ -13,7 +13,7 @@ import type { StateVectorCodec } from './stateVectorCodec.ts'
 
 
 
-/** An action is abandoned if it has not finished after this many inputs. */
+/** An action is abandoned if it has not finished after this many message deliveries and timeouts. */
 const MAX_INPUTS_PER_ACTION = 5_000
 
 /** Computes the successors of a model checker state. */
@@ -141,7 +141,8 @@ export class SuccessorStateGenerator<S, M, T, C> {
   #deliver(vector: StateVector, message: number): readonly SuccessorState[] {
     const codec = this.#stateCodec
     if (this.#spec.isFullyAsynchronous && !codec.isDeliverable(message, vector)) {
-      // Losing the message now matters only on a FIFO channel. Elsewhere, the search can just never deliver it.
+      // The receiver is unreachable. On a FIFO channel, drop the message, because it blocks the messages behind it. On
+      // other channels, leaving it in flight forever has the same effect as losing it.
       return codec.isFifo ? [{ row: vector.toSpliced(vector.indexOf(message, codec.messagesAt), 1), choices: [] }] : []
     }
     if (this.#spec.reduction?.postponesIgnoredMessages) {

@@ -14,9 +14,9 @@ const MAX_RANK = 2 ** 31 - 1
 export class SymmetryReducer<S, M, T, C> {
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   readonly #permutations: readonly NodePermutation<S, M, T, C>[]
-  /** A pseudo-random factor for each node, so that a rank depends on which node has which snapshot. */
+  /** A pseudo-random multiplier for each node, so that swapping two nodes' states changes the result of `#rankOf`. */
   readonly #nodeWeights: Int32Array
-  /** The rank of each permutation for the state that is being hashed. */
+  /** For each permutation, the rank (a cheap hash) of the permuted state. The array is reused for every state. */
   readonly #ranks: Int32Array
   /** The permutations that preserve a network partition, by the partition's id. */
   readonly #byPartition: (readonly NodePermutation<S, M, T, C>[])[] = []

@@ -8,8 +8,9 @@ import { PairIndex } from './storage/pairIndex.ts'
 import { StateVectorHash } from './storage/visitedStates.ts'
 
 /**
- * Caches the results of property checks during a search. If a check read only the operations, or only the nodes and
- * operations, its result is reused for every state that differs only in the rest.
+ * Caches the results of property checks during a search. If a check read only the history of operations, its result is
+ * reused for every state with the same history. If it also read the nodes, its result is reused for states that differ
+ * only in their messages in flight.
  */
 export class VerdictCache<S, M, T, C> {
   readonly #query: ModelCheckQuery<S, M, T, C>
@@ -21,7 +22,7 @@ export class VerdictCache<S, M, T, C> {
    * false property, or null if all hold.
    */
   readonly #byHistory = new Map<number, string | null>()
-  /** Numbers the hashes of states without their messages. */
+  /** Assigns an index to each distinct state, ignoring the messages in flight. */
   readonly #nodeStates: PairIndex
   /**
    * The cached results that depend on the nodes, indexed like `#nodeStates`. An entry stays undefined if the result
@@ -73,7 +74,7 @@ export class VerdictCache<S, M, T, C> {
 
   #indexOfNodes(vector: StateVector): number {
     const hash = new StateVectorHash()
-    // A property cannot read how many faults or timeouts have happened.
+    // Leave the counts of faults and timeouts out of the hash, because no property can read them.
     for (let at = 0; at < this.#stateCodec.messagesAt; at++)
       if (at !== BUDGET_SLOT && at !== EARLY_TIMEOUTS_SLOT) hash.add(at, vector[at] as number)
     const index = this.#nodeStates.add(hash.low, hash.high)

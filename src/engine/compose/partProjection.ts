@@ -24,8 +24,8 @@ export interface SubprotocolSelection {
 }
 
 /**
- * Replaces the steps of other subprotocols in the recording of one subprotocol. Such a step appears only as time
- * passing.
+ * A placeholder event. When only one subprotocol is displayed, each step of another subprotocol is replaced with this
+ * event, which only lets time pass.
  */
 const OTHER_PART_EVENT: StepEvent = {
   kind: 'advance',

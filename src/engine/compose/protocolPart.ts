@@ -49,7 +49,7 @@ const localOperations = new WeakMap<UserOperation, UserOperation>()
 
 /**
  * Returns the operation with its node's local address in the subprotocol. The operation keeps its global id, so the ids
- * within one subprotocol have gaps.
+ * within one subprotocol are not consecutive.
  */
 export function toSubprotocolOperation(part: Subprotocol, operation: UserOperation): UserOperation {
   const local = localOperations.get(operation) ?? { ...operation, node: part.toLocal(operation.node) as Address }

@@ -4,7 +4,7 @@ import type { ByteString } from './utf8.ts'
 
 /** The fields of a split that the record reader needs. */
 type SplitBounds = InputSplitByteRange & { readonly fileBytes: number }
-/** The mode of a MapReduce job. Only 'pairs' changes where a line ends. */
+/** The input format of a MapReduce job. With 'pairs', only LF ends a line. With the others, CR ends a line too. */
 type InputMode = 'words' | 'plainWords' | 'pairs'
 
 /**
@@ -62,7 +62,9 @@ export function firstRecordOffset(offset: number, data: ByteString, from: number
   return end < 0 ? Number.POSITIVE_INFINITY : nextLine(data, end)
 }
 
-/** The index of the first CR or LF at or after `from`; -1 if there is none. In a file of pairs, a CR is part of a key. */
+/**
+ * The index of the first CR or LF at or after `from`; -1 if there is none. In a file of pairs, a CR is part of a key.
+ */
 function lineEnd(data: ByteString, from: number, map?: InputMode): number {
   if (map === 'pairs') return data.indexOf('\n', from)
   for (let at = from; at < data.length; at++) if (isLineEnding(data.charCodeAt(at))) return at

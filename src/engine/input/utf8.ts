@@ -7,7 +7,7 @@ export type ByteString = string
 const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 
-/** A number of arguments that `String.fromCharCode` accepts in every browser. */
+/** Browsers limit the number of arguments in a call, so `String.fromCharCode` gets at most this many bytes at once. */
 const MAX_CALL_ARGUMENTS = 8192
 
 /** Whether every character is ASCII, so that text and its UTF-8 bytes are the same string. */

@@ -27,7 +27,7 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
   now_us: Microseconds = 0
   /** Number of steps executed. */
   steps = 0
-  /** Set by the run if it has ended at its limit on work. */
+  /** Whether the run was stopped early because it reached its limit on work. `ScenarioRun` sets this flag. */
   isCutOff = false
   readonly addresses: Address[] = []
   config: unknown
@@ -254,7 +254,10 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
     this.endStep()
   }
 
-  /** Without an observer, messages and timers call their handlers directly, which saves creating a closure. */
+  /**
+   * Runs a handler on a node's state, through the observer if there is one. For speed, `deliver` and `runTimer` bypass
+   * this method when there is no observer.
+   */
   protected runHandler(index: number, handler: (state: S) => void): void {
     const state = this.#states[index] as S
     if (this.observer === undefined) handler(state)

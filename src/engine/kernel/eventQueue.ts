@@ -19,8 +19,8 @@ export interface PendingEvent {
 const TIME_BITS = 53
 
 /**
- * A bucket with at most this many events counts as small. When a small bucket is opened, its events will run soon, so
- * it is worth checking right away which are canceled.
+ * When a bucket with at most this many events is emptied into lower buckets, its canceled events are discarded at once.
+ * Its events will run soon, so their data must be loaded anyway.
  */
 const SMALL_BUCKET_SIZE = 32
 

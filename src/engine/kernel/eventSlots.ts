@@ -1,4 +1,4 @@
-/** The kinds are numbers, because they are stored in typed arrays. */
+/** The kinds of pending event. They are numbers, because they are stored in typed arrays. */
 export const EventKind = { message: 0, timer: 1, cancelled: 2 } as const
 export type EventKind = (typeof EventKind)[keyof typeof EventKind]
 

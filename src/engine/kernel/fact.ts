@@ -6,8 +6,8 @@ export interface Fact {
   readonly kind: string
 }
 
-/** The union of the facts in a table that maps each kind of fact to its fields. */
+/** Builds a union of fact types from a table: `{ joined: { id: number } }` gives `{ kind: 'joined', id: number }`. */
 export type FactOf<Table> = { [Kind in keyof Table]: { readonly kind: Kind } & Readonly<Table[Kind]> }[keyof Table]
 
-/** The fields of a fact that has only a kind. */
+/** In a table for `FactOf`, marks a fact that has no fields other than `kind`. */
 export type NoFields = unknown

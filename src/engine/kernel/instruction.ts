@@ -29,7 +29,10 @@ export type KernelInstruction<C> =
       readonly node: Address
       /** Reports the circumstances of the crash, such as the other nodes that crash at the same time. */
       readonly fact?: Fact
-      /** Whether another node crashes at the same moment, in the next step. Invariants are checked after the last. */
+      /**
+       * Whether another node crashes at the same moment, in the next step. Invariants are checked only after the last
+       * of these crashes.
+       */
       readonly hasMoreCrashes?: boolean
     }
   | { readonly do: 'recover'; readonly node: Address }

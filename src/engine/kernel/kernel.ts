@@ -155,7 +155,10 @@ export class Kernel<S, M, T, C> extends EventLoop<S, M, T, C> {
     return events.sort((a, b) => a.dueAt - b.dueAt || a.seq - b.seq).map(({ seq }) => seq)
   }
 
-  /** After an action on one message, postpones the messages of a FIFO channel that would arrive out of `order`. */
+  /**
+   * Keeps a channel FIFO after the user has acted on one of its messages, for example by delaying it. Postpones each
+   * message that would otherwise overtake an earlier message in `order`.
+   */
   #restoreFifoOrder(from: number, to: number, order: readonly MessageId[]): void {
     if (this.fifoChannels === undefined) return
     this.fifoChannels.clear(from, to)

@@ -42,7 +42,7 @@ export interface KernelObserver<S> {
    * or a copy.
    */
   handle(node: number, state: S, handler: (draft: S) => void): S
-  /** Receives a fact from `ctx.note`. Omit this hook for speed: handlers then do not create their facts. */
+  /** Receives a fact from `ctx.note`. Without this hook, handlers skip creating facts and run faster. */
   note?(fact: Fact, node: Address): void
   /** Receives a fact from `ctx.noteDetail`. */
   noteDetail?(fact: Fact, node: Address): void

@@ -19,7 +19,7 @@ export function followOperationChanges(world: Pick<World<unknown>, 'operations'>
   }
 }
 
-/** Summarizing a shorter list again is cheaper than remembering its summary. */
+/** Summaries are cached only for lists of at least this many operations. For shorter lists, recomputing is cheaper. */
 const MIN_REMEMBERED_OPERATIONS = 64
 
 /**

@@ -8,7 +8,10 @@ export type NodeStatus = 'up' | 'crashed' | 'stopped'
 /** A request that a user made to the system, such as a lookup or a put. */
 export interface UserOperation {
   readonly id: OperationId
-  /** Set only in the model checker, where nodes know an operation by an id that does not depend on the event order. */
+  /**
+   * The id under which nodes store this operation, if it differs from `id`. Only the model checker sets it, because it
+   * needs ids that do not depend on the order of events.
+   */
   readonly idInNodeStates?: OperationId
   /** The node that received the request. */
   readonly node: Address
@@ -23,8 +26,8 @@ export interface UserOperation {
 }
 
 /**
- * Finds an operation by its id. The id is not always the list position: if several protocols run together, the list of
- * one protocol has gaps in its ids.
+ * Finds an operation by its id. The id is not always the list position: if several protocols run together, the ids in
+ * one protocol's list are not consecutive.
  */
 export function findOperationById(operations: readonly UserOperation[], id: OperationId): UserOperation | undefined {
   const inPlace = operations[id - 1]

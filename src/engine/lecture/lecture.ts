@@ -19,9 +19,9 @@ export interface LectureSection {
 
 /** One run or page of a lecture. Exactly one of `scenario` and `page` is present. */
 export interface LectureStop {
-  /** A short name. The topic line shows it after the section's title. */
+  /** A short name. Each screen of the stop shows it after the section's title. */
   readonly title: string
-  /** The question that the stop answers. The lecture's overview shows it. */
+  /** The question that this part of the lecture answers, shown in the lecture's overview. */
   readonly question?: string
   /** The matching slides of the course, such as "slides 15 to 28". */
   readonly slides?: string
@@ -33,7 +33,7 @@ export interface LectureStop {
   readonly scenario?: string | Scenario
   /** A page that is not a run, as `LAB/PAGE`. */
   readonly page?: string
-  /** The key steps. On a page, `at` is the rest of the page's URL, which holds its settings. */
+  /** The key steps. If the stop is a `page`, each key step's `at` is the end of the URL, with the page's settings. */
   readonly beats: readonly ScenarioKeyStep[]
 }
 

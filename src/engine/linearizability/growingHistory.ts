@@ -9,7 +9,7 @@ import { checkLinearizability, type HistoryEntry } from './checkLinearizability.
  * to such a *checkpoint*, later checks can start there, so their cost does not grow with the length of the run.
  */
 export class GrowingKeyHistory {
-  /** In invocation order. */
+  /** The operations on the key, in invocation order. */
   readonly operations: UserOperation[] = []
   /** The number of operations that have returned. */
   returned = 0
@@ -31,8 +31,9 @@ export class GrowingKeyHistory {
   /**
    * Returns whether the history is linearizable, or null if that is undecided.
    *
-   * @param checkAll Checks the whole history. It is called unless the operations since the checkpoint are linearizable.
-   * Their failure proves nothing, because a put that timed out before the checkpoint may still take effect.
+   * @param checkAll Checks the whole history. It is the fallback if the operations since the checkpoint are not
+   * linearizable by themselves. That alone is no violation, because an earlier put that timed out may still take
+   * effect.
    */
   check(checkAll: () => boolean | null, bound?: number): boolean | null {
     const entries = this.operations
@@ -52,7 +53,10 @@ export class GrowingKeyHistory {
   }
 }
 
-/** Checks a history whose first entry is a checkpoint. The checkpoint acts as a put of the value that it saw. */
+/**
+ * Checks a history whose first entry is a checkpoint. That entry is treated as a put of the value that it read or
+ * wrote.
+ */
 function isLinearizableFromFirst([first, ...later]: readonly HistoryEntry[], bound: number | undefined): boolean {
   const put = { ...first, do: 'put' } as HistoryEntry
   return checkLinearizability([put, ...later], bound).verdict === true

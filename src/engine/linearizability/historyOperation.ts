@@ -1,6 +1,6 @@
 import { type HighPrecisionNumber, parseExactNumber } from '../text/longNumber.ts'
 
-/** A client, key or value in a history. Types matter: the string "1" differs from the number 1. */
+/** A client id, key or value in a history of operations. Types matter: the string "1" differs from the number 1. */
 export type HistoryPrimitiveValue = string | number | boolean | HighPrecisionNumber
 
 /** An operation as it is written in a history file. */

@@ -2,21 +2,22 @@ import type { RegisterOperation } from './registerOperation.ts'
 import { RemainingReadWriteCounts } from './valueUsage.ts'
 
 /**
- * Limits the work of a search in addition to its number of states. A search that may try n states may visit at most n
- * times this many operations.
+ * One search state can require scanning many operations, so the scanning is limited too: a search that may try n states
+ * may visit at most n times this many operations.
  */
 const MAX_VISITS_PER_STATE = 64
-/** The number of search states between two progress reports, which takes a few milliseconds. */
+/** Progress is reported each time that this many search states have been tried, which is every few milliseconds. */
 const PROGRESS_INTERVAL_STATES = 4096
 
 /** A branching point of the search. Its alternatives are found lazily, because there may be many. */
 interface ChoicePoint {
   /** The register's value before the choice. */
   readonly value: string | null
+  /** The highest list position among the operations that are already linearized. */
   readonly furthest: number
-  /** The length of `order` before the choice. */
+  /** How many operations were linearized before the choice. Backtracking undoes all operations after these. */
   readonly length: number
-  /** The list position that was tried last. Initially the head of the list. */
+  /** The position, in the list of remaining operations, of the alternative tried last. Initially the list's head. */
   place: number
   /**
    * The earliest return time among the operations tried so far. An operation that was called after this time cannot be
@@ -49,7 +50,9 @@ export class LinearizationSearch {
   readonly #operations: readonly RegisterOperation[]
   readonly #bound: number
   readonly #seen = new Set<string>()
-  /** The same linearization as `order`, as positions in the linked list. */
+  /**
+   * The linearized operations, like `order`, but each given by its position in the list that is sorted by call time.
+   */
   readonly #positions: number[] = []
   /**
    * `#next` and `#previous` form a doubly linked list of the operations that are not yet linearized, sorted by call
@@ -61,7 +64,7 @@ export class LinearizationSearch {
   readonly #head: number
   /** The values that the remaining operations read and write. */
   readonly #demand: RemainingReadWriteCounts
-  #required: number
+  #remainingCompleted: number
 
   /**
    * @param bound The maximum number of search states. The search also gives up if it visits more than `bound *
@@ -74,13 +77,13 @@ export class LinearizationSearch {
     this.#byCall = operations
       .map((_, i) => i)
       .filter((i) => isRelevant(operations[i] as RegisterOperation))
-      .filter((i) => !this.#isIdle(operations[i] as RegisterOperation))
+      .filter((i) => !this.#isUnreadPendingPut(operations[i] as RegisterOperation))
       .sort((a, b) => (operations[a] as RegisterOperation).call - (operations[b] as RegisterOperation).call)
     const count = this.#byCall.length
     this.#head = count
     this.#next = Array.from({ length: count + 1 }, (_, i) => (i === count ? 0 : i + 1))
     this.#previous = Array.from({ length: count + 1 }, (_, i) => (i === 0 ? count : i - 1))
-    this.#required = this.#byCall.filter((_, position) => this.#at(position).return !== null).length
+    this.#remainingCompleted = this.#byCall.filter((_, position) => this.#at(position).return !== null).length
   }
 
   /** The cost of the search so far, in search states. It is at least 1. */
@@ -91,8 +94,8 @@ export class LinearizationSearch {
   /** Returns true if a linearization exists, false if none exists, and undefined if the search reached its limit. */
   run(onProgress?: (spent: number) => void): boolean | undefined {
     const choices: ChoicePoint[] = []
-    const absorbed = this.#absorb(null, -1)
-    if (this.#required === 0) return true
+    const absorbed = this.#takeReads(null, -1)
+    if (this.#remainingCompleted === 0) return true
     choices.push(this.#choice(null, absorbed, 0))
     while (choices.length > 0) {
       if (this.#isOverBudget()) return undefined
@@ -110,10 +113,10 @@ export class LinearizationSearch {
       }
       const length = this.order.length
       const { value } = next
-      const before = next.do === 'put' ? this.#takeUnseen(position, choice.furthest) : choice.furthest
+      const before = next.do === 'put' ? this.#takeUnreadPuts(position, choice.furthest) : choice.furthest
       this.#take(position)
-      const furthest = this.#absorb(value, Math.max(before, position))
-      if (this.#required === 0) return true
+      const furthest = this.#takeReads(value, Math.max(before, position))
+      if (this.#remainingCompleted === 0) return true
       if (this.#isOverBudget()) return undefined
       const configuration = this.#configuration(value, furthest)
       if (this.#seen.has(configuration)) {
@@ -155,22 +158,22 @@ export class LinearizationSearch {
       this.#visited++
       choice.place = position
       choice.earliest = Math.min(choice.earliest, operation.return ?? Number.POSITIVE_INFINITY)
-      if (changes(operation, choice.value) && !this.#isIdle(operation)) return position
+      if (changes(operation, choice.value) && !this.#isUnreadPendingPut(operation)) return position
     }
   }
 
   /**
    * Whether an operation is a put with an unknown outcome whose value is never read. Such a put need not be linearized.
    */
-  #isIdle(operation: RegisterOperation): boolean {
+  #isUnreadPendingPut(operation: RegisterOperation): boolean {
     return operation.return === null && operation.do === 'put' && !this.#demand.isWanted(operation.value)
   }
 
   /**
-   * Linearizes every operation that is valid now and does not change the register. Returns the furthest list position
-   * taken.
+   * Linearizes every operation that can come next and only reads the register's current value. Returns the highest list
+   * position that is linearized afterward.
    */
-  #absorb(value: string | null, from: number): number {
+  #takeReads(value: string | null, from: number): number {
     return this.#takeAll((operation) => observes(operation, value), from)
   }
 
@@ -178,7 +181,7 @@ export class LinearizationSearch {
    * Linearizes the completed puts whose values are never read. They are placed directly before the put at position
    * `next`, which overwrites them at once, so they cannot affect any read.
    */
-  #takeUnseen(next: number, from: number): number {
+  #takeUnreadPuts(next: number, from: number): number {
     return this.#takeAll(
       (operation, position) =>
         position !== next &&
@@ -190,8 +193,8 @@ export class LinearizationSearch {
   }
 
   /**
-   * Repeatedly linearizes all eligible operations that satisfy `fits`, until none is left. Returns the furthest list
-   * position taken.
+   * Repeatedly linearizes all eligible operations that satisfy `fits`, until none is left. Returns the highest list
+   * position that is linearized afterward.
    */
   #takeAll(fits: (operation: RegisterOperation, position: number) => boolean, from: number): number {
     let furthest = from
@@ -233,7 +236,7 @@ export class LinearizationSearch {
     this.#next[before] = after
     this.#previous[after] = before
     this.#demand.remove(this.#at(position))
-    if (this.#at(position).return !== null) this.#required--
+    if (this.#at(position).return !== null) this.#remainingCompleted--
     this.#positions.push(position)
     this.order.push(this.#byCall[position] as number)
   }
@@ -246,7 +249,7 @@ export class LinearizationSearch {
       this.#next[this.#previous[position] as number] = position
       this.#previous[this.#next[position] as number] = position
       this.#demand.add(this.#at(position))
-      if (this.#at(position).return !== null) this.#required++
+      if (this.#at(position).return !== null) this.#remainingCompleted++
     }
   }
 

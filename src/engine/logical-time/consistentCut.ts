@@ -1,6 +1,9 @@
 import type { EventHistory, LogicalEvent, LogicalMessage } from './eventHistory.ts'
 
-/** A cut in the sense of snapshots: for each node of `EventHistory.nodes`, how many of its first events are included. */
+/**
+ * A cut through a space-time diagram, as in the Chandy–Lamport snapshot algorithm. Entry i is the number of events of
+ * node i that lie before the cut.
+ */
 export type EventCut = readonly number[]
 
 export interface CutVerdict {

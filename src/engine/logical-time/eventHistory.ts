@@ -3,7 +3,10 @@ import type { Address } from '../kernel/role.ts'
 import type { Recording } from '../record/recording.ts'
 import type { MessageRecord, Step } from '../record/step.ts'
 
-/** An event in the textbook's sense. A step that receives a message and then sends messages is two events. */
+/**
+ * A local, send or receive event, as in Lamport's model of a distributed system. A simulation step that receives a
+ * message and then sends messages is two events.
+ */
 export interface LogicalEvent {
   /** The event's index in `EventHistory.events`. */
   readonly index: number
@@ -12,7 +15,7 @@ export interface LogicalEvent {
   readonly nodeIndex: number
   /** The number of events at this node up to and including this event. */
   readonly position: number
-  /** All messages of one step share one send event, like a broadcast. */
+  /** The type of event. A step that sends several messages has only one send event, like a broadcast. */
   readonly kind: 'local' | 'send' | 'receive'
   /** The number of the step that contains the event. */
   readonly step: number
@@ -23,7 +26,7 @@ export interface LogicalEvent {
   readonly vector: readonly number[]
 }
 
-/** A message with its two events. A duplicate is a second message with the send event of the original. */
+/** A message with its send and receive events. A duplicated message shares the send event of the original. */
 export interface LogicalMessage {
   readonly record: MessageRecord
   readonly send: LogicalEvent
@@ -32,7 +35,10 @@ export interface LogicalMessage {
   readonly isLost: boolean
 }
 
-/** The events of a run. Clocks belong to the observer, not to the protocol, so a crash does not reset them. */
+/**
+ * The events of a run with their logical timestamps. The timestamps are computed afterward from the recording. The
+ * nodes do not store them, so a crash does not reset a node's clock.
+ */
 export interface EventHistory {
   /** The nodes that have an event or are sent a message, in the order of their creation. */
   readonly nodes: readonly Address[]

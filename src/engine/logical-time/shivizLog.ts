@@ -12,9 +12,11 @@ import { buildEventHistory, type LogicalEvent } from './eventHistory.ts'
  */
 const HEADER = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n'
 
-/** The time that ShiViz needs to read a log grows with the square of the log's length. */
+/** An exported log is limited to this many steps, because ShiViz needs quadratic time to read a log. */
 export const MAX_SHIVIZ_STEPS = 5000
-/** Limits steps times nodes, because every event has a vector timestamp. */
+/**
+ * The maximum of steps × nodes in a log. Every event has a vector timestamp, so the log's size grows with this product.
+ */
 const MAX_VECTOR_ENTRIES = 2_000_000
 const MAX_LISTED_MESSAGES = 5
 
@@ -40,13 +42,13 @@ export function createShivizLog<S, M, T, C>(protocol: Protocol<S, M, T, C>, scen
     const isFirstOfStep = events[index - 1]?.step !== event.step
     const step = recording.steps[event.step - 1]
     const parts = [
-      // The prefix keeps the pattern from reading a text such as `A {}` as a host with a clock.
+      // Without this prefix, ShiViz could mistake a description such as `A {}` for a host name and a vector clock.
       `Step ${event.step}:`,
       describeMessages(event, protocol),
       isFirstOfStep && step !== undefined ? narrateStepAsText(step, protocol) : '',
       isTruncated && index === events.length - 1 ? 'The log ends here, but the run continues.' : '',
     ]
-    // ShiViz rejects an entry of 0.
+    // Omit the vector clock's zero entries, because ShiViz rejects them.
     const clock = Object.fromEntries(event.vector.flatMap((count, node) => (count > 0 ? [[hosts[node], count]] : [])))
     return `${toSingleLine(parts.join(' '))}\n${hosts[event.nodeIndex]} ${JSON.stringify(clock)}\n`
   })

@@ -8,7 +8,8 @@ export class FifoChannels {
   schedule(from: number, to: number, dueAt: Microseconds, id: number): Microseconds {
     const channel = `${from}>${to}`
     const last = this.#lastMessages.get(channel)
-    // Events with the same time run in the order of their ids, and a duplicate has a higher id than later messages.
+    // Messages with the same arrival time are delivered in id order. If the previous message has a higher id (as a
+    // duplicate may), this message must arrive 1 µs later to stay behind it.
     const earliest = last === undefined ? 0 : last.arrival + (last.id > id ? 1 : 0)
     const arrival = Math.max(dueAt, earliest)
     this.#lastMessages.set(channel, { id, arrival })

@@ -19,7 +19,7 @@ class Draft {
   /** The keys that have been written. */
   #written: Set<PropertyKey> | undefined
   #isFinished = false
-  /** Whether large records at or below this draft are copied as shared tables. */
+  /** Whether large objects in this draft are copied with `copyAsSharedTable`, which avoids copying every entry. */
   readonly #sharesTables: boolean
 
   constructor(base: Container, sharesTables: boolean) {
@@ -42,7 +42,8 @@ class Draft {
 
   read(key: PropertyKey): unknown {
     const value = this.current[key]
-    // Plain values need no copy-on-write wrapper. Neither does a value that this handler wrote, because no earlier
+    // Primitive and frozen values need no copy-on-write wrapper. Neither does a value that this handler wrote, because
+    // no earlier
     // state shares it.
     if (!needsDraft(value) || this.#written?.has(key)) return value
     const known = this.#children?.get(key)
@@ -143,8 +144,9 @@ export function isStateDraftProxy(value: unknown): boolean {
 }
 
 /**
- * Returns the same data without its draft proxy where possible, so that a handler can scan a long list or table quickly.
- * Earlier states share the result. So use it at once, and never modify it or keep its nested objects.
+ * Returns the same data without its draft proxy where possible, so that a handler can scan a long list or table
+ * quickly.
+ * The result is also part of earlier recorded states, so never modify it or store its nested objects.
  */
 export function forReading<V extends object>(value: V): Readonly<V> {
   const draft = draftOf(value)

@@ -11,7 +11,7 @@ export interface FrameDataSource<S> {
   /** The state fields that views omit when they show a step's changes. */
   readonly bookkeeping: readonly string[]
   readonly config?: unknown
-  /** Whether the run has ended at its limit on work. */
+  /** Whether the run was stopped early because it reached its limit on work. */
   readonly isCutOff?: boolean
   readonly initialVerdicts: readonly PropertyVerdict[]
   /**

@@ -1,7 +1,7 @@
 import { createDuplicateNameNumberer } from '../run/eventNames.ts'
 import type { RecordedMilestone } from './recording.ts'
 
-/** The milestones of a recording that have been numbered so far, and how often each name has occurred. */
+/** The milestones that have been processed so far, and the functions that add "#2" or "(2)" to later repetitions. */
 interface Numbered {
   readonly milestones: RecordedMilestone[]
   readonly numberId: (id: string) => string

@@ -56,9 +56,12 @@ export class Recorder<S, M, T, C> {
   #step: RecordedStep<S> | undefined
   /** The current step's message, if it has one. */
   #message: MessageRecord | undefined
-  /** The first milestone among the facts of the current step. */
+  /** The first milestone (timeline marker) that the current step's handler has reported. */
   #milestoneOfFacts: Milestone | undefined
-  /** Defined during a crash step. Its facts come from an instruction, so rerunning a handler cannot recompute them. */
+  /**
+   * Collects the facts of a crash step. They must be stored, because they do not come from a handler that could be
+   * rerun.
+   */
   #crashReport: StepReporter | undefined
   #defaultCrashNote: StepNote | undefined
   #sent: MessageId[] | undefined

@@ -1,8 +1,10 @@
 import { isStateDraftProxy } from './draft.ts'
 
-/** Large frozen values are often sent many times, so each is searched only once. */
+/**
+ * The frozen values that are known to contain no node state. Large ones are often sent many times, so this saves work.
+ */
 const checkedFrozen = new WeakSet<object>()
-/** Searching a value with fewer parts than this is cheaper than adding it to a WeakSet. */
+/** Only values with at least this many nested values are remembered. Searching a smaller value again is cheaper. */
 const MIN_PARTS_TO_CACHE = 64
 let partsSearched = 0
 
@@ -26,7 +28,7 @@ function findDraft(value: unknown): string[] | undefined {
   return path
 }
 
-/** `for…in` would turn every index into a string, which makes recording a large Chord ring much slower. */
+/** Lists get their own loop, because `for…in` turns every index into a string, which slows down large recordings. */
 function findDraftInList(list: readonly unknown[]): string[] | undefined {
   for (let i = 0; i < list.length; i++) {
     const path = findDraft(list[i])

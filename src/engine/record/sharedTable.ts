@@ -6,12 +6,14 @@
 type Table<V = unknown> = Record<string, V>
 type TreeNode = readonly unknown[]
 
-/** A smaller record stays plain, because copying it is cheaper than reading it through a proxy. */
+/**
+ * An object with fewer keys is copied normally, because that is cheaper than reading a shared table through a proxy.
+ */
 const MIN_SHARED_TABLE_SIZE = 32
 
 const BITS_PER_LEVEL = 4
 const LEVEL_MASK = (1 << BITS_PER_LEVEL) - 1
-/** The leaf of a deleted key. */
+/** Stored in the tree in place of the value of a deleted key. */
 const DELETED = Symbol('deleted')
 
 /** The contents of one shared table. */
@@ -22,7 +24,7 @@ class TableVersion {
   size = 0
   deletedCount = 0
   root: TreeNode = []
-  /** The number of position bits that the levels below the root use. */
+  /** Shifting a key's position right by this many bits gives the index of the root's child that contains the key. */
   shift = 0
 
   /** Returns the position of a key, or -1 if this version does not contain the key. */
@@ -60,12 +62,13 @@ class TableVersion {
       if (value !== DELETED) entries.push([key, value])
       hasNumericKey ||= key.charCodeAt(0) <= '9'.charCodeAt(0)
     }
-    // A plain record lists integer keys first, and run hashes depend on the order.
+    // Use the same order as a plain object, which lists integer keys first. The hash of a run depends on this order.
     return hasNumericKey ? Object.entries(Object.fromEntries(entries)) : entries
   }
 
   #append(key: string): number {
-    // The shared list cannot be used if another copy appended a different key, or if the key has an older position.
+    // Copies share the list of keys. This version needs its own list if another copy has appended a different key, or
+    // if the list already contains this key elsewhere.
     if (this.keys[this.size] !== key) {
       if (this.keys.length > this.size || this.positions.has(key)) this.#rebuild()
       this.positions.set(key, this.size)

@@ -4,7 +4,7 @@ import type { Address, StepNote } from '../kernel/role.ts'
 import type { World } from '../kernel/world.ts'
 import type { FactNarration, ProtocolNarration } from '../run/protocol.ts'
 
-/** The facts that a step reported, and the notes that the lab's narration made of them. */
+/** The facts that a step reported, and the narration (sentences and pseudocode lines) for these facts. */
 export interface StepReport {
   readonly facts: readonly Fact[]
   readonly notes: readonly StepNote[]
@@ -30,7 +30,10 @@ export class StepReporter implements StepReport {
   }
 }
 
-/** Returns the lab's note for a crash step that reports no fact. `world` is the system before the crash. */
+/**
+ * Returns the lab's default narration of a crash, for use if the step has no other. `world` is the system before the
+ * crash.
+ */
 export function defaultCrashNote<S, M>(
   narration: ProtocolNarration<S, M> | undefined,
   { kind, node }: StepEvent,

@@ -11,7 +11,7 @@ interface CheckedStep {
   readonly config: unknown
   readonly before: readonly PropertyVerdict[]
   readonly after: readonly PropertyVerdict[]
-  /** The milestone of the first of the step's facts that has one. */
+  /** The first milestone that the step's handler reported, if any. */
   readonly ofFacts: Milestone | undefined
 }
 

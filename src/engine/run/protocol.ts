@@ -77,21 +77,22 @@ export interface Protocol<S, M, T, C> {
   readonly narration?: ProtocolNarration<S, M>
   readonly display?: ProtocolDisplay
   /**
-   * The state fields that hold records which grow with the run, such as a table of tasks. A recording stores only the
-   * changed entries of such a record (see `sharedTable.ts`). The recorded record is a proxy, so `structuredClone`
-   * rejects
-   * it, and reading all its entries is slower.
+   * The state fields that hold ever-growing objects, such as a table of tasks. To save memory, a recording stores only
+   * their changed entries (see `sharedTable.ts`). The recorded object is then a proxy, so `structuredClone` rejects it
+   * and reading all its entries is slower.
    */
   readonly tableFields?: readonly string[]
 }
 
-/** A limit on the total work of the run that uses a behavior. */
+/** Lets a protocol stop a run that has become too expensive, for example because it sends too many messages. */
 export interface RunWorkLimit<S> {
   /** Called before each step. Returns true to end the run. */
   mustCutOff?(world: World<S>, pendingEvents: number, steps: number): boolean
 }
 
-/** Returns the properties that a protocol has in a scenario. A world or a recording can take the scenario's place. */
+/**
+ * Returns the properties to check for a protocol. They may depend on the `config` of a scenario, world or recording.
+ */
 export function propertySuiteOf<S>(
   { suite }: Pick<Protocol<S, never, never, never>, 'suite'>,
   { config }: { readonly config?: unknown },
@@ -104,7 +105,8 @@ interface ProtocolScript<S, C> {
   /** Returns the instructions that run before the scenario's first action, one step each, in order. */
   startupInstructions?(scenario: Scenario, world: World<S>): Iterable<KernelInstruction<C>>
   /**
-   * Returns the number of startup steps that a user action cannot interrupt. An earlier action waits until they end.
+   * Returns the number of startup steps that a user action cannot interrupt. An action that is due during these steps
+   * runs right after them.
    */
   uninterruptedSteps?(scenario: Scenario): number
   /**
@@ -155,8 +157,8 @@ interface ProtocolProgress<S, C> {
   /** Returns the unfinished work at the end of a run, most important first. The list is empty if all work is done. */
   stuck?(world: World<S>, scenario: Scenario): readonly StuckWork[]
   /**
-   * Returns the error, if any, of a function that the scenario defines, such as its map function. It is found from the
-   * final state, but the page shows it at every step.
+   * Returns the error, if any, of a function that the scenario defines, such as its map function. The error is read
+   * from the run's final state, but the page shows it at every step.
    */
   userCodeFailure?(end: World<S>): StuckWork | undefined
 }
@@ -189,7 +191,9 @@ export interface PropertyMilestones {
   readonly lost?: MilestoneRule
 }
 
-/** The text of a run. A protocol has none of its own: `src/narration/` adds it. */
+/**
+ * The sentences and labels that explain a run. They are defined in `src/narration/`, apart from the protocol's logic.
+ */
 export interface ProtocolNarration<S, M> {
   readonly facts?: FactNarration
   /** Returns the milestones of the property with this name, if it has any. */
@@ -199,7 +203,8 @@ export interface ProtocolNarration<S, M> {
   /** Describes a transition of the model checker without running its handler, which may be code that throws. */
   describeTransition?(transition: ModelCheckTransition<M, unknown>, label: (message: M) => string): string
   /**
-   * Narrates a crash that reports no fact, such as which node will detect it. `world` is the system before the crash.
+   * Returns the default narration of a crash, which may say which node will detect it. `world` is the system before the
+   * crash.
    */
   explainCrash?(node: Address, world: World<S>): Sentence | undefined
   /**
@@ -245,7 +250,9 @@ interface ProtocolDisplay {
   parameters?(scenario: Scenario): Readonly<Record<string, string>>
   /** Returns the code that the user can edit, so that the title of an edited run can report a change to it. */
   editableCode?(scenario: Scenario): string
-  /** Names a change to that code which the lab recognizes, such as "Without cache()". It starts the run's title. */
+  /**
+   * If the lab recognizes the user's edit to the code, returns a prefix for the run's title, such as "Without cache()".
+   */
   nameCodeChange?(edited: Scenario, original: Scenario): string | undefined
   /** Returns result fields that describe the scenario itself, such as the names behind its numeric identifiers. */
   legend?(scenario: Scenario): Record<string, unknown>
@@ -259,7 +266,10 @@ export interface LabProtocol<S, M, T, C> extends Protocol<S, M, T, C> {
    * of this protocol use little memory (a few hundred bytes each).
    */
   readonly recordedSteps?: number
-  /** `trace` prints only the changed entries of a field with more values than this. The default is 500. */
+  /**
+   * If a state field has more values than this, the `trace` command prints only its changed entries. The default is
+   * 500.
+   */
   readonly maxWholeTraceValues?: number
   /** Returns a message for the user if a valid scenario needs too much memory to be recorded in the page. */
   describeTooLargeForPage?(scenario: Scenario): string | undefined

@@ -11,14 +11,14 @@ import { runAndTraceEvents } from './runTrace.ts'
  */
 const MAX_REALIGNED_ACTIONS = 200
 
-/** A run is searched for at most this many steps. */
+/** Only this many steps of a run are searched for the event that an action refers to. */
 const MAX_STEPS = 600_000
 
 export interface ScenarioWithRemappedActions {
   readonly scenario: Scenario
   /**
-   * The actions whose event or message no longer exists. They keep their original numbers, as far as the run's length
-   * allows.
+   * The actions whose event or message no longer exists. They keep their step numbers, or move to the last step if the
+   * run is now shorter.
    */
   readonly strays: readonly ScenarioAction[]
 }

@@ -28,7 +28,7 @@ export interface SimulationResult {
 /**
  * Builds the result of a finished run from its final state.
  *
- * @param findViolations Receives the final verdicts.
+ * @param findViolations Given the properties' verdicts in the final state, returns each invariant's first violation.
  */
 export function buildRunResult<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,

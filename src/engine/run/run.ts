@@ -72,14 +72,14 @@ export class ScenarioRun<S, M, T, C> {
   hasMoreSimultaneousCrashes = false
   /** The actions that were due and have had no effect so far, by their indices. */
   readonly #withoutEffect = new Map<number, SkippedAction>()
-  #next = 0
+  #nextPlanned = 0
   /** The remaining instructions of the current action. */
   #ready: Iterator<QueuedInstruction<C>, undefined> | undefined
   /** The next instruction of the current action. It is fetched in advance to detect when the action is finished. */
   #nextReady: QueuedInstruction<C> | undefined
   #urgent: readonly QueuedInstruction<C>[] = []
   #nextUrgent = 0
-  #atOnce = false
+  #isActionTimed = false
   #lastActed_us: Microseconds = 0
   /** The active waits, sorted by end time. */
   #waits: Wait[] = []
@@ -122,7 +122,7 @@ export class ScenarioRun<S, M, T, C> {
 
   /** The scripted actions that have not started yet, in order. User actions are excluded. */
   get planned(): readonly ScenarioAction[] {
-    return this.#planned.slice(this.#next).map(({ action }) => action)
+    return this.#planned.slice(this.#nextPlanned).map(({ action }) => action)
   }
 
   /** The user actions (those with `at_step`) that have not started yet. */
@@ -138,7 +138,7 @@ export class ScenarioRun<S, M, T, C> {
     return this.#urgent[this.#nextUrgent] !== undefined
   }
 
-  /** The protocol's startup instructions that have not run yet. The list is empty while a user action comes first. */
+  /** The protocol's startup instructions that have not run yet. Empty if a user action must run before them. */
   get pendingStartup(): readonly KernelInstruction<C>[] {
     const pending = this.#urgent.slice(this.#nextUrgent)
     return pending[0]?.label.action === undefined ? pending.map(({ instruction }) => instruction) : []
@@ -153,7 +153,7 @@ export class ScenarioRun<S, M, T, C> {
     const notDue = hasEnded
       ? [
           ...started.filter(({ index }) => inProgress.has(index)),
-          ...this.#planned.slice(this.#next),
+          ...this.#planned.slice(this.#nextPlanned),
           ...[...this.#userActionsByStep.values()].flat(),
         ]
       : []
@@ -176,7 +176,7 @@ export class ScenarioRun<S, M, T, C> {
       kernel.isCutOff = true
       return false
     }
-    return this.#runUserActions() || this.#startOnDemand() || this.#runScriptedActions() || this.#continue()
+    return this.#runUserActions() || this.#startMaintenance() || this.#runScriptedActions() || this.#runNextEvent()
   }
 
   /** Runs to the end, or until `limit` steps are done. Returns whether the end was reached. */
@@ -212,11 +212,11 @@ export class ScenarioRun<S, M, T, C> {
       const next = this.#urgent[this.#nextUrgent]
       if (next === undefined) return false
       this.#nextUrgent++
-      if (this.#perform(next)) return true
+      if (this.#executeOrStartWait(next)) return true
     }
   }
 
-  #startOnDemand(): boolean {
+  #startMaintenance(): boolean {
     const instruction = this.kernel.settled
       ? this.#protocol.progress?.whenSettled?.(this.kernel, this.#scenario)
       : undefined
@@ -233,13 +233,13 @@ export class ScenarioRun<S, M, T, C> {
       }
       const ready = this.#nextReady
       if (ready !== undefined) {
-        if (!this.#atOnce && !this.kernel.settled && !this.#shouldStopWaiting) return false
-        const isStep = this.#perform(ready)
+        if (!this.#isActionTimed && !this.kernel.settled && !this.#shouldStopWaiting) return false
+        const isStep = this.#executeOrStartWait(ready)
         this.#nextReady = this.#ready?.next().value
         if (isStep) return true
         continue
       }
-      const planned = this.#planned[this.#next]
+      const planned = this.#planned[this.#nextPlanned]
       if (planned === undefined) return false
       const { action } = planned
       if (action.at_ms !== undefined) {
@@ -247,19 +247,19 @@ export class ScenarioRun<S, M, T, C> {
         if (at_us > this.#until_us || this.kernel.nextDue_us <= at_us) return false
         this.kernel.advanceTo(at_us)
       } else if (!this.kernel.settled && !this.#shouldStopWaiting) return false
-      this.#next++
-      this.#atOnce = action.at_ms !== undefined
+      this.#nextPlanned++
+      this.#isActionTimed = action.at_ms !== undefined
       this.#ready = this.#instructionsFor(planned)
       this.#nextReady = this.#ready.next().value
     }
   }
 
   /** Executes the next pending event, unless the scenario has nothing left to wait for. */
-  #continue(): boolean {
+  #runNextEvent(): boolean {
     const { kernel } = this
     const waitsForTime = this.#until_us !== Number.POSITIVE_INFINITY
     if (waitsForTime && kernel.nextDue_us > this.#until_us) return false
-    if (waitsForTime || this.#waits.length > 0 || this.#next < this.#planned.length) return kernel.step()
+    if (waitsForTime || this.#waits.length > 0 || this.#nextPlanned < this.#planned.length) return kernel.step()
     const isDone = kernel.settled && this.#protocol.progress?.hasUnfinishedWork?.(kernel) !== true
     return !isDone && !this.#shouldStopWaiting && kernel.step()
   }
@@ -271,7 +271,7 @@ export class ScenarioRun<S, M, T, C> {
     )
   }
 
-  #perform({ instruction, label }: QueuedInstruction<C>): boolean {
+  #executeOrStartWait({ instruction, label }: QueuedInstruction<C>): boolean {
     if (instruction.do === 'advance') {
       const { duration_us } = instruction
       this.#waits.push({ until_us: this.kernel.now_us + duration_us, duration_us, label })

@@ -15,7 +15,7 @@ export interface SimulationOptions extends ViolationTrackingOptions {
   readonly onSkippedActions?: (skipped: readonly SkippedAction[]) => void
 }
 
-/** This many steps take a few milliseconds. */
+/** `onProgress` is called each time that this many steps have run, which is every few milliseconds. */
 const PROGRESS_INTERVAL_STEPS = 4096
 
 /** Runs a scenario to its end without recording it, and returns its result. */

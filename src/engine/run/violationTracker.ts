@@ -123,7 +123,7 @@ export function createViolationTracker<S, M, T, C>(
   }
 }
 
-/** Returns a new object that reads the same world. */
+/** Returns the same world as a different object, so that results cached for one object do not apply to the other. */
 function viewOf<S>(world: World<S>): World<S> {
   const { operations, networkPartition } = world
   return {
@@ -136,7 +136,7 @@ function viewOf<S>(world: World<S>): World<S> {
   }
 }
 
-/** Each replay narrows the range of steps by this factor. */
+/** To locate a violation, each replay checks this many evenly spaced steps, which narrows the range by this factor. */
 const CHECKS_PER_REPLAY = 16
 
 /**

@@ -24,7 +24,10 @@ export interface ScenarioAction {
    * `remapUserActionsByEventName` uses this name to find the step again.
    */
   readonly at_event?: string
-  /** A name for this action, such as "N3 recovers". The app’s timeline shows the name at the step in which the action starts. */
+  /**
+   * A name for this action, such as "N3 recovers". The app’s timeline shows the name at the step in which the action
+   * starts.
+   */
   readonly mark?: string
   /** The id by which key steps refer to this action. By default, the text of `mark` is the id. */
   readonly mark_id?: string
@@ -51,7 +54,9 @@ export interface ScenarioKeyStep {
   readonly question?: string
   /** Speaker notes, which the audience does not see. */
   readonly notes?: string
-  /** The parts of the screen to switch on or off: `pseudocode`, `table`, or the name of a layer of the lab's figure. */
+  /**
+   * The parts of the screen to switch on or off: `pseudocode`, `table`, or the name of a toggle in the lab's View menu.
+   */
   readonly show?: Readonly<Record<string, boolean>>
   /** Whether to stop halfway through the step, while its message is still in flight. */
   readonly in_flight?: boolean
@@ -61,9 +66,9 @@ export interface ScenarioKeyStep {
 /** The settings with which a key step shows the logical time diagram. */
 export interface KeyStepLogicalTime {
   readonly timestamps: 'none' | 'lamport' | 'vector'
-  /** The letters of at most two chosen events. */
+  /** At most two events to select in the diagram, each given by the letter that labels it. */
   readonly events?: readonly string[]
-  /** For each node, the number of its events inside the cut. */
+  /** A cut (snapshot line) to draw through the diagram: for each node, the number of its events before the line. */
   readonly cut?: readonly number[]
 }
 
@@ -118,7 +123,10 @@ export interface Scenario<Config = unknown> {
   readonly without?: readonly string[]
   /** Maps the id of each replaced pseudocode line to the name of its variant. */
   readonly instead?: Readonly<Record<string, string>>
-  /** Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at any time and any number of times. */
+  /**
+   * Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at
+   * any time and any number of times.
+   */
   readonly may?: readonly ScenarioAction[]
   readonly until_ms?: number
   /** The outcomes of the nodes' first random choices, in order. Later choices depend on the seed. */
@@ -166,7 +174,7 @@ export function toScenarioDocument(scenario: Scenario): Omit<Scenario, 'files'> 
   return document
 }
 
-/** Notes that the text of the scenario's key steps no longer describes the run from `step` onward. */
+/** Records that the user changed the run at `step`, so the key steps' headlines may be wrong from there on. */
 export function withChangeAtStep(scenario: Scenario, step: number): Scenario {
   const isEarlier = step < (scenario.changed_at_step ?? Number.POSITIVE_INFINITY)
   return scenario.beats !== undefined && isEarlier ? { ...scenario, changed_at_step: step } : scenario

@@ -210,8 +210,8 @@ function areHighBytesIsolated(bytes: Uint8Array): boolean {
 }
 
 /**
- * The Windows-1252 characters 0x80 to 0x9f, which are control characters in Latin-1. Several versions of Node decode
- * Windows-1252 as Latin-1.
+ * The Windows-1252 characters 0x80 to 0x9f. Several versions of Node wrongly decode these bytes as Latin-1 control
+ * characters, so `textOf` corrects them with this table.
  */
 const WINDOWS_1252_CHARACTERS = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
 

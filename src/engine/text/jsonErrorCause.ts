@@ -3,7 +3,7 @@ const CONTEXT_LENGTH = 500
 
 const CURLY_QUOTE = 'Replace the curly quote with a straight quote (").'
 
-/** Common mistakes: patterns for the text before and after the error. The first match counts. */
+/** Common JSON mistakes: patterns for the text before and after the error, and a hint. The first match is used. */
 const CAUSES: readonly (readonly [before: RegExp, after: RegExp, cause: string])[] = [
   [/$/, /^[“”„‘’]/, CURLY_QUOTE],
   // A curly closing quote does not end the string, so the error comes at the next quote or at the end of the line.

@@ -1,6 +1,6 @@
 import type { UrlField } from './urlCodec.ts'
 
-/** The value of a text that the user entered, or an error message that names the invalid entry. */
+/** The result of parsing the user's input: a value, or an error message that quotes the invalid part. */
 export type ParsedInput<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: string }
@@ -13,7 +13,7 @@ export const quoteEntry = (entry: string): string =>
 
 export const invalidInput = (error: string): ParsedInput<never> => ({ ok: false, error })
 
-/** Declares a value in a page's URL that is read by the parser of its form field. */
+/** Declares a URL parameter that is parsed with the same function as the matching form field. */
 export function urlFieldFromParser<Value>(
   defaultValue: Value,
   parse: (text: string) => ParsedInput<Value>,

@@ -20,7 +20,7 @@ export interface NamedIntegers {
   readonly values: number[]
 }
 
-/** No form needs more, and the patterns below would be slow for a whole document. */
+/** Longer pasted text is rejected. No form needs that much, and the regular expressions below would be slow on it. */
 export const MAX_PASTED_CHARACTERS = 10_000
 
 const BULLET = /(?<=^|;)[ \t]*(?:[-*+–—][ \t]|[•◦▪·])/gm
@@ -44,7 +44,7 @@ export function splitPastedList(text: string): string[] {
     .filter((entry) => !/^(|and|&|:?-{3,}:?)$/i.test(entry))
 }
 
-/** A run of digits and commas that could be one number. */
+/** Matches text such as "21,500", which could be one number with a thousands separator or a list of numbers. */
 const COMMA_GROUPS = /(?<![\d.]|\d,)[1-9]\d{0,2}(?:,\d{3})+(?!,?\d)/g
 const hasZeroGroup = (digits: string) => digits.includes(',000')
 
@@ -66,7 +66,9 @@ function joinThousands(text: string, max: number): ParsedInput<string> {
   return unclear === undefined ? { ok: true, value } : askAboutGroups(unclear)
 }
 
-/** Finds numbers that may only count the items, such as a spreadsheet's first column. */
+/**
+ * Returns an error message if some numbers may be row numbers instead of values, as in a spreadsheet's first column.
+ */
 function findItemNumberError(text: string): string | undefined {
   const [marker] = /(?<![\d\p{L}])\d+\.(?=[ \t]+\S)|(?<=^|;)[ \t]*\d+\)(?=[ \t]+\S)/mu.exec(text) ?? []
   if (marker !== undefined)
@@ -84,7 +86,7 @@ const NOUN = /^(?:[nk]|(?:node|key|id|server|position|hashe?|value|vote)s?|at)$/
 /** The nouns that form a label with the next number, as in "key 1". */
 const LABEL_NOUN = /^(?:[nk]|node|key|server)$/i
 const LABEL = /^(?:node|key|n|k)_?(?=-?\d)/i
-/** "N1 10", "key 1 (10)", "10 key1" and "key1,10". */
+/** Matches a label such as "key1" next to its value, as in "N1 10", "key 1 (10)", "10 key1" and "key1,10". */
 const LABEL_BESIDE_NUMBER =
   /\b(?:node|key|server|n|k)[ _]?\d+[ \t|(]+\d|\b\d+[ \t|(]+(?:node|key|server|n|k)[ _]?\d|\b(?:node|key)\d+, ?\d/i
 const NAME_SEPARATOR = /[)"”'’]{0,2}[ \t]*(?:[=-]+>|[:=→@]|\bat\b)/g
@@ -95,7 +97,7 @@ function parseIntegerEntry(entry: string, { min, max }: IntegerRange): ParsedInp
   if (!isBinary && /^(?=.*\d)(?=.*[a-f])[\da-f]{1,8}$/i.test(digits))
     return invalidInput(`${quoteEntry(entry)} is not a whole number. For a hexadecimal number, write 0x${digits}.`)
   const parsed = parsePastedNumber(isBinary ? String(Number(digits)) : digits)
-  // "12.000" could be 12 or 12000.
+  // Also reject text such as "12.000", because it could mean 12 or 12000.
   if (!parsed.ok || !Number.isInteger(parsed.value) || /^\d+\.\d{3}$/.test(digits))
     return invalidInput(`${quoteEntry(entry)} is not a whole number.`)
   return parsed.value < min || parsed.value > max
@@ -103,7 +105,10 @@ function parseIntegerEntry(entry: string, { min, max }: IntegerRange): ParsedInp
     : parsed
 }
 
-/** A `label`, such as "N8" or "key 1", is a number in "N8, N14" but a name in "key 1 12000". */
+/**
+ * One entry of a pasted list. The kind `label` marks an entry such as "N8" or "key 1" whose meaning depends on the rest
+ * of the list: it is a number in "N8, N14", but a name in "key 1 12000".
+ */
 interface ListEntry {
   readonly text: string
   readonly kind: 'number' | 'name' | 'label'

@@ -1,17 +1,20 @@
 import { invalidInput, type ParsedInput, quoteEntry } from './parsedInput.ts'
 
-/** The units that may follow a number, each with its factor. */
+/** The units that may follow a number, such as "MB". Each has a pattern and the factor to multiply the number by. */
 export type NumberUnits = readonly (readonly [pattern: RegExp, factor: number])[]
 
 const MAX_NUMBER_TEXT_LENGTH = 100
 const SUPERSCRIPT = /[⁰¹²³⁴-⁹⁻]+/g
 /** Digits in groups of three, as in "10,000.5", "10 000", "10'000" and the Indian "1,00,000". */
 const GROUPED = /^[1-9]\d{0,2}(?:(?:,\d\d)*(?:,\d{3})+(?:\.\d+)?|(?:[ '’_]\d{3})+(?:[.,]\d+)?)$/
-/** "1.000.000" and "1.000,5". In "1.000", the point is a decimal point. */
+/** Matches points that separate thousands, as in "1.000.000" and "1.000,5". A lone "1.000" is read as a decimal. */
 const GROUPED_WITH_POINTS = /^[1-9]\d{0,2}(?:(?:\.\d{3}){2,}|(?:\.\d{3})+,\d+)$/
 const NUMBER_AND_UNIT = /^([-+]?)(0x[\da-f]+|[.,]?\d(?:[.,'’_ ]?\d)*)(?:\.?e([-+]?\d+)|\^(-?\d+))?[ -]?(.*?)[.,;]?$/i
 
-/** Replaces full-width digits, special spaces and minus signs. Unicode's normalization alone would turn 2⁵ into 25. */
+/**
+ * Converts full-width digits, special spaces and minus signs to ASCII. Superscripts get a "^" first, because Unicode
+ * normalization would otherwise turn 2⁵ into 25.
+ */
 export const normalizePastedText = (text: string): string =>
   text
     .replace(SUPERSCRIPT, '^$&')

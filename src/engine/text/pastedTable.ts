@@ -13,9 +13,15 @@ type PastedRows = (string | undefined)[][]
 
 const NUMBER = /(?<![\p{L}\d])\d+/gu
 const DECIMAL_COMMA = /^\d+,\d+/
-/** Any word in brackets counts as a unit, so that an unknown unit is questioned instead of ignored. */
+/**
+ * Matches the unit in a column title, as in "Memory (GB)". Any word in brackets counts as a unit, so that an unknown
+ * unit causes an error message instead of being ignored.
+ */
 const HEADER_UNIT = /(?<![a-z])(?:[kmgt]i?b|[kmgt]i|[a-z]*bytes|milli[a-z]*)(?![a-z])|%|(?<=[([])[a-z]+(?=[)\]])/i
-/** Brackets around numbers, or a space between two cells, as in "A (1,4)" and "A 1,5 4". */
+/**
+ * Matches a line that has commas but is not CSV, because brackets or spaces separate its cells, as in "A (1,4)" and "A
+ * 1,5 4".
+ */
 const NOT_CSV = /[<⟨〈{:]|[([] *\d|\d +\d|^(?!(?:user|framework|job) )[^,]* \d/iu
 const ANY_UNIT = [[/^\p{L}+$/u, 1]] as const
 const isNumeric = (cell: string) => /^[-+.,]?\d/.test(cell)
@@ -98,7 +104,7 @@ export function parsePastedTable(
   if (lines.length < 2 && (isOneCell || (!only.includes('\t') && parsePastedNumber(only, ANY_UNIT).ok)))
     return undefined
   const { rows: all, delimiter } = splitCells(lines)
-  // A title above the table has only one cell.
+  // Skip any caption above the table. A caption is a line with only one cell and no number.
   const start = all.findIndex((cells) => filled(cells).length > 1 || cells.some(isNumeric))
   const table = all.slice(all[start]?.some(isNumeric) ? 0 : Math.max(0, start))
   const width = table.reduce((widest, { length }) => Math.max(widest, length), 0)

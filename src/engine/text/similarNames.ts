@@ -1,6 +1,6 @@
 /** A longer list of suggestions is not helpful. */
 const MAX_SUGGESTIONS = 3
-/** A shorter substring matches too many names to be useful. */
+/** Names that contain the typed text are suggested only if it is at least this long. Shorter text matches too many. */
 const MIN_SUBSTRING_LENGTH = 3
 /** Longer text is not a misspelled name, and would be slow to compare. */
 const MAX_NAME_LENGTH = 100

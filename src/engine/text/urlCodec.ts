@@ -26,7 +26,7 @@ export interface UrlField<Value> {
   readonly urlName?: string
   /** Returns undefined if the text is invalid. */
   parse(text: string): Value | undefined
-  /** Defaults to `String`. Returns undefined to leave the field out of a query. */
+  /** Converts the value to text; the default is `String`. Returns undefined to leave the field out of the URL. */
   format?(value: Value): string | undefined
   /** The message for an invalid value. `quoted` is the text, shortened to fit in a notice. */
   error?(quoted: string, name: string, text: string): string

@@ -18,7 +18,9 @@ export const NARRATED_LAYERS = {
   quorum: narratedQuorumProtocol,
 } as unknown as Readonly<Record<SubprotocolName, LabProtocol<unknown, unknown, unknown, unknown>>>
 
-/** The store client runs one put for each word, so the timeline shows only how its gets proceed. */
+/**
+ * The store client's milestones that appear on the timeline. Puts are left out, because there is one for every word.
+ */
 const STORE_CLIENT_MILESTONES = ['getOk', 'getFailed', 'getUnavailable', 'getSloppy', 'getRetry']
 
 /** Narrates the facts of the code that connects the layers. */

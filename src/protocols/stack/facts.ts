@@ -9,7 +9,7 @@ import type { QuorumFact } from '../quorum/facts.ts'
  * kinds must differ from the kinds of those labs.
  */
 export type WholeStackFact = FactOf<{
-  /** The nodes of a machine crash one after the other, each in its own step. */
+  /** Reported once for each node of a crashing machine, because these nodes crash in separate steps. */
   machineCrashed: { machine: string; isLastNode: boolean }
 
   slotsRequested: { tasks: readonly string[] }
@@ -39,5 +39,7 @@ export type WholeStackFact = FactOf<{
   sharedKeysMerged: { from: string; copied: readonly string[] }
 }>
 
-/** The facts that a node of the stack can report, as far as the connecting code needs their types. */
+/**
+ * A fact (a handler's report of what happened) from any layer. Chord's are omitted, because no code here reads them.
+ */
 export type FactOfAnyLayer = WholeStackFact | MapReduceFact | MesosFact | QuorumFact

@@ -12,7 +12,10 @@ import { type WholeStackConfig, wholeStackActionSchema, wholeStackConfigSchema }
 import { machineNamesInConfig, parseSubprotocolScenario } from './parts.ts'
 import { wholeStackProperties } from './properties.ts'
 
-/** The limits are low because each word costs a lookup and a put, and each split and each reducer is a Mesos task. */
+/**
+ * The size limits of a scenario. They are low to keep runs short: each distinct word needs a Chord lookup and a put,
+ * and each block and each reducer needs a Mesos task.
+ */
 const LIMITS = { characters: 20_000, words: 200, blocks: 24, reducers: 8, tasks: 100, delay_ms: 100 } as const
 const JOB_PATH = 'config.parts.mapreduce'
 

@@ -36,7 +36,10 @@ export function createMesosLayerRole(lab: AnyRole): AnyRole {
   })
 }
 
-/** Runs the master's handler for a revive message, and adds to its fact whether an offer follows in the same step. */
+/**
+ * Runs the Mesos master's handler for a revive message, with which a framework asks for offers again. For the
+ * narration, it also records whether the master makes an offer in the same step.
+ */
 function runRevive(ctx: LayerHandlerContext, run: (ctx: LayerHandlerContext) => void): void {
   if (ctx.note === undefined) return run(ctx)
   const facts: FactOfAnyLayer[] = []

@@ -26,7 +26,7 @@ export interface KeyValueStoreClientState extends QuorumClientState {
   postponed: StoreRequest[]
   /** The timeout of the current Chord lookup. Null if no lookup is in progress. */
   lookupTimer: TimerId | null
-  /** Index of the machine at whose Chord node lookups start. */
+  /** The index of the machine to which the client sends Chord lookups. After a timeout, it tries the next machine. */
   entry: number
 }
 

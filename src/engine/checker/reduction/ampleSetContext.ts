@@ -6,7 +6,10 @@ import type { TimerHandlerInput } from '../nodeTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import { FIRST_SCRIPT_SLOT, type StateVector } from '../stateVector.ts'
 
-/** The parts of a search that all of its contexts share. `messages` and `timers` cache decoded events by their id. */
+/**
+ * The data that every `LazyAmpleSetContext` of one search shares. `messages` and `timers` cache decoded events by their
+ * id.
+ */
 export interface AmpleSetSource<S, M, T, C> {
   readonly space: StateSpace<S, M, T, C>
   readonly enabled: EnabledTransitions<S, M, T, C>

@@ -4,7 +4,7 @@ import { isSameVector, type StateVector, type TransitionKind } from '../stateVec
 import type { VerdictCache } from '../verdictCache.ts'
 import { type AmpleSetSource, LazyAmpleSetContext } from './ampleSetContext.ts'
 
-/** A chain ends after this many transitions, so that the search can pause and check its limits. */
+/** `runChain` stops after this many transitions, so that the search can pause and check its limits. */
 const MAX_CHAIN_LENGTH = 256
 
 /** Partial-order reduction with the ample sets that a lab chooses (Peled, 1993). */
@@ -24,7 +24,7 @@ export class AmpleSetReducer<S, M, T, C> {
   /** Returns the transitions of the state's ample set, or undefined if all enabled transitions must be tried. */
   select(row: StateVector): TransitionList | undefined {
     const { space, enabled } = this.#source
-    // An immediate message is the only enabled transition, but its state postpones all others like an ample set does.
+    // A message that must arrive immediately postpones all other transitions, so it is treated as an ample set.
     const immediate = enabled.immediateMessage(row)
     if (immediate !== undefined) return { kinds: ['deliver'], targets: [immediate] }
     const events = space.spec.reduction?.ampleSet?.(new LazyAmpleSetContext(this.#source, row))
@@ -39,7 +39,8 @@ export class AmpleSetReducer<S, M, T, C> {
       if (targets.includes(event.id)) continue
       add('message' in event ? 'deliver' : 'fire', event.id)
       if (!('message' in event)) continue
-      // A delivery rules out the loss and the duplication of the same message, so these belong to the set.
+      // A delivered message can no longer be lost or duplicated. These transitions depend on the delivery, so the ample
+      // set must include them.
       if (enabled.budgetLeft(row, 'losses') > 0) add('drop', event.id)
       if (enabled.budgetLeft(row, 'duplicates') > 0) add('duplicate', event.id)
     }
@@ -74,7 +75,7 @@ export class AmpleSetReducer<S, M, T, C> {
       const successors = space.successors.after(row, kind, target)
       const next = successors[0]
       if (next === undefined || successors.length > 1 || isSameVector(next.row, row)) break
-      // The lab has not promised that an immediate message is invisible.
+      // Events of an ample set normally cannot change whether the property holds, but an immediate message can.
       const mayBeVisible = space.spec.reduction?.hasVisibleAmpleEvents || enabled.immediateMessage(row) !== undefined
       if (mayBeVisible && this.#verdicts.findFalse(row) !== this.#verdicts.findFalse(next.row)) break
       path?.push({ row, kind, target, next })

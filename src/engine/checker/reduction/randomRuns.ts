@@ -4,15 +4,15 @@ import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector, TransitionKind } from '../stateVector.ts'
 import type { AmpleSetReducer } from './ampleSets.ts'
 
-/** A search that ends before this many states needs no help. */
+/** Random runs start only after this many states, because a smaller search finishes quickly without them. */
 const STATES_BEFORE_FIRST_RUN = 1500
 const STATES_PER_RUN = 25
 const MAX_RUNS = 400
 const MAX_CHOICES_PER_RUN = 200
 
 /**
- * Follows random runs beside a breadth-first search. That search reaches a long counterexample only after all shorter
- * runs, even if most runs violate the property. A random run can only find a violation, so it never causes `holds`.
+ * Tries random runs during a breadth-first search, to find long counterexamples early. Breadth-first search reaches
+ * them only after trying all shorter runs. A random run can find a violation, but never proves that a property holds.
  */
 export class RandomRunProbe<S, M, T, C> {
   readonly #space: StateSpace<S, M, T, C>

@@ -3,14 +3,17 @@ import type { MemoryBudget } from '../memoryBudget.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector, TransitionKind } from '../stateVector.ts'
 
-/** A state was reached by a local event at `node`. Before that, its parent had covered the first `count` of `covered`. */
+/**
+ * The data from which a state's sleep set is computed. The state was reached from its parent by an event at `node`.
+ * Before that event, the parent had already tried or skipped the first `count` events in `covered`.
+ */
 interface SleepSource {
   readonly covered: readonly number[]
   readonly count: number
   readonly node: number
 }
 
-/** An upper estimate of the heap bytes of one source. */
+/** Returns an upper estimate of the memory that a `SleepSource` takes, in bytes. */
 const bytesOf = (source: SleepSource | undefined): number => (source === undefined ? 0 : 64 + 8 * source.count)
 const BYTES_PER_STATE = 16
 
@@ -30,7 +33,7 @@ export class SleepSetReducer<S, M, T, C> {
   readonly #sources: (SleepSource | undefined)[] = []
   /** The local events that the state being expanded has tried or skipped so far. */
   #covered: number[] = []
-  /** The source for the successors of the transition being tried. */
+  /** The `SleepSource` to store with each new state that the current transition reaches. */
   #current: SleepSource | undefined
 
   constructor(space: StateSpace<S, M, T, C>, memory: MemoryBudget) {
@@ -87,11 +90,11 @@ export class SleepSetReducer<S, M, T, C> {
     const before = row[stateCodec.nodesAt + this.#nodeOf(target)] as number
     const steps = stateCodec.nodeTransitions.steps(before, target)
     for (const { snapshot, effects, sent } of steps) {
-      // The history records the order in which operations start and return.
+      // An event that starts or completes an operation is not local, because the shared history records their order.
       if (effects.length > 0) return false
-      // A timer that changes nothing does not keep a state from being terminal, so the search must see it.
+      // Never skip a timer that changes nothing. The search must try it to find out whether the run ends in this state.
       if (kind === 'fire' && snapshot === before) return false
-      // An immediate message disables all other events.
+      // An event that sends an immediate message is not local, because that message blocks the events at all nodes.
       for (const message of sent) if (stateCodec.takesNoTime(message)) return false
     }
     return steps.length > 0

@@ -4,7 +4,9 @@ import type { StateVector } from '../stateVector.ts'
 import { StateVectorHash } from '../storage/visitedStates.ts'
 import { type AmpleSetSource, LazyAmpleSetContext } from './ampleSetContext.ts'
 
-/** Hashes a state without messages in flight by the lab's key for it. See `ModelCheckSpec.stateKey`. */
+/**
+ * Hashes the string that `ModelCheckSpec.stateKey` returns for a state, so that equivalent states get the same hash.
+ */
 export class StateKeyHasher<S, M, T, C> {
   readonly #source: AmpleSetSource<S, M, T, C>
 

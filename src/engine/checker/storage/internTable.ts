@@ -24,7 +24,7 @@ export class ValueInterningTable<V> {
    * @param earlier A stored value that is similar. A new value shares its unchanged parts with it, to save memory.
    */
   numberOf(value: V, key: unknown = value, earlier?: V): number {
-    // V8 stores an integer of 30 bits without allocating it.
+    // Shorten the hash to 30 bits, because V8 (the JavaScript engine) stores such integers without a heap allocation.
     const hash = hashData(key) >> 2
     const newest = this.#newestByHash.get(hash) ?? NO_ID
     for (let id = newest; id !== NO_ID; id = this.#olderWithSameHash[id] as number)

@@ -10,7 +10,7 @@ export function mixBits(number: number): number {
   return remixed ^ (remixed >>> 16)
 }
 
-/** Longer texts are sampled. A hash only selects the candidates for `isEqualData`, so it may ignore characters. */
+/** In a longer string, only some characters are hashed. This is safe, because values with equal hashes are compared. */
 const MAX_HASHED_CHARACTERS = 64
 
 function hashText(text: string): number {
@@ -30,7 +30,7 @@ export function hashData(value: unknown): number {
     for (let i = 0; i < value.length; i++) hash = mixBits(hash + hashData(value[i]) + 1)
     return hash
   }
-  // A sum does not depend on the order of the fields.
+  // Add up the fields' hashes, so that the order of the fields does not affect the result.
   for (const name in value) {
     const field = value[name]
     if (field !== undefined) hash = (hash + mixBits(hashText(name) ^ mixBits(hashData(field)))) | 0
