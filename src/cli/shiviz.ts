@@ -1,4 +1,4 @@
-import { createShivizLog } from '../engine/logical-time/shivizLog.ts'
+import { createShivizLog } from '../narration/shivizLog.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 import { writeStdout } from './output.ts'
 import { InputError } from './portable/inputError.ts'

@@ -1,6 +1,6 @@
-import type { StepNote } from '../engine/kernel/role.ts'
+import type { StepNote } from '../engine/record/stepNote.ts'
 import { differingEntries } from '../engine/record/difference.ts'
-import { findPseudocodeLine, narrateStepAsText } from '../engine/record/narrate.ts'
+import { findPseudocodeLine, narrateStepAsText } from '../narration/stepSentence.ts'
 import {
   lastPseudocodeLineId,
   type MessageRecord,
@@ -24,7 +24,7 @@ export function createTraceStepFormatter(
   protocol: AnyProtocol,
   scenario: Scenario,
   isFull: boolean,
-): (step: Step<unknown>, sent: readonly SentMessage[]) => TraceStep {
+): (step: Step, sent: readonly SentMessage[]) => TraceStep {
   const listing = protocol.listing(scenario)
   const lines = new Map<string, ReturnType<typeof findPseudocodeLine>>()
   const findLineById = (id: string) => {

@@ -1,5 +1,5 @@
-import type { Sentence } from '../engine/kernel/role.ts'
-import { say } from '../engine/kernel/role.ts'
+import type { Sentence } from '../engine/record/stepNote.ts'
+import { say } from './sentence.ts'
 
 /** A template tag for an explanation that is only a sentence, with no pseudocode line and no message. */
 export const explanation = (...template: Parameters<typeof say>): { says: Sentence } => ({ says: say(...template) })

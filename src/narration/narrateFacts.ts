@@ -1,6 +1,7 @@
 import type { Fact } from '../engine/kernel/fact.ts'
 import type { Milestone } from '../engine/kernel/milestone.ts'
-import type { Address, StepExplanation, StepMark } from '../engine/kernel/role.ts'
+import type { Address } from '../engine/kernel/role.ts'
+import type { StepExplanation, StepMark } from '../engine/record/stepNote.ts'
 import type { FactNarration, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
 
 type FactTable<F extends Fact, Result, Self> = {

@@ -1,6 +1,7 @@
-import type { Address, Sentence } from '../engine/kernel/role.ts'
-import { nodeInSentence } from '../engine/kernel/role.ts'
-import { joinSentences } from './joinSentences.ts'
+import type { Address } from '../engine/kernel/role.ts'
+import type { Sentence } from '../engine/record/stepNote.ts'
+import { nodeInSentence } from './sentence.ts'
+import { joinSentences } from './sentence.ts'
 
 /** Lists several nodes inside a sentence: "w1, w2 and w3". */
 export const nodesInSentence = (names: readonly Address[]): Sentence =>

@@ -1,6 +1,8 @@
-import { type Address, nodeInSentence, type Sentence, sentenceToText } from '../engine/kernel/role.ts'
+import { type Address } from '../engine/kernel/role.ts'
+import { nodeInSentence } from '../narration/sentence.ts'
+import { type Sentence, sentenceToText } from '../engine/record/stepNote.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import { type NarrationLabels, narrateStep } from '../engine/record/narrate.ts'
+import { type NarrationLabels, narrateStep } from '../narration/stepSentence.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 
 /** The approximate number of characters that fit into two lines of narration. */
@@ -10,7 +12,7 @@ const MAX_CAPTION_LENGTH = 140
  * Appends a question such as "What happens next?" if it fits into the caption. Used in Predict mode, where the user
  * guesses the next step.
  */
-function withQuestion(narration: Sentence, { next }: Frame<unknown>): Sentence {
+function withQuestion(narration: Sentence, { next }: Frame): Sentence {
   if (next === undefined) return narration
   const opening = typeof next.node === 'number' ? ' What does node ' : ' What does '
   const question =
@@ -37,7 +39,7 @@ export function captionBeforeFirstStep({ summary, title }: Pick<Scenario, 'summa
  *
  * @param opening the sentence to show before the first step.
  */
-export function captionForFrame(frame: Frame<unknown>, names: NarrationLabels, opening: string): Sentence {
+export function captionForFrame(frame: Frame, names: NarrationLabels, opening: string): Sentence {
   if (frame.last === undefined) return [opening]
   const narration = narrateStep(frame.last, names)
   return frame.revealsFuture ? narration : withQuestion(narration, frame)

@@ -15,7 +15,7 @@ export interface KeyStepSelectionCriteria {
 }
 
 /** Chooses key steps that cover each kind of milestone and are spread over the run. Returns them in order. */
-export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepSelectionCriteria): number[] {
+export function deriveKeySteps(recording: Recording, plan: KeyStepSelectionCriteria): number[] {
   const chosen = new Set(plan.required)
   const start = Math.min(...chosen)
   const milestones = recording.milestones.filter(({ step }) => step > start)
@@ -49,7 +49,7 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepSelec
  * Returns the steps that show the effect of the action at step number `action`. These are that step, the next two
  * milestones, and the step in which the operation started by the action returns.
  */
-export function stepsShowingEffectOfAction(recording: Recording<unknown>, action: number): number[] {
+export function stepsShowingEffectOfAction(recording: Recording, action: number): number[] {
   const milestones = recording.milestones.filter(({ step }) => step > action).slice(0, 2)
   const returned = recording.operationRecords.find(({ invokedStep }) => invokedStep === action)?.returnedStep
   return [action, ...milestones.map(({ step }) => step), returned ?? action].filter((step) => step <= recording.length)

@@ -8,7 +8,7 @@ export interface FirstViolation {
 }
 
 /** Returns the first violation of each safety (`always`) property, ordered by step. */
-export const findFirstViolations = (recording: Recording<unknown>, properties: readonly Property[]): FirstViolation[] =>
+export const findFirstViolations = (recording: Recording, properties: readonly Property[]): FirstViolation[] =>
   properties
     .flatMap((property, i) => {
       if (property.kind !== 'always') return []

@@ -8,12 +8,12 @@ import { type StateFieldChange, type Step, stateChangesOf } from '../engine/reco
  */
 export interface DisplayedStepDetails {
   /** The step that produced this frame. */
-  readonly lastStep: Step<unknown> | undefined
+  readonly lastStep: Step | undefined
   /**
    * The next step, if a message arrives or is lost in it. Undefined in Predict mode, where the user must guess the next
    * step.
    */
-  readonly nextArrival: Step<unknown> | undefined
+  readonly nextArrival: Step | undefined
   /** The state changes made by the last step. */
   readonly changes: readonly StateFieldChange[]
   /**
@@ -23,7 +23,7 @@ export interface DisplayedStepDetails {
   readonly nodes: readonly Address[]
 }
 
-export function getDisplayedStepDetails(frame: Frame<unknown>): DisplayedStepDetails {
+export function getDisplayedStepDetails(frame: Frame): DisplayedStepDetails {
   const { last: done, next } = frame
   const arrives = next?.kind === 'message' || next?.kind === 'lost'
   const coming = arrives && frame.revealsFuture ? next : undefined
@@ -52,7 +52,7 @@ export function getDisplayedStepDetails(frame: Frame<unknown>): DisplayedStepDet
  * Returns the state changes of a step, except changes to the protocol's bookkeeping fields (such as pending requests).
  */
 export function visibleStateChanges(
-  step: Step<unknown>,
+  step: Step,
   { bookkeeping }: Pick<FrameDataSource<unknown>, 'bookkeeping'>,
 ): StateFieldChange[] {
   return stateChangesOf(step).filter(({ field }) => !bookkeeping.includes(field))

@@ -1,5 +1,7 @@
-import type { Address, Sentence, SentenceSegment } from '../engine/kernel/role.ts'
-import { changedValueInSentence, nodeInSentence, sentenceToText } from '../engine/kernel/role.ts'
+import type { Address } from '../engine/kernel/role.ts'
+import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
+import { changedValueInSentence, nodeInSentence } from '../narration/sentence.ts'
+import { sentenceToText } from '../engine/record/stepNote.ts'
 import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
@@ -22,7 +24,7 @@ export interface LocatedKeyStep {
  * @param byEvent whether to also search by event name, which requires naming every event of the run.
  */
 export function locateKeySteps(
-  recording: Recording<unknown>,
+  recording: Recording,
   keySteps: readonly ScenarioKeyStep[],
   byEvent: boolean,
 ): LocatedKeyStep[] {

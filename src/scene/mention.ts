@@ -1,6 +1,6 @@
-import type { Sentence, SentenceSegment } from '../engine/kernel/role.ts'
+import type { Sentence, SentenceSegment } from '../engine/record/stepNote.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import type { NarrationLabels } from '../engine/record/narrate.ts'
+import type { NarrationLabels } from '../narration/stepSentence.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
 import { visibleStateChanges } from './frameFocus.ts'
 
@@ -29,7 +29,7 @@ const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()
 /** Finds what to highlight for a node, call, key or changed value that the narration of a frame mentions. */
 export function findNarrationHighlightTargets(
   { kind, text }: MentionedItem,
-  frame: Frame<unknown>,
+  frame: Frame,
   names: NarrationLabels,
 ): NarrationHighlightTargets {
   const step = frame.last

@@ -1,6 +1,6 @@
 import { isPropertyViolated, type Property } from '../engine/checker/property.ts'
-import { sentenceToText } from '../engine/kernel/role.ts'
-import { findPseudocodeLine } from '../engine/record/narrate.ts'
+import { sentenceToText } from '../engine/record/stepNote.ts'
+import { findPseudocodeLine } from '../narration/stepSentence.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { type PseudocodeProcedure, propertySuiteOf } from '../engine/run/protocol.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
@@ -21,7 +21,7 @@ interface SummaryOptions {
  * of code, crashes, lost messages, unfinished operations and violated invariants.
  */
 export function summarizeRun(
-  recording: Recording<unknown>,
+  recording: Recording,
   protocol: AnyProtocol,
   scenario: Scenario,
   options: SummaryOptions = {},
@@ -60,7 +60,7 @@ function formatChangedLines(
   return `The line “${findPseudocodeLine(listing, first)?.line.text ?? first}” was ${change}.`
 }
 
-function formatFaults({ steps, messages }: Recording<unknown>): string {
+function formatFaults({ steps, messages }: Recording): string {
   const crashed = new Set(steps.filter(({ kind }) => kind === 'crash').map(({ node }) => node)).size
   const lost = messages.filter((message) => message.lost !== undefined).length
   const faults: string[] = []
@@ -70,7 +70,7 @@ function formatFaults({ steps, messages }: Recording<unknown>): string {
 }
 
 function formatInvariants(
-  recording: Recording<unknown>,
+  recording: Recording,
   properties: readonly Property[],
   hidden: readonly string[],
 ): string {
@@ -92,7 +92,7 @@ function formatLabels([first, ...others]: readonly string[]): string {
 }
 
 /** If a function that the user wrote, such as a map function, has failed by the end of the run, returns the error. */
-export function describeUserCodeFailure(protocol: AnyProtocol, recording: Recording<unknown>): string | undefined {
+export function describeUserCodeFailure(protocol: AnyProtocol, recording: Recording): string | undefined {
   const failure = protocol.progress?.userCodeFailure?.(recording.frame(recording.length))
   return failure && sentenceToText(failure.says).replace(/[.]?$/, '.')
 }

@@ -1,14 +1,14 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import { findPseudocodeLine } from '../engine/record/narrate.ts'
+import { findPseudocodeLine } from '../narration/stepSentence.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { lastPseudocodeLineId } from '../engine/record/step.ts'
 import type { PseudocodeProcedure } from '../engine/run/protocol.ts'
-import { groupItemsBy } from './groupItemsBy.ts'
+import { groupItemsBy } from '../engine/groupItemsBy.ts'
 import { messagesMentionedInNarration } from './visibleMessages.ts'
 
-type AnyRecording = Recording<unknown>
+type AnyRecording = Recording
 
 /** A search examines at most this many consecutive steps, so that it never blocks the page. */
 const MAX_SEARCHED_STEPS = 400
@@ -20,7 +20,7 @@ const MAX_SEARCHED_STEPS = 400
 export function searchFramesFromCursor<Found>(
   recording: AnyRecording,
   cursor: number,
-  find: (frame: Frame<unknown>) => Found | undefined,
+  find: (frame: Frame) => Found | undefined,
 ): { readonly step: number; readonly found: Found } | undefined {
   for (let step of [Math.max(cursor, recording.stopAfter(0)), recording.stopAfter(0)]) {
     for (let count = 0; count < MAX_SEARCHED_STEPS; count++) {
@@ -35,7 +35,7 @@ export function searchFramesFromCursor<Found>(
 }
 
 /** Returns a message between two different nodes that the narration of this step mentions. */
-export function suggestMessageToDrop(frame: Frame<unknown>): MessageId | undefined {
+export function suggestMessageToDrop(frame: Frame): MessageId | undefined {
   return messagesMentionedInNarration(frame).find(({ from, to }) => from !== to)?.id
 }
 
@@ -44,7 +44,7 @@ export function suggestMessageToDrop(frame: Frame<unknown>): MessageId | undefin
  * searched.
  */
 export function suggestLineToDisable(
-  { last }: Frame<unknown>,
+  { last }: Frame,
   listing: readonly PseudocodeProcedure[],
   lines: readonly string[],
 ): string | undefined {

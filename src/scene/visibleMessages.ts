@@ -32,7 +32,7 @@ export interface VisibleMessage {
 }
 
 /** Returns the messages that a frame shows: those in flight, in sending order, followed by those just lost. */
-export function visibleMessages(frame: Frame<unknown>): VisibleMessage[] {
+export function visibleMessages(frame: Frame): VisibleMessage[] {
   const narrated = new Set(messagesMentionedInNarration(frame).map(({ id }) => id))
   const arriving = nextArrivingMessage(frame)
   const show = (record: MessageRecord, lost: boolean): VisibleMessage => ({
@@ -49,7 +49,7 @@ export function visibleMessages(frame: Frame<unknown>): VisibleMessage[] {
 }
 
 /** Returns the messages that a frame shows, the most important first. */
-export function messagesByImportance(frame: Frame<unknown>): VisibleMessage[] {
+export function messagesByImportance(frame: Frame): VisibleMessage[] {
   return visibleMessages(frame).sort((a, b) => compareMessageImportance(a.look, b.look))
 }
 
@@ -60,7 +60,7 @@ export function messagesByImportance(frame: Frame<unknown>): VisibleMessage[] {
  * Messages whose arrival is unimportant (`isRoutineStep`), such as regular heartbeats, are normally left out. They are
  * included if the narration quotes a message, such as `ping()`, and the step sent only one kind of message.
  */
-export function messagesMentionedInNarration(frame: Frame<unknown>): MessageRecord[] {
+export function messagesMentionedInNarration(frame: Frame): MessageRecord[] {
   const { last, inFlight, recording, featuredMessages } = frame
   if (featuredMessages) return inFlight.filter(({ id }) => featuredMessages.includes(id))
   if (last === undefined) return []
@@ -77,7 +77,7 @@ export function messagesMentionedInNarration(frame: Frame<unknown>): MessageReco
 }
 
 /** Returns the message that arrives or is lost in the next step, if any. */
-export function nextArrivingMessage({ next }: Frame<unknown>): MessageId | undefined {
+export function nextArrivingMessage({ next }: Frame): MessageId | undefined {
   const ends = next?.kind === 'message' || next?.kind === 'lost' || next?.kind === 'deliver'
   return ends ? (next.messageId ?? undefined) : undefined
 }

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { LOOKUP_SECTION_STEPS, narrateLookupMethod } from '../../src/labs/chord/pages/directory/queries/designSteps.ts'
 import { directoryPageUrlCodec } from '../../src/page-models/chord/directory/directoryState.ts'
 import { computeKeyPlacement, narrateKeyPlacement } from '../../src/page-models/chord/directory/keyPlacement.ts'

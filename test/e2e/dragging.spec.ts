@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { findKeyOwnerChanges, narrateNodeMove } from '../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../src/labs/chord/model/ringSnapshot.ts'
 import { getDisplayedStepDetails } from '../../src/scene/frameFocus.ts'

@@ -1,5 +1,5 @@
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { narrateStepDecision } from '../../src/engine/record/narrate.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
+import { narrateStepDecision } from '../../src/narration/stepSentence.ts'
 import { common } from './locators/common.ts'
 import { SPOILERS } from './locators/exercises.ts'
 import { actions, forms } from './locators/manualActions.ts'

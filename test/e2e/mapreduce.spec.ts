@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { describeFollowedWordEvent } from '../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../src/labs/mapreduce/follow-word/phaseSummaries.ts'

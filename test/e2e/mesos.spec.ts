@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { narrateOfferDraft } from '../../src/labs/mesos/answer/narration.ts'
 import { describeAgentMap } from '../../src/labs/mesos/components/agent-map/summary.ts'
 import { getActiveFrameworkStyles } from '../../src/labs/mesos/model/frameworkStyle.ts'

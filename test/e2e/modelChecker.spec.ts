@@ -1,4 +1,4 @@
-import { findPseudocodeLine } from '../../src/engine/record/narrate.ts'
+import { findPseudocodeLine } from '../../src/narration/stepSentence.ts'
 import { withPseudocodeLineVariant } from '../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../src/features/model-check/counterexampleSearch.ts'
 import { loadProtocol } from '../../src/narration/registry.ts'

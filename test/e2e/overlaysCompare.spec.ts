@@ -1,4 +1,4 @@
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { createLookupScenario } from '../../src/labs/overlays/pages/compare/model/lookupScenario.ts'
 import { describeDhtLookupStep, narrateDhtComparison } from '../../src/labs/overlays/pages/compare/model/narration.ts'
 import { buildDhtNetworks, measureDhtMeanMetrics } from '../../src/page-models/overlays/compare/dhtNetworks.ts'

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from '@playwright/test'
 import { build } from 'vite'
 import { createStaticFileHandler } from '../../src/cli/page.ts'
-import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
 import { validationErrors } from '../support/scenarios.ts'
 import { hashOf, modelOf } from './support/model.ts'
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { explainCorrectAnswer } from '../../src/features/predict/answers.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { common } from './locators/common.ts'

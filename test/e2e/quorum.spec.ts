@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { formatErrorSentences } from '../../src/engine/scenario/validationError.ts'
 import { displayedOperationsAt } from '../../src/labs/quorum/model/displayedOperations.ts'
 import { explainStaleRead, findWriteMissedByRead } from '../../src/labs/quorum/model/missedPut.ts'

@@ -1,4 +1,4 @@
-import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
 import { formatThreadsOutcome } from '../../src/narration/threads/outcomeText.ts'
 import { common } from './locators/common.ts'
 import { threads as ui } from './locators/threads.ts'

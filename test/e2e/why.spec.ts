@@ -1,5 +1,5 @@
 import { CauseAnalyzer } from '../../src/engine/causes/causeAnalyzer.ts'
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { traceCauses, traceEffects } from '../../src/features/why/causalChain.ts'
 import { quorumGlossary } from '../../src/labs/quorum/glossary.ts'
 import { why, whyAnswers } from './locators/analysis.ts'

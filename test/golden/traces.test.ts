@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { isRoutineStep, lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { eventNames } from '../../src/engine/run/eventNames.ts'

@@ -1,5 +1,5 @@
 import { outcomeOfVerdict } from '../../src/engine/checker/property.ts'
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import type { World } from '../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'

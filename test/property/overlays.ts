@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { outcomeOfVerdict } from '../../src/engine/checker/property.ts'
-import { findPseudocodeLine } from '../../src/engine/record/narrate.ts'
+import { findPseudocodeLine } from '../../src/narration/stepSentence.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Step } from '../../src/engine/record/step.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'

@@ -1,6 +1,7 @@
 import { createPropertySuite, verdictFromOffenders } from '../../src/engine/checker/property.ts'
 import { createScenarioMilestone } from '../../src/engine/kernel/milestone.ts'
-import { type Address, messageInSentence, nodeInSentence, say, type TimerId } from '../../src/engine/kernel/role.ts'
+import { type Address, type TimerId } from '../../src/engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, say } from '../../src/narration/sentence.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { narrateFacts } from '../../src/narration/narrateFacts.ts'

@@ -1,5 +1,6 @@
 import { useMemo, useRef } from 'react'
-import { type Address, sentenceToText } from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
 import type { ComparedRunName } from '../../store/compareSide.ts'

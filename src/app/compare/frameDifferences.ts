@@ -25,7 +25,7 @@ const MAX_NODES = 2_000
 const MAX_VALUES_PER_NODE = 12
 const MAX_VALUES = 100
 
-export function diffFrames(runs: BothSides<ComparedRun>, frames: BothSides<Frame<unknown>>): FrameDifferences {
+export function diffFrames(runs: BothSides<ComparedRun>, frames: BothSides<Frame>): FrameDifferences {
   const isSameLab = runs[0].protocol === runs[1].protocol
   const addresses = new Set(frames.flatMap((frame) => frame.addresses.slice(0, MAX_NODES)))
   const found: (DifferingValue & { node: Address; rank: number })[] = []
@@ -53,7 +53,7 @@ export function diffFrames(runs: BothSides<ComparedRun>, frames: BothSides<Frame
 /** Yields the differences of one node. For runs of two different labs, only the node's status can be compared. */
 function* diffNode(
   node: Address,
-  frames: BothSides<Frame<unknown>>,
+  frames: BothSides<Frame>,
   isSameLab: boolean,
   labels?: FieldLabels,
 ): Generator<DifferingValue> {
@@ -69,7 +69,7 @@ function* diffNode(
   yield* diffValues(...states, [], labels)
 }
 
-function diffInvariants(runs: BothSides<ComparedRun>, frames: BothSides<Frame<unknown>>): FrameDifferences['checks'] {
+function diffInvariants(runs: BothSides<ComparedRun>, frames: BothSides<Frame>): FrameDifferences['checks'] {
   const labels = new Map(
     runs.flatMap(({ protocol, scenario }) =>
       propertySuiteOf(protocol, scenario).properties.map(({ name, label }) => [name, label]),
@@ -84,7 +84,7 @@ function diffInvariants(runs: BothSides<ComparedRun>, frames: BothSides<Frame<un
 function getInvariantStatus(
   name: string,
   { protocol, scenario }: ComparedRun,
-  frame: Frame<unknown>,
+  frame: Frame,
 ): ComparedInvariantStatus | undefined {
   const { properties } = propertySuiteOf(protocol, scenario)
   const index = properties.findIndex((property) => property.name === name)

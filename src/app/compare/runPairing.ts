@@ -16,7 +16,7 @@ export interface ComparedRun {
   readonly protocol: AnyProtocol
   /** The scenario, including all user actions. */
   readonly scenario: Scenario
-  readonly recording: Recording<unknown>
+  readonly recording: Recording
 }
 
 /** Two runs aligned on one timeline. */
@@ -106,7 +106,7 @@ interface ActionStart {
  * Returns the step at which each action starts. An action that the user added during the run is left out, unless it has
  * a `mark` (a label on the timeline). It is then aligned like an ordinary event.
  */
-function findActionStarts(stops: readonly Step<unknown>[], actions: readonly ScenarioAction[]): ActionStart[] {
+function findActionStarts(stops: readonly Step[], actions: readonly ScenarioAction[]): ActionStart[] {
   const found = new Map<ScenarioAction, ActionStart>()
   stops.forEach((step, stop) => {
     const action = actions[step.action ?? -1]
@@ -123,7 +123,7 @@ function findActionStarts(stops: readonly Step<unknown>[], actions: readonly Sce
   return [...found.values()]
 }
 
-function getEventKey(step: Step<unknown>, protocol: AnyProtocol): string {
+function getEventKey(step: Step, protocol: AnyProtocol): string {
   const { kind, node, from, input, messageId, lost } = step
   const detail = kind === 'command' ? JSON.stringify(input) : messageId === null ? '' : protocol.label(input)
   return [kind, node, from, lost, protocol.narration?.describeEvent?.(step) ?? detail].join(' ')

@@ -1,5 +1,5 @@
 import { type ReactElement, useState } from 'react'
-import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../engine/logical-time/shivizLog.ts'
+import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../narration/shivizLog.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'

@@ -1,4 +1,4 @@
-import { sentenceToText } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { currentKeyStepHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'

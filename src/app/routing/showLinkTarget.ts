@@ -103,7 +103,7 @@ async function setMode({ link, hasStep }: LinkTarget): Promise<void> {
 async function findLinkedStep(
   event: string | undefined,
   expected: number,
-  recording: Recording<unknown>,
+  recording: Recording,
 ): Promise<number | undefined> {
   await waitUntilRecorded(recording, expected)
   if (event === undefined || event === 'x') return expected
@@ -114,7 +114,7 @@ async function findLinkedStep(
 }
 
 /** Waits until the recording reaches the step, stops, or is replaced by another run. */
-function waitUntilRecorded(recording: Recording<unknown>, step: number): Promise<void> {
+function waitUntilRecorded(recording: Recording, step: number): Promise<void> {
   return whenRunMeetsCondition(
     (opened) => recording.length >= step || opened.recording !== recording || !opened.isRecording,
   )

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { sentenceToText } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { findFirstViolations } from '../../scene/firstViolations.ts'

@@ -1,5 +1,5 @@
 import { type ComponentType, useEffect, useMemo, useState } from 'react'
-import type { Sentence } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass } from '../../engine/run/runFacts.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'

@@ -1,4 +1,5 @@
-import type { Address, StepNote } from '../kernel/role.ts'
+import type { Address } from '../kernel/role.ts'
+import type { StepNote } from '../record/stepNote.ts'
 import { isSameData } from '../record/difference.ts'
 import { produceNextState } from '../record/draft.ts'
 import { lastIndexAtMost, type Recording } from '../record/recording.ts'
@@ -15,11 +16,10 @@ import {
 } from './readTracking.ts'
 import { StateWriteIndex } from './writeIndex.ts'
 
-type AnyStep = Step<unknown>
 
 /** A cause of the step that is being explained: an earlier step whose write to the node's state changed the outcome. */
 export interface OutcomeChangingWrite {
-  readonly step: AnyStep
+  readonly step: Step
   readonly paths: readonly StatePath[]
   /** The node state from which the handler read `paths`. */
   readonly state: unknown
@@ -45,7 +45,7 @@ interface RunFaults {
   readonly length: number
   readonly lostMessages: readonly MessageRecord[]
   /** The steps that partitioned the network or changed a node's status. */
-  readonly steps: readonly AnyStep[]
+  readonly steps: readonly Step[]
 }
 
 /**
@@ -61,7 +61,7 @@ const MAX_CANDIDATES = 12
  * writes, such as those to counters, are ignored.
  */
 export class CauseAnalyzer {
-  readonly #recording: Recording<unknown>
+  readonly #recording: Recording
   readonly #handlers: HandlerRerunExplainer<unknown, unknown, unknown, unknown>
   readonly #writeIndex: StateWriteIndex
   /** Caches the origin of each step: the first step in the chain of messages and timers that led to it. */
@@ -69,7 +69,7 @@ export class CauseAnalyzer {
   #faults: RunFaults | undefined
 
   constructor(
-    recording: Recording<unknown>,
+    recording: Recording,
     protocol: Protocol<unknown, unknown, unknown, unknown>,
     scenario: Scenario,
   ) {
@@ -83,7 +83,7 @@ export class CauseAnalyzer {
    * as uninteresting), the search continues backward. One round of a periodic timer does not count as the cause of the
    * next round.
    */
-  trigger(step: AnyStep): AnyStep | undefined {
+  trigger(step: Step): Step | undefined {
     for (let effect = step; ; ) {
       const cause = this.#recording.step(effect.causedBy ?? 0)
       if (cause === undefined) return undefined
@@ -99,7 +99,7 @@ export class CauseAnalyzer {
    * If a command step sent this step's message, returns the command step. Unlike `trigger`, it also returns routine
    * commands, which are hidden from the user as uninteresting.
    */
-  sendingCommand(step: AnyStep): AnyStep | undefined {
+  sendingCommand(step: Step): Step | undefined {
     const cause = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
     return cause?.kind === 'command' ? cause : undefined
   }
@@ -110,7 +110,7 @@ export class CauseAnalyzer {
    * The step may receive a reply from a routine (hidden) step at another node, such as the result of a memory read in
    * the threads lab. Then the writes that affected the reply are returned too.
    */
-  writers(step: AnyStep): OutcomeChangingWrite[] {
+  writers(step: Step): OutcomeChangingWrite[] {
     const sender = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
     const isAnswer = sender?.kind === 'message' && isRoutineStep(sender)
     const remoteWrites = isAnswer ? this.#writers(sender, 'sent') : []
@@ -122,14 +122,14 @@ export class CauseAnalyzer {
    * step that receives the routine step's reply, if it comes before step `until`. The second choice is the step that
    * triggered the routine step.
    */
-  #visibleStepFor(routine: AnyStep, until: number): AnyStep | undefined {
+  #visibleStepFor(routine: Step, until: number): Step | undefined {
     const replyStep = routine.sent
       .map((id) => this.#recording.step(this.#recording.message(id)?.endStep ?? 0))
       .find((step) => step?.node === routine.from && step.index < until && !isRoutineStep(step))
     return replyStep ?? this.trigger(routine)
   }
 
-  #writers(step: AnyStep, by: 'notes' | 'sent'): OutcomeChangingWrite[] {
+  #writers(step: Step, by: 'notes' | 'sent'): OutcomeChangingWrite[] {
     const actual = this.#rerun(step, step.before)
     if (actual === undefined || step.node === null) return []
     const writers: OutcomeChangingWrite[] = []
@@ -164,7 +164,7 @@ export class CauseAnalyzer {
    * message is ignored if it belongs to the same request as the step, because replies to one request often arrive out
    * of order.
    */
-  missed(step: AnyStep): NotYetReceivedMessage[] {
+  missed(step: Step): NotYetReceivedMessage[] {
     const lost = this.#findFaults().lostMessages.filter(({ endStep }) => endStep <= step.index)
     const inFlight = this.#recording.inFlightAt(step.index).flatMap(({ id }) => this.#recording.message(id) ?? [])
     const missing = [...lost, ...inFlight].filter(({ to, sentStep }) => to === step.node && sentStep < step.index)
@@ -181,7 +181,7 @@ export class CauseAnalyzer {
   }
 
   /** For a step in which a message was lost, returns the earlier crash or network partition that caused the loss. */
-  obstacle({ lost, node, index }: AnyStep): AnyStep | undefined {
+  obstacle({ lost, node, index }: Step): Step | undefined {
     if (lost !== 'partition' && lost !== 'receiverDown') return undefined
     return findLastStep(this.#findFaults().steps, index - 1, (item) =>
       lost === 'partition' ? item.kind === 'partition' : item.node === node && item.statusAfter !== undefined,
@@ -191,7 +191,7 @@ export class CauseAnalyzer {
   /**
    * Returns the last step up to `cursor` that changed the value at `path`, or undefined if the value has never changed.
    */
-  lastWrite(node: Address, path: StatePath, cursor: number): AnyStep | undefined {
+  lastWrite(node: Address, path: StatePath, cursor: number): Step | undefined {
     return findLastStep(
       this.#recording.stateChangingSteps(node),
       cursor,
@@ -256,11 +256,11 @@ export class CauseAnalyzer {
 
 /** Returns the last of `steps` that matches and does not come after step `cursor`. */
 function findLastStep(
-  steps: readonly AnyStep[],
+  steps: readonly Step[],
   cursor: number,
-  matches: (step: AnyStep) => boolean,
-): AnyStep | undefined {
+  matches: (step: Step) => boolean,
+): Step | undefined {
   let position = lastIndexAtMost(steps, cursor, ({ index }) => index)
-  while (position >= 0 && !matches(steps[position] as AnyStep)) position--
+  while (position >= 0 && !matches(steps[position] as Step)) position--
   return steps[position]
 }

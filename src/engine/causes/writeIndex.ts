@@ -4,12 +4,11 @@ import { lastIndexAtMost, type Recording } from '../record/recording.ts'
 import type { Step } from '../record/step.ts'
 import { isArrayOrPlainObject, type StatePath, type TrackedFieldReads } from './readTracking.ts'
 
-type AnyStep = Step<unknown>
 
 /** The steps that changed one part of a node's state, with the same information for the parts inside it. */
 interface PartWrites {
   readonly path: StatePath
-  readonly steps: AnyStep[]
+  readonly steps: Step[]
   /** `steps` is built by filtering the parent part's steps. This counts the parent's steps filtered so far. */
   examined: number
   readonly parts: Map<string, PartWrites>
@@ -31,28 +30,28 @@ const KEY_LIST = '\0keys'
  * indexed when it is first needed, and its index follows a recording that is still growing.
  */
 export class StateWriteIndex {
-  readonly #recording: Recording<unknown>
+  readonly #recording: Recording
   readonly #partsByNode = new Map<Address, Map<string, PartWrites>>()
 
-  constructor(recording: Recording<unknown>) {
+  constructor(recording: Recording) {
     this.#recording = recording
   }
 
   /** Returns the node's last step before step `until` that may have changed something in `reads`. */
-  lastWriteBefore(node: Address, reads: TrackedFieldReads, until: number): AnyStep | undefined {
+  lastWriteBefore(node: Address, reads: TrackedFieldReads, until: number): Step | undefined {
     const parts = this.#partsByNode.get(node) ?? new Map<string, PartWrites>()
     this.#partsByNode.set(node, parts)
-    const steps = this.#recording.stateChangingSteps(node) as AnyStep[]
+    const steps = this.#recording.stateChangingSteps(node) as Step[]
     return lastWrite({ path: [], steps, examined: 0, parts }, reads, until)
   }
 }
 
-function lastWrite(writes: PartWrites, reads: TrackedFieldReads | undefined, until: number): AnyStep | undefined {
+function lastWrite(writes: PartWrites, reads: TrackedFieldReads | undefined, until: number): Step | undefined {
   const { steps, path } = writes
   const last = steps[lastIndexAtMost(steps, until - 1, ({ index }) => index)]
   if (last === undefined || reads === undefined) return last
   if (reads.parts.size > MAX_INDEXED_PARTS || path.length >= MAX_INDEXED_DEPTH) return last
-  let latest: AnyStep | undefined
+  let latest: Step | undefined
   const names = [...reads.parts.keys(), ...(reads.listed ? [KEY_LIST] : [])]
   for (const name of names.length > 0 ? names : [ABSENT_FIELD]) {
     const found = lastWrite(writesToPart(writes, name), reads.parts.get(name), until)
@@ -66,14 +65,14 @@ function writesToPart({ path, steps, parts }: PartWrites, name: string): PartWri
   const part: PartWrites = parts.get(name) ?? { path: [...path, name], steps: [], examined: 0, parts: new Map() }
   parts.set(name, part)
   for (; part.examined < steps.length; part.examined++) {
-    const step = steps[part.examined] as AnyStep
+    const step = steps[part.examined] as Step
     if (changesPath(step, part.path)) part.steps.push(step)
   }
   return part
 }
 
 /** Whether a step replaced the value at `path`, or created or removed a value that encloses it. */
-function changesPath({ before, after }: AnyStep, path: StatePath): boolean {
+function changesPath({ before, after }: Step, path: StatePath): boolean {
   for (const name of path) {
     if (!isArrayOrPlainObject(before) || !isArrayOrPlainObject(after)) break
     if (name === KEY_LIST) return !isSameData(Object.keys(before), Object.keys(after))

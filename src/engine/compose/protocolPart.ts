@@ -78,7 +78,7 @@ function listOperationsOfPart(part: Subprotocol, operations: readonly UserOperat
  * Returns a view of the system that contains only the nodes, messages and operations of one subprotocol. The
  * subprotocol's invariants and results are computed from this view.
  */
-export function worldOfSubprotocol<S>(part: Subprotocol, world: World<unknown>): World<S> {
+export function worldOfSubprotocol<S>(part: Subprotocol, world: World): World<S> {
   const toLocalAddresses = (addresses: readonly Address[]) =>
     addresses.flatMap((address) => part.toLocal(address) ?? [])
   let operations: readonly UserOperation[] | undefined

@@ -3,7 +3,7 @@
  * to milestones by `id`.
  */
 export interface Milestone {
-  /** The name of its entry in the protocol's table of milestones, such as `adopt`. */
+  /** The name of its entry in the lab's table of milestones, such as `adopt`. */
   readonly kind: string
   readonly args: readonly MilestoneArgument[]
   /** The kind with its arguments, such as `adopt(58, 50)`. Stored files contain it, so it never changes. */
@@ -16,28 +16,7 @@ export interface Milestone {
  * An argument of a milestone, such as a node, a key or a count. Do not pass sentences: arguments become part of the id,
  * which must not change when text is reworded.
  */
-type MilestoneArgument = string | number | boolean | null
-
-/** For each kind of milestone, the function that formats its label. */
-type LabelTable = Record<string, (...args: never[]) => string>
-
-type MilestoneFactories<Labels extends LabelTable> = {
-  readonly [Kind in keyof Labels]: (...args: Parameters<Labels[Kind]> & MilestoneArgument[]) => Milestone
-}
-
-/** Turns a protocol's table of labels into functions that create its milestones. */
-export function defineMilestones<Labels extends LabelTable>(labels: Labels): MilestoneFactories<Labels> {
-  const factories = Object.entries(labels).map(([kind, formatLabel]) => [
-    kind,
-    (...args: never[]): Milestone => ({
-      kind,
-      args,
-      id: `${kind}(${args.map(String).join(', ')})`,
-      label: formatLabel(...args),
-    }),
-  ])
-  return Object.fromEntries(factories)
-}
+export type MilestoneArgument = string | number | boolean | null
 
 /** Creates the milestone that a scenario puts on one of its actions with `mark`. */
 export function createScenarioMilestone(label: string, id: string = label): Milestone {

@@ -4,7 +4,7 @@ import { findOperationById, type UserOperation, type World } from './world.ts'
  * Follows the operations of a running world. Each call of the returned function lists the operations that have started
  * or returned since the previous call, in invocation order. It reads only the new and the pending operations.
  */
-export function followOperationChanges(world: Pick<World<unknown>, 'operations'>): () => UserOperation[] {
+export function followOperationChanges(world: Pick<World, 'operations'>): () => UserOperation[] {
   let known = 0
   let pending: UserOperation[] = []
   return () => {

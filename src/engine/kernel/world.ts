@@ -35,7 +35,7 @@ export function findOperationById(operations: readonly UserOperation[], id: Oper
 }
 
 /** A read-only view of the whole system at one moment. Properties, results and views read it. */
-export interface World<S> {
+export interface World<S = unknown> {
   /** The scenario's `config`, for properties that depend on a parameter. Absent outside the run of a scenario. */
   readonly config?: unknown
   readonly now_us: Microseconds

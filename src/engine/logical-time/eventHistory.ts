@@ -49,7 +49,7 @@ export interface EventHistory {
   readonly messages: readonly LogicalMessage[]
 }
 
-type RecordedRun = Pick<Recording<unknown>, 'steps' | 'message' | 'addressesAt'>
+type RecordedRun = Pick<Recording, 'steps' | 'message' | 'addressesAt'>
 type PendingMessage = Omit<LogicalMessage, 'receive'> & { receive: LogicalEvent | undefined }
 
 /** Returns the events of the steps up to `lastStep`. Time and memory grow with the number of events times nodes. */
@@ -114,15 +114,15 @@ export function formatVectorTimestamp(vector: readonly number[]): string {
 }
 
 /** Returns the node at which a step happens. The loss of a message is not an event, because no node notices it. */
-function actingNode(step: Step<unknown>): Address | null {
+function actingNode(step: Step): Address | null {
   return step.kind === 'lost' ? null : step.node
 }
 
-function messagesSentBy(recording: RecordedRun, step: Step<unknown>): MessageRecord[] {
+function messagesSentBy(recording: RecordedRun, step: Step): MessageRecord[] {
   return step.sent.flatMap((id) => recording.message(id) ?? [])
 }
 
-function participatingNodes(recording: RecordedRun, steps: readonly Step<unknown>[]): Address[] {
+function participatingNodes(recording: RecordedRun, steps: readonly Step[]): Address[] {
   const found = new Set<Address>()
   for (const step of steps) {
     const node = actingNode(step)

@@ -35,7 +35,7 @@ export interface FrameDataSource<S> {
 }
 
 /** The world after `cursor` steps of a recording. Nothing is copied: each node's state is looked up on demand. */
-export class Frame<S> implements World<S> {
+export class Frame<S = unknown> implements World<S> {
   readonly recording: FrameDataSource<S>
   readonly cursor: number
   /** Whether views may show what the next step does. False in Predict mode, where the user must guess the next step. */

@@ -11,7 +11,7 @@ import type { Recording } from './recording.ts'
  * run.
  */
 export function findStepNumbersOfKeySteps(
-  recording: Recording<unknown>,
+  recording: Recording,
   keySteps: readonly ScenarioKeyStep[],
   byEvent: boolean,
 ): (number | undefined)[] {
@@ -28,7 +28,7 @@ export function findStepNumbersOfKeySteps(
 
 /** Returns one warning for each key step that a complete recording does not reach. */
 export function unreachedKeyStepWarnings(
-  recording: Recording<unknown>,
+  recording: Recording,
   keySteps: readonly ScenarioKeyStep[],
 ): string[] {
   const steps = findStepNumbersOfKeySteps(recording, keySteps, true)

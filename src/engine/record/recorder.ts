@@ -7,7 +7,8 @@ import {
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
-import type { Address, StepNote } from '../kernel/role.ts'
+import type { Address } from '../kernel/role.ts'
+import type { StepNote } from './stepNote.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { UserOperation } from '../kernel/world.ts'
 import { type Protocol, propertySuiteOf } from '../run/protocol.ts'
@@ -312,7 +313,7 @@ export class Recorder<S, M, T, C> {
 }
 
 /** Returns the verdicts of the last step that was not in the middle of simultaneous crashes. */
-function lastCheckedVerdicts(recording: Recording<unknown>): readonly PropertyVerdict[] {
+function lastCheckedVerdicts(recording: Recording): readonly PropertyVerdict[] {
   const step = recording.steps.findLast(({ verdicts }) => verdicts[0] !== VERDICT_DURING_CRASHES)
   return step?.verdicts ?? recording.initialVerdicts
 }

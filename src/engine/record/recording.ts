@@ -37,7 +37,7 @@ export interface RecordedMilestone extends Milestone {
  * A recorded run. Each step stores only its own changes, so its cost does not depend on the number of nodes. A node's
  * state at any step is found by binary search in the steps that changed that node.
  */
-export class Recording<S> implements FrameDataSource<S> {
+export class Recording<S = unknown> implements FrameDataSource<S> {
   readonly steps: Step<S>[] = []
   readonly messages: MessageRecord[] = []
   readonly timers: TimerRecord[] = []

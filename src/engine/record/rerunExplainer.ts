@@ -1,5 +1,6 @@
 import type { Fact } from '../kernel/fact.ts'
-import type { Address, Behavior, HandlerContext, Sentence, StepNote } from '../kernel/role.ts'
+import type { Address, Behavior, HandlerContext } from '../kernel/role.ts'
+import type { Sentence, StepNote } from './stepNote.ts'
 import type { FactNarration, Protocol } from '../run/protocol.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'

@@ -3,14 +3,15 @@ import type { Fact } from '../kernel/fact.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { LossReason, StepEvent } from '../kernel/observer.ts'
-import type { Address, StepNote } from '../kernel/role.ts'
+import type { Address } from '../kernel/role.ts'
+import type { StepNote } from './stepNote.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import { isSameData } from './difference.ts'
 
 /** One executed event with its effects. Steps count from 1, and step 0 is the initial state. */
-export interface Step<S> extends StepEvent {
+export interface Step<S = unknown> extends StepEvent {
   readonly index: number
   readonly time_us: Microseconds
   /** The facts that the handler reported, in order. */
@@ -118,6 +119,6 @@ export function isRoutineStep<S>(step: Step<S>): boolean {
 }
 
 /** Returns the id of the last pseudocode line that the step reported. */
-export function lastPseudocodeLineId(step: Pick<Step<unknown>, 'notes'>): string | undefined {
+export function lastPseudocodeLineId(step: Pick<Step, 'notes'>): string | undefined {
   return step.notes.findLast((note) => note.line !== undefined)?.line
 }

@@ -1,6 +1,7 @@
 import type { Fact } from '../kernel/fact.ts'
 import type { StepEvent } from '../kernel/observer.ts'
-import type { Address, StepNote } from '../kernel/role.ts'
+import type { Address } from '../kernel/role.ts'
+import type { StepNote } from './stepNote.ts'
 import type { World } from '../kernel/world.ts'
 import type { FactNarration, ProtocolNarration } from '../run/protocol.ts'
 

@@ -1,7 +1,7 @@
 import type { IncrementalChecker, PropertySuite, PropertyVerdict } from '../checker/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
-import type { StepNote } from '../kernel/role.ts'
+import type { StepNote } from './stepNote.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus, UserOperation } from '../kernel/world.ts'
 import { type Protocol, propertySuiteOf } from '../run/protocol.ts'

@@ -16,7 +16,7 @@ interface CheckedStep {
 }
 
 /** Whether a step starts or stops a node, or partitions or heals the network. */
-export function changesTopology({ kind, statusAfter }: Pick<Step<unknown>, 'kind' | 'statusAfter'>): boolean {
+export function changesTopology({ kind, statusAfter }: Pick<Step, 'kind' | 'statusAfter'>): boolean {
   return statusAfter !== undefined || kind === 'partition' || kind === 'heal'
 }
 

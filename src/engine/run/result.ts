@@ -1,5 +1,5 @@
 import type { PropertyOutcome, PropertyVerdict } from '../checker/property.ts'
-import { sentenceToText } from '../kernel/role.ts'
+import { sentenceToText } from '../record/stepNote.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { type ChallengeGoalVerdict, evaluateChallengeGoal } from './goal.ts'

@@ -51,9 +51,9 @@ export function cutAfterStep(history: EventHistory, step: number): EventCut {
 
 // Caches the event history of each recording, so that the figure and the sidebar share it and stepping does not rebuild
 // it.
-const histories = new WeakMap<Recording<unknown>, LimitedHistory & { readonly stepCount: number }>()
+const histories = new WeakMap<Recording, LimitedHistory & { readonly stepCount: number }>()
 
-function limitedHistoryOf(recording: Recording<unknown>, length: number): LimitedHistory {
+function limitedHistoryOf(recording: Recording, length: number): LimitedHistory {
   const stepCount = Math.min(length, MAX_DIAGRAM_STEPS + 1)
   const known = histories.get(recording)
   if (known?.stepCount === stepCount) return known
@@ -64,7 +64,7 @@ function limitedHistoryOf(recording: Recording<unknown>, length: number): Limite
   return limited
 }
 
-function lastStepWithinLimits(recording: Recording<unknown>, length: number): number {
+function lastStepWithinLimits(recording: Recording, length: number): number {
   const steps = recording.steps.slice(0, Math.min(length, MAX_DIAGRAM_STEPS))
   const nodes = new Set<unknown>()
   for (const { index, node, sent } of steps) {

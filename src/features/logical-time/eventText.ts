@@ -1,7 +1,7 @@
 import type { CutVerdict } from '../../engine/logical-time/consistentCut.ts'
 import type { EventHistory, LogicalEvent, LogicalMessage } from '../../engine/logical-time/eventHistory.ts'
 import { causalOrderOf, findCausalPath } from '../../engine/logical-time/happensBefore.ts'
-import type { NarrationLabels } from '../../engine/record/narrate.ts'
+import type { NarrationLabels } from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
@@ -15,7 +15,7 @@ export interface ExplainedAnswer {
 }
 
 export interface RunWithLabels {
-  readonly recording: Recording<unknown>
+  readonly recording: Recording
   readonly protocol: NarrationLabels
 }
 

@@ -1,4 +1,4 @@
-import { sentenceToText } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { explainCorrectAnswer } from './answers.ts'
 import styles from './Quiz.module.css'
 import type { QuizState } from './useQuiz.ts'

@@ -5,7 +5,7 @@ import { jumpToStep, usePlayer } from '../../store/player/player.ts'
 import { mainView } from '../../store/view.ts'
 import type { QuizAnswer } from './answers.ts'
 
-type Run = Recording<unknown>
+type Run = Recording
 
 const NONE: readonly QuizAnswer[] = []
 /** Each branch has its own answers, which are garbage-collected with the branch's recording. */

@@ -1,5 +1,5 @@
-import { sentenceToText } from '../../engine/kernel/role.ts'
-import { findPseudocodeLine } from '../../engine/record/narrate.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import type { QuizChoice, QuizContext, QuizQuestion } from './question.ts'
 
 export interface QuizAnswer {

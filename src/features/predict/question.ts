@@ -1,5 +1,7 @@
-import { type Address, messageInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
-import { findPseudocodeLine, type NarrationLabels } from '../../engine/record/narrate.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
+import { findPseudocodeLine, type NarrationLabels } from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
@@ -41,14 +43,14 @@ export interface QuizQuestion extends QuizQuestionDraft {
 
 /** The run data from which Predict questions are generated. */
 export interface QuizContext<Config = unknown> {
-  readonly recording: Recording<unknown>
+  readonly recording: Recording
   readonly names: NarrationLabels & { readonly display?: { readonly fieldLabels?: FieldLabels } }
   readonly listing: readonly PseudocodeProcedure[]
   readonly config: Config
 }
 
 /** A step in which a node runs a handler, unlike a step such as a network partition. */
-export type StepOnNode = Step<unknown> & { readonly node: Address }
+export type StepOnNode = Step & { readonly node: Address }
 
 /** Generates one kind of question about a step. Returns undefined if that kind does not apply to the step. */
 export type QuestionGenerator<Config = unknown> = (
@@ -66,7 +68,7 @@ export function createQuizChoiceForNode(address: Address, isRight: boolean): Qui
  * which the step ends could reveal the answer.
  */
 export function findProcedureWhereStepBegins(
-  step: Step<unknown>,
+  step: Step,
   { listing }: QuizContext,
 ): PseudocodeProcedure | undefined {
   return findPseudocodeLine(listing, step.notes.find(({ line }) => line !== undefined)?.line ?? '')?.procedure
@@ -82,7 +84,7 @@ export function describeStepTrigger(step: StepOnNode, context: QuizContext): Sen
     : say`${nodeInSentence(step.node)} takes the next step.`
 }
 
-export function messagesSentByStep(step: Step<unknown>, { recording }: QuizContext) {
+export function messagesSentByStep(step: Step, { recording }: QuizContext) {
   return step.sent.flatMap((id) => recording.message(id) ?? [])
 }
 

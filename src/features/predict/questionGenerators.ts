@@ -1,5 +1,6 @@
-import { messageInSentence, say, sentenceToText } from '../../engine/kernel/role.ts'
-import { findPseudocodeLine } from '../../engine/record/narrate.ts'
+import { messageInSentence, say } from '../../narration/sentence.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
 import { formatFieldName } from '../../scene/fieldNames.ts'
 import { visibleStateChanges } from '../../scene/frameFocus.ts'
@@ -16,7 +17,7 @@ import {
 /** Wrong choices are taken from the events within this many steps before and after the question. */
 const NEARBY_STEPS = 12
 
-const stepsNear = ({ index }: Step<unknown>, { recording }: QuizContext) =>
+const stepsNear = ({ index }: Step, { recording }: QuizContext) =>
   recording.steps.slice(Math.max(0, index - NEARBY_STEPS), index + NEARBY_STEPS)
 
 const byName = new Intl.Collator('en', { numeric: true })
@@ -76,7 +77,7 @@ export const generateCodeLineQuestion: QuestionGenerator = (step, context) => {
 export const generateLineResultQuestion: QuestionGenerator = (step, context) => {
   const line = findPseudocodeLine(context.listing, lastPseudocodeLineId(step) ?? '')?.line
   if (line === undefined) return undefined
-  const valuesOf = ({ notes }: Step<unknown>) =>
+  const valuesOf = ({ notes }: Step) =>
     notes.flatMap((note) => (note.line === line.id && note.outcome === undefined ? (note.value ?? []) : []))
   const found = valuesOf(step)
   // Skip the question if its own text already contains the answer.
@@ -90,7 +91,7 @@ export const generateLineResultQuestion: QuestionGenerator = (step, context) => 
 }
 
 export const generateStateChangeQuestion: QuestionGenerator = (step, context) => {
-  const fieldsOf = (one: Step<unknown>) =>
+  const fieldsOf = (one: Step) =>
     visibleStateChanges(one, context.recording).map(({ field }) =>
       formatFieldName(field, context.names.display?.fieldLabels),
     )

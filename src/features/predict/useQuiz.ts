@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from 'react'
-import { narrateStep } from '../../engine/record/narrate.ts'
+import { narrateStep } from '../../narration/stepSentence.ts'
 import { currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'

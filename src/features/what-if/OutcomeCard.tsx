@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, useState } from 'react'
-import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/checker/whatIfOrders.ts'
+import type { DeliveryOrderOutcome, ReorderedMessage } from './deliveryOrders.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { closePanel } from '../../store/panel.ts'
 import { Button } from '../../ui/controls/Button.tsx'

@@ -1,4 +1,4 @@
-import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/checker/whatIfOrders.ts'
+import type { DeliveryOrderOutcome, ReorderedMessage } from './deliveryOrders.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { DataTable } from '../../ui/stage/TableView.tsx'
 import { formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'

@@ -1,5 +1,5 @@
 import { use, useEffect, useMemo, useRef } from 'react'
-import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
+import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'

@@ -1,7 +1,8 @@
 import type { Property } from '../../engine/checker/property.ts'
-import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
-import { errorInSentence, type Sentence } from '../../engine/kernel/role.ts'
-import { groupItemsBy } from '../../scene/groupItemsBy.ts'
+import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
+import { errorInSentence } from '../../narration/sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
+import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 
 /** A group of delivery orders that reach the same milestones and violate the same properties. */
 export interface WhatIfOutcome {

@@ -2,7 +2,7 @@ import {
   DeliveryOrderEnumerator,
   type DeliveryOrderOutcome,
   type ReorderedMessage,
-} from '../../engine/checker/whatIfOrders.ts'
+} from './deliveryOrders.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { prepareScenario } from '../../loading/prepareScenario.ts'

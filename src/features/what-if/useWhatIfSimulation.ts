@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
+import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { useWorkerTask } from '../../ui/hooks/useWorkerTask.ts'
 import type { simulateDeliveryOrders, WhatIfReport } from './simulateOrders.ts'

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
-import { sentenceToText } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'

@@ -1,6 +1,6 @@
 import { ArrowLeft } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { sentenceToText } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { captionForFrame } from '../../scene/caption.ts'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'

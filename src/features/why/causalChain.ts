@@ -1,13 +1,14 @@
 import type { CauseAnalyzer, OutcomeChangingWrite } from '../../engine/causes/causeAnalyzer.ts'
 import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
-import { errorInSentence, type Sentence, type StepNote, say, sentenceToText } from '../../engine/kernel/role.ts'
+import { errorInSentence, say } from '../../narration/sentence.ts'
+import { type Sentence, type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
 import {
   findPseudocodeLine,
   messageNounPhrase,
   type NarrationLabels,
   narrateStep,
   nodeNounPhrase,
-} from '../../engine/record/narrate.ts'
+} from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
@@ -16,7 +17,6 @@ import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { formatShortValue } from './stateValues.ts'
 
-type AnyStep = Step<unknown>
 
 /** One step in a chain of causes or effects in the "Why?" panel. */
 export interface CausalChainEntry {
@@ -43,7 +43,7 @@ export interface CausalChainEntry {
 /** The run data needed to trace causes and effects. */
 export interface CausalAnalysisContext {
   readonly causes: CauseAnalyzer
-  readonly recording: Recording<unknown>
+  readonly recording: Recording
   readonly names: NarrationLabels
   readonly fieldLabels?: FieldLabels
   readonly listing: readonly PseudocodeProcedure[]
@@ -71,12 +71,12 @@ const MAX_WRITERS = 3
  */
 export function* traceCauses(
   run: CausalAnalysisContext,
-  target: AnyStep,
+  target: Step,
   attachment: Partial<CausalChainEntry> = {},
 ): CausalChain {
   const { causes } = run
-  const chain: AnyStep[] = []
-  for (let step: AnyStep | undefined = target; step !== undefined; step = causes.trigger(step)) chain.push(step)
+  const chain: Step[] = []
+  for (let step: Step | undefined = target; step !== undefined; step = causes.trigger(step)) chain.push(step)
   const listed = new Set(chain)
   for (const [i, step] of chain.entries()) {
     const effect = chain[i - 1]
@@ -121,9 +121,9 @@ export function* traceCauses(
 }
 
 /** Yields the later steps that a step triggers or influences, directly or indirectly. */
-export function* traceEffects(run: CausalAnalysisContext, target: AnyStep): CausalChain {
+export function* traceEffects(run: CausalAnalysisContext, target: Step): CausalChain {
   const { causes, recording } = run
-  const reached = new Set<AnyStep | undefined>([target])
+  const reached = new Set<Step | undefined>([target])
   yield createLink(run, target)
   for (const step of recording.steps.slice(target.index, run.horizon)) {
     if (isRoutineStep(step)) continue
@@ -152,7 +152,7 @@ export function* traceEffects(run: CausalAnalysisContext, target: AnyStep): Caus
   }
 }
 
-function* missedMessageLinks(run: CausalAnalysisContext, step: AnyStep): CausalChain {
+function* missedMessageLinks(run: CausalAnalysisContext, step: Step): CausalChain {
   for (const { record, otherwise: notes } of run.causes.missed(step)) {
     const otherwise = describeAlternative(run, step, notes, 'If this message had arrived first: ')
     // Do not reveal the effect of an in-flight message that the user may be about to predict.
@@ -169,7 +169,7 @@ function* missedMessageLinks(run: CausalAnalysisContext, step: AnyStep): CausalC
   }
 }
 
-function createLink({ names, listing }: CausalAnalysisContext, step: AnyStep): CausalChainEntry {
+function createLink({ names, listing }: CausalAnalysisContext, step: Step): CausalChainEntry {
   const valued = step.notes.filter(({ value }) => value !== undefined)
   const conditions = valued.filter(({ outcome }) => outcome !== undefined)
   const found = (conditions.length > 0 ? conditions : valued.slice(0, 1)).map(({ line = '', value, outcome }) => ({
@@ -185,7 +185,7 @@ function createLink({ names, listing }: CausalAnalysisContext, step: AnyStep): C
   }
 }
 
-function describeTrigger({ names, recording }: CausalAnalysisContext, cause: AnyStep, effect: AnyStep): string {
+function describeTrigger({ names, recording }: CausalAnalysisContext, cause: Step, effect: Step): string {
   if (effect.causedBy !== cause.index) return `Triggered step ${formatStepNumber(recording, effect.index)}`
   return effect.kind === 'timer'
     ? `Set the timer that fired in step ${formatStepNumber(recording, effect.index)}`
@@ -195,7 +195,7 @@ function describeTrigger({ names, recording }: CausalAnalysisContext, cause: Any
 function describeWrittenFields(
   { recording, fieldLabels }: CausalAnalysisContext,
   { paths, state }: OutcomeChangingWrite,
-  reader: AnyStep,
+  reader: Step,
 ): string {
   const shown = paths.filter(([field = '']) => !recording.bookkeeping.includes(field))
   const [path] = shown
@@ -213,7 +213,7 @@ function describeWrittenFields(
  */
 function describeAlternative(
   { names }: CausalAnalysisContext,
-  step: AnyStep,
+  step: Step,
   notes: readonly StepNote[] | undefined,
   prefix: string,
 ): Sentence | undefined {

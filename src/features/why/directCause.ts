@@ -1,5 +1,6 @@
-import { type Sentence, say } from '../../engine/kernel/role.ts'
-import { narrateStep, nodeNounPhrase } from '../../engine/record/narrate.ts'
+import { say } from '../../narration/sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
+import { narrateStep, nodeNounPhrase } from '../../narration/stepSentence.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { CausalAnalysisContext } from './causalChain.ts'
@@ -9,7 +10,7 @@ type DirectCauseContext = Pick<CausalAnalysisContext, 'causes' | 'recording' | '
 }
 
 /** Returns the short answer to "Why this step?": the earlier event that led to the step most directly. */
-export function describeDirectCause(step: Step<unknown> | undefined, run: DirectCauseContext): Sentence {
+export function describeDirectCause(step: Step | undefined, run: DirectCauseContext): Sentence {
   if (step === undefined) return ['The run has not started yet. Step forward to see the first event and its cause.']
   const cause = findDirectCause(step, run)
   const work = step.kind === 'timer' ? WORK_DESCRIPTIONS.get(timerKindOf(step)) : undefined
@@ -28,7 +29,7 @@ export function describeDirectCause(step: Step<unknown> | undefined, run: Direct
   ]
 }
 
-const timerKindOf = ({ input }: Step<unknown>): unknown =>
+const timerKindOf = ({ input }: Step): unknown =>
   (input as { readonly kind?: unknown } | null | undefined)?.kind
 
 /**
@@ -53,7 +54,7 @@ const TIMER_NAMES: ReadonlyMap<unknown, string> = new Map([
   ['beat', 'heartbeat'],
 ])
 
-function timerFired(step: Step<unknown>): Sentence {
+function timerFired(step: Step): Sentence {
   const { node } = step
   const name = TIMER_NAMES.get(timerKindOf(step))
   const timer = name === undefined ? 'A timer' : `The ${name} timer`
@@ -65,9 +66,9 @@ function timerFired(step: Step<unknown>): Sentence {
  * none, returns the latest earlier step whose state change affected this step.
  */
 export function findDirectCause(
-  step: Step<unknown>,
+  step: Step,
   { causes, recording }: DirectCauseContext,
-): Step<unknown> | undefined {
+): Step | undefined {
   const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
   if (cause !== undefined || step.kind !== 'message') return cause
   // The message was sent in a step that playback skips, such as a heartbeat. That step is a useful answer only if it

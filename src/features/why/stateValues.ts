@@ -17,7 +17,7 @@ export function formatShortValue(value: unknown): string | undefined {
 }
 
 /** Returns the paths of the values in a node's state that differ from the initial state. */
-export function findChangedStatePaths(frame: Frame<unknown>, node: Address): StatePath[] {
+export function findChangedStatePaths(frame: Frame, node: Address): StatePath[] {
   const differing = (first: unknown, now: unknown, path: StatePath): StatePath[] => {
     if (isSameData(first, now)) return []
     if (!isArrayOrPlainObject(now) || Array.isArray(now) || path.length === MAX_PATH_DEPTH) return [path]

@@ -1,4 +1,4 @@
-import { say } from '../../engine/kernel/role.ts'
+import { say } from '../../narration/sentence.ts'
 import { describeStepTrigger, type QuestionGenerator, type QuizChoice } from '../../features/predict/question.ts'
 import { generateWhoReceivesQuestion } from '../../features/predict/questionGenerators.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'

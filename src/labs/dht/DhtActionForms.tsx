@@ -19,7 +19,7 @@ const MAX_NODE_OPTIONS = 256
 
 interface DhtActionFormsProps {
   bits: number
-  world: World<unknown>
+  world: World
   /** The live nodes that have joined, in ascending order. */
   live: readonly DhtId[]
   selected: DhtId | undefined
@@ -132,12 +132,12 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
   )
 }
 
-export function findLatestLookup({ operations }: World<unknown>): DhtOperation | undefined {
+export function findLatestLookup({ operations }: World): DhtOperation | undefined {
   return operations.map(({ description }) => description as DhtOperation).findLast((item) => item.do === 'lookup')
 }
 
 /** Returns an identifier for a new node: the middle of the widest gap between live nodes. */
-function suggestFreeIdentifier(world: World<unknown>, live: readonly DhtId[], size: number): DhtId {
+function suggestFreeIdentifier(world: World, live: readonly DhtId[], size: number): DhtId {
   let best = { gap: 0, id: 0 }
   live.forEach((id, i) => {
     const next = live[(i + 1) % live.length] as DhtId

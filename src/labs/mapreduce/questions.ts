@@ -1,5 +1,5 @@
 import type { ByteString } from '../../engine/input/utf8.ts'
-import { nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../narration/sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { javaStringHash } from '../../engine/text/javaStringHash.ts'
 import type { QuestionGenerator } from '../../features/predict/question.ts'
@@ -28,7 +28,7 @@ function doneMaps(state: unknown): MapAttempt[] {
   return worker?.role === 'worker' ? Object.values(worker.maps).filter(({ phase }) => phase === 'done') : []
 }
 
-const allDoneMaps = (world: World<unknown>) => world.addresses.flatMap((id) => doneMaps(world.state(id)))
+const allDoneMaps = (world: World) => world.addresses.flatMap((id) => doneMaps(world.state(id)))
 
 /**
  * Returns the keys in the map outputs, sorted by their length times their count, largest first. Long, frequent words

@@ -1,7 +1,7 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
-import { cacheByIdentity } from '../../protocols/mapreduce/reduction/cacheByIdentity.ts'
+import { cacheByIdentity } from '../../protocols/collections.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 
 /** In a large cluster, many heartbeats can lie between two relevant steps, so a backward search goes this far. */

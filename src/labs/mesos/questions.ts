@@ -1,5 +1,6 @@
-import { nodeInSentence, say, sentenceToText } from '../../engine/kernel/role.ts'
-import { narrateStepDecision } from '../../engine/record/narrate.ts'
+import { nodeInSentence, say } from '../../narration/sentence.ts'
+import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { narrateStepDecision } from '../../narration/stepSentence.ts'
 import { createQuizChoiceForNode, messagesSentByStep, type QuestionGenerator } from '../../features/predict/question.ts'
 import { masterAsSentenceSubject } from '../../narration/mesos/phrases.ts'
 import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'

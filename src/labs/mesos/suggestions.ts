@@ -23,7 +23,7 @@ export function rerunWithMesosConfig(description: string, change: (config: Mesos
 }
 
 /** Returns the last step at which a task reaches its agent, among the steps before the first task ends. */
-function firstTasksPlacedStep({ steps }: Recording<unknown>): number {
+function firstTasksPlacedStep({ steps }: Recording): number {
   const kinds = steps.map(({ input }) => kindOfHandlerInput(input))
   return kinds.lastIndexOf('runTask', kinds.indexOf('taskEnds')) + 1 || LAST_STEP
 }

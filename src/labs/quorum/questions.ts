@@ -1,4 +1,4 @@
-import { messageInSentence, say } from '../../engine/kernel/role.ts'
+import { messageInSentence, say } from '../../narration/sentence.ts'
 import {
   createQuizChoiceForNode,
   describeStepTrigger,

@@ -23,7 +23,7 @@ function createTaskBar(task: SparkTask, from: number): GanttTaskBar {
  * Returns one timeline bar for each task that an executor ran. A bar is marked as failed if its task ended without a
  * result.
  */
-function listTaskBars(recording: Recording<unknown>, length: number): GanttTaskBar[] {
+function listTaskBars(recording: Recording, length: number): GanttTaskBar[] {
   const bars: GanttTaskBar[] = []
   const running = new Map<Address, { readonly task: SparkTask; readonly bar: number }>()
   for (const { after, index, node, statusAfter } of recording.steps.slice(0, length) as Step<SparkState>[]) {

@@ -1,4 +1,4 @@
-import { messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, say } from '../../narration/sentence.ts'
 import { lastPseudocodeLineId } from '../../engine/record/step.ts'
 import { findProcedureWhereStepBegins, type QuestionGenerator } from '../../features/predict/question.ts'
 import { generateLineResultQuestion } from '../../features/predict/questionGenerators.ts'

@@ -1,4 +1,4 @@
-import { changedValueInSentence, messageInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import type { CorrectedChordFact } from '../../protocols/chord/facts.ts'
 import { formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'

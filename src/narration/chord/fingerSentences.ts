@@ -1,4 +1,4 @@
-import { changedValueInSentence, messageInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import type { ChordFingerFact } from '../../protocols/chord/facts.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { dhtNodeWithNoun as node, dhtNodeAsSubject as subject } from '../dht/sentences.ts'

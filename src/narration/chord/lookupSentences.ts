@@ -1,12 +1,5 @@
-import {
-  changedValueInSentence,
-  keyInSentence,
-  messageInSentence,
-  type Sentence,
-  type SentenceSegment,
-  type StepExplanation,
-  say,
-} from '../../engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
+import { type Sentence, type SentenceSegment, type StepExplanation } from '../../engine/record/stepNote.ts'
 import type { ChordLookupFact } from '../../protocols/chord/facts.ts'
 import {
   type ChordQuery,

@@ -1,4 +1,5 @@
-import { changedValueInSentence, messageInSentence, type StepExplanation, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
+import { type StepExplanation } from '../../engine/record/stepNote.ts'
 import type { ChordMaintenanceFact } from '../../protocols/chord/facts.ts'
 import { formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'

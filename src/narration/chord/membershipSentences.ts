@@ -1,4 +1,4 @@
-import { changedValueInSentence, messageInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 import type { ChordMembershipFact } from '../../protocols/chord/facts.ts'
 import { chordMessageLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'

@@ -1,4 +1,5 @@
-import { defineMilestones, type Milestone } from '../../engine/kernel/milestone.ts'
+import { type Milestone } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import { formatHopCount } from '../../protocols/dht/lookupResults.ts'
 
 export const chordMilestones = defineMilestones({

@@ -1,4 +1,5 @@
-import { type Sentence, say } from '../../engine/kernel/role.ts'
+import { say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import { type ChordKeyValueStore, formatKeysForLabel, formatNodeIds } from '../../protocols/chord/messages.ts'
 import type { TracedChordHop } from '../../protocols/chord/node/traceHop.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'

@@ -1,4 +1,4 @@
-import { say } from '../../engine/kernel/role.ts'
+import { say } from '../sentence.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordFact } from '../../protocols/chord/facts.ts'
 import { clearChordRequests } from '../../protocols/chord/node/requests.ts'

@@ -1,4 +1,5 @@
-import { keyInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { keyInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'

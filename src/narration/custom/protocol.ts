@@ -1,4 +1,4 @@
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import { loadCustomProtocol } from '../../protocols/custom/protocol.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'
 import { customSentences, describeCustomEvent } from './sentences.ts'

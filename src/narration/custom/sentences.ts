@@ -1,14 +1,9 @@
 import type { StepEvent } from '../../engine/kernel/observer.ts'
-import {
-  type Address,
-  changedValueInSentence,
-  messageInSentence,
-  type Sentence,
-  type StepExplanation,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
+import { type Sentence, type StepExplanation } from '../../engine/record/stepNote.ts'
 import { isSameData } from '../../engine/record/difference.ts'
-import { nodeNounPhrase } from '../../engine/record/narrate.ts'
+import { nodeNounPhrase } from '../stepSentence.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { CustomFact, CustomHandlerRun } from '../../protocols/custom/facts.ts'
@@ -22,7 +17,7 @@ import {
 import type { ProtocolEffect, ProtocolHandlerInput, ProtocolJson } from '../../protocols/custom/runtime/types.ts'
 import type { CustomCommand, CustomNodeState, CustomTimer } from '../../protocols/custom/state.ts'
 import { explanation } from '../explanation.ts'
-import { joinSentences } from '../joinSentences.ts'
+import { joinSentences } from '../sentence.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
 

@@ -1,4 +1,4 @@
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
 import type { FactMarks } from '../narrateFacts.ts'

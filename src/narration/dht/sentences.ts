@@ -1,7 +1,9 @@
-import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { DhtFact } from '../../protocols/dht/facts.ts'
-import { joinSentences } from '../joinSentences.ts'
+import { joinSentences } from '../sentence.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 
 /** Returns "Node 4", for the start of a sentence. */

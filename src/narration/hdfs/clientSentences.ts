@@ -1,4 +1,4 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { HdfsClientFact } from '../../protocols/hdfs/facts.ts'
 import { formatHdfsFailure } from '../../protocols/hdfs/failures.ts'
 import { formatDataSize, formatDataSizeLabel, formatFileSize } from '../../protocols/hdfs/fileData.ts'

@@ -1,4 +1,4 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { PRIMARY_LEASE_DURATION_s } from '../../protocols/hdfs/datanode/recordAppend.ts'
 import type { DatanodeFact } from '../../protocols/hdfs/facts.ts'
 import { type FileData, formatDataSizeLabel } from '../../protocols/hdfs/fileData.ts'

@@ -1,4 +1,4 @@
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { HdfsFact } from '../../protocols/hdfs/facts.ts'
 import type { FactMarks } from '../narrateFacts.ts'
 

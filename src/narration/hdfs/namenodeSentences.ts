@@ -1,10 +1,5 @@
-import {
-  type Address,
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { PRIMARY_LEASE_DURATION_s } from '../../protocols/hdfs/datanode/recordAppend.ts'
 import type { NamenodeFact, ReplicaTransfer } from '../../protocols/hdfs/facts.ts'

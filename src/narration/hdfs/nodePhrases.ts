@@ -1,4 +1,6 @@
-import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../protocols/mapreduce/state.ts'
 
 const isRoleName = (address: Address) =>

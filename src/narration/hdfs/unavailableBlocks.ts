@@ -1,4 +1,4 @@
-import { say } from '../../engine/kernel/role.ts'
+import { say } from '../sentence.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { formatBlockPositionInFile } from '../../protocols/hdfs/text/blockOrdinal.ts'

@@ -1,4 +1,4 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { JobClientFact } from '../../protocols/mapreduce/facts.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../protocols/mapreduce/state.ts'

@@ -1,4 +1,5 @@
-import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { hadoopTaskCounters } from '../../protocols/mapreduce/counters.ts'
 import type { JobMasterFact } from '../../protocols/mapreduce/facts.ts'

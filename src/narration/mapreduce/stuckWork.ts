@@ -1,4 +1,5 @@
-import { type Address, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'

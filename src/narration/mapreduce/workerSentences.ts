@@ -1,11 +1,6 @@
-import {
-  type Address,
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { PREVIEW_LINE_LIMITS } from '../../protocols/mapreduce/constants.ts'
 import type { JobWorkerFact } from '../../protocols/mapreduce/facts.ts'

@@ -1,10 +1,5 @@
-import {
-  type Address,
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { MesosAgentFact, MesosFollowerFact } from '../../protocols/mesos/facts.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { formatResources } from '../../protocols/mesos/resources.ts'

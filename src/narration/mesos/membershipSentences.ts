@@ -1,4 +1,6 @@
-import { type Address, changedValueInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { MesosMembershipFact } from '../../protocols/mesos/facts.ts'
 import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'
 import { ZOOKEEPER_SESSION_TIMEOUT_us } from '../../protocols/mesos/master/leadership.ts'

@@ -1,4 +1,4 @@
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { MesosFact } from '../../protocols/mesos/facts.ts'
 import type { FactMarks } from '../narrateFacts.ts'

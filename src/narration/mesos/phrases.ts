@@ -1,4 +1,6 @@
-import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { formatResources, type Resources, sumResources } from '../../protocols/mesos/resources.ts'
 import type { MesosTaskPlacement } from '../../protocols/mesos/state.ts'

@@ -1,4 +1,5 @@
-import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { MesosFact } from '../../protocols/mesos/facts.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { MAX_MISSED_AGENT_REPORTS } from '../../protocols/mesos/master/agents.ts'

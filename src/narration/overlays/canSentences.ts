@@ -1,4 +1,4 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { CAN_AXES, formatCanPoint, formatCanZone } from '../../protocols/overlays/can/zones.ts'
 import type { CanOverlayFact } from '../../protocols/overlays/facts.ts'

@@ -1,4 +1,4 @@
-import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { KademliaOverlayFact } from '../../protocols/overlays/facts.ts'
 import { getBucketIndex } from '../../protocols/overlays/kademlia/buckets.ts'

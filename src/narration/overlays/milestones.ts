@@ -1,5 +1,5 @@
 import type { Milestone } from '../../engine/kernel/milestone.ts'
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { PropertyMilestones } from '../../engine/run/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { countLookupHops, type DhtLookupResult, formatHopCount } from '../../protocols/dht/lookupResults.ts'

@@ -1,11 +1,5 @@
-import {
-  errorInSentence,
-  keyInSentence,
-  messageInSentence,
-  type Sentence,
-  type SentenceSegment,
-  say,
-} from '../../engine/kernel/role.ts'
+import { errorInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
+import { type Sentence, type SentenceSegment } from '../../engine/record/stepNote.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { formatOverlayKeyOperation } from '../../protocols/overlays/messages.ts'
 import type { OverlayKeyOperation } from '../../protocols/overlays/peer.ts'

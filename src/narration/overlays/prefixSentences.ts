@@ -1,4 +1,4 @@
-import { changedValueInSentence, keyInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { PrefixOverlayFact } from '../../protocols/overlays/facts.ts'
 import { formatIdDigits, sharedPrefixLength } from '../../protocols/overlays/prefix/digits.ts'

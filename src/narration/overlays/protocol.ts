@@ -1,4 +1,4 @@
-import { errorInSentence, say } from '../../engine/kernel/role.ts'
+import { errorInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createDhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
 import { isWrongOverlayAnswer, type OverlayAnswerVerdict } from '../../protocols/overlays/checkAnswer.ts'

@@ -1,10 +1,4 @@
-import {
-  changedValueInSentence,
-  errorInSentence,
-  keyInSentence,
-  messageInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, say } from '../sentence.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { SharedOverlayFact } from '../../protocols/overlays/facts.ts'
 import { formatOverlayKeyOperation, formatOverlayMessage } from '../../protocols/overlays/messages.ts'

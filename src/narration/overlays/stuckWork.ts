@@ -1,4 +1,4 @@
-import { messageInSentence, say } from '../../engine/kernel/role.ts'
+import { messageInSentence, say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'

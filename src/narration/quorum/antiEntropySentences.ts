@@ -1,10 +1,5 @@
-import {
-  changedValueInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { MERKLE_ROOT_PATH } from '../../protocols/quorum/anti-entropy/merkle.ts'
 import type { AntiEntropyCost, AntiEntropyFact, IncomingReplicaWrite } from '../../protocols/quorum/facts.ts'

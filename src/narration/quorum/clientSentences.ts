@@ -1,13 +1,6 @@
-import {
-  type Address,
-  changedValueInSentence,
-  errorInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  type StepExplanation,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence, type StepExplanation } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumClientFact } from '../../protocols/quorum/facts.ts'
 import {

@@ -1,10 +1,4 @@
-import {
-  changedValueInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { LeaderSchemeFact } from '../../protocols/quorum/facts.ts'
 import { formatQuorumMessage, formatReplicaValue } from '../../protocols/quorum/messages.ts'
 import type { FactSentences } from '../narrateFacts.ts'

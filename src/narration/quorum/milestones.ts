@@ -1,4 +1,5 @@
-import { defineMilestones, type Milestone } from '../../engine/kernel/milestone.ts'
+import { type Milestone } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumFact } from '../../protocols/quorum/facts.ts'

@@ -1,20 +1,13 @@
-import {
-  type Address,
-  changedValueInSentence,
-  errorInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { IncomingReplicaWrite } from '../../protocols/quorum/facts.ts'
 import { formatReplicaValue, type QuorumOperationState, type QuorumRequest } from '../../protocols/quorum/messages.ts'
 import type { ReplicaValue, ReplicaValueOrNil } from '../../protocols/quorum/versions.ts'
 import type { QuorumSizeInVotes } from '../../protocols/quorum/votes.ts'
 import { countVotes } from '../../protocols/quorum/votes.ts'
-import { joinSentences } from '../joinSentences.ts'
+import { joinSentences } from '../sentence.ts'
 
 /** A sentence names at most this many replicas. For a longer list, it gives only the count. */
 const MAX_NAMES = 5

@@ -1,4 +1,5 @@
-import { errorInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { errorInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { QuorumFact } from '../../protocols/quorum/facts.ts'
 import { findPutByVersion, type QuorumOperationVerdict } from '../../protocols/quorum/invariants/checkOperation.ts'
@@ -26,7 +27,7 @@ export const narratedQuorumProtocol = withNarration(quorumProtocol, {
  * Returns a clause that says why a get's result is wrong. The client cannot know this, because it sees only its own
  * messages.
  */
-function explainWrongQuorumRead(operation: UserOperation, world: World<unknown>): Sentence | undefined {
+function explainWrongQuorumRead(operation: UserOperation, world: World): Sentence | undefined {
   const { description, judgement } = operation
   const readVerdict = (judgement as QuorumOperationVerdict | undefined)?.get
   if (readVerdict === undefined) return undefined

@@ -1,11 +1,5 @@
-import {
-  changedValueInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type StepExplanation,
-  say,
-} from '../../engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type StepExplanation } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { QuorumReplicaFact } from '../../protocols/quorum/facts.ts'
 import { MAX_HANDOFF_ATTEMPTS } from '../../protocols/quorum/hintedHandoff.ts'

@@ -1,4 +1,6 @@
-import { type Address, keyInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { keyInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'

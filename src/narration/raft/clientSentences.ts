@@ -1,10 +1,4 @@
-import {
-  changedValueInSentence,
-  errorInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { RaftClientFact } from '../../protocols/raft/facts.ts'
 import { formatRaftRequest } from '../../protocols/raft/labels.ts'
 import type { FactSentences } from '../narrateFacts.ts'

@@ -1,12 +1,7 @@
-import {
-  changedValueInSentence,
-  nodeInSentence,
-  type Sentence,
-  type StepExplanation,
-  say,
-} from '../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence, type StepExplanation } from '../../engine/record/stepNote.ts'
 import type { RaftReplicationFact } from '../../protocols/raft/facts.ts'
-import { joinSentences } from '../joinSentences.ts'
+import { joinSentences } from '../sentence.ts'
 import { formatLogEntryRange, formatRaftTermChange, highlightStaleTermCheck, raftMessageInSentence } from './phrases.ts'
 
 type Handled = Extract<RaftReplicationFact, { kind: 'leaderMessageHandled' }>

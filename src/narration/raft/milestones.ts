@@ -1,4 +1,4 @@
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { RaftFact } from '../../protocols/raft/facts.ts'
 import type { FactMarks } from '../narrateFacts.ts'

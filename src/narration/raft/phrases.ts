@@ -1,4 +1,5 @@
-import { messageInSentence, type StepExplanation } from '../../engine/kernel/role.ts'
+import { messageInSentence } from '../sentence.ts'
+import { type StepExplanation } from '../../engine/record/stepNote.ts'
 import type { RaftMajorityCount, RaftTermChange } from '../../protocols/raft/facts.ts'
 import { raftMessageLabel } from '../../protocols/raft/labels.ts'
 import { formatCountTowardMajority } from '../../protocols/raft/log.ts'

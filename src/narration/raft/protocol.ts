@@ -1,4 +1,4 @@
-import { nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import {

@@ -1,4 +1,4 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { RaftBroadcastCause, RaftReplicationFact } from '../../protocols/raft/facts.ts'
 import { formatRaftCommand, formatRaftRequest, raftMessageLabel } from '../../protocols/raft/labels.ts'
 import type { FactSentences } from '../narrateFacts.ts'

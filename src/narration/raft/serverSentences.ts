@@ -1,4 +1,4 @@
-import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { RaftServerFact } from '../../protocols/raft/facts.ts'
 import { encodeRaftCommand } from '../../protocols/raft/labels.ts'
 import type { FactSentences } from '../narrateFacts.ts'

@@ -1,11 +1,11 @@
-import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { SparkDriverFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { SparkTask } from '../../protocols/spark/state.ts'
 import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
 import { explanation } from '../explanation.ts'
-import { joinSentences } from '../joinSentences.ts'
+import { joinSentences } from '../sentence.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import {
   executorInSentence,

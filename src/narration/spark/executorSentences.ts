@@ -1,10 +1,5 @@
-import {
-  changedValueInSentence,
-  errorInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { sumOfField } from '../../protocols/collections.ts'
 import type { SparkExecutorFact } from '../../protocols/spark/facts.ts'
@@ -12,7 +7,7 @@ import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { PlannedPartition, SparkTask } from '../../protocols/spark/state.ts'
 import { findCachedInputOfTask } from '../../protocols/spark/state.ts'
 import { explanation } from '../explanation.ts'
-import { joinSentences } from '../joinSentences.ts'
+import { joinSentences } from '../sentence.ts'
 import type { FactSentences } from '../narrateFacts.ts'
 import {
   executorInSentence,

@@ -1,4 +1,4 @@
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { SparkFact } from '../../protocols/spark/facts.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import type { FactMarks } from '../narrateFacts.ts'

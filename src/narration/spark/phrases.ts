@@ -1,4 +1,6 @@
-import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { Rdd } from '../../protocols/spark/program/types.ts'
 import { SPARK_DRIVER, type SparkTask } from '../../protocols/spark/state.ts'

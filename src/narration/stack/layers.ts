@@ -1,5 +1,6 @@
 import { isSubprotocolFact, type Subprotocol, type SubprotocolFact } from '../../engine/compose/protocolPart.ts'
-import type { Address, StepNote } from '../../engine/kernel/role.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { StepNote } from '../../engine/record/stepNote.ts'
 import type { FactNarration, LabProtocol } from '../../engine/run/protocol.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME, type SubprotocolName } from '../../protocols/stack/addresses.ts'
 import { narratedChordProtocol } from '../chord/protocol.ts'

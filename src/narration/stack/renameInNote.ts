@@ -1,4 +1,5 @@
-import type { Address, Sentence, SentenceSegment, StepNote } from '../../engine/kernel/role.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { Sentence, SentenceSegment, StepNote } from '../../engine/record/stepNote.ts'
 
 /** Returns a copy of a note with another pseudocode line id, and with other names for the nodes in its sentences. */
 export function renameInNote(

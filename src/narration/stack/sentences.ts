@@ -1,11 +1,4 @@
-import {
-  changedValueInSentence,
-  errorInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatShortList } from '../../protocols/mesos/messages.ts'
 import { STORE_CLIENT_ADDRESS } from '../../protocols/stack/addresses.ts'
 import type { WholeStackFact } from '../../protocols/stack/facts.ts'

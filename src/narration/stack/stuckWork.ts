@@ -1,11 +1,11 @@
-import { say } from '../../engine/kernel/role.ts'
+import { say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { formatJobFailure, type JobFailure } from '../../protocols/mapreduce/text/failures.ts'
 import { isMachineUp, machineNamesInWorld, mapReduceLayerOf, WHOLE_STACK_LAYERS } from '../../protocols/stack/layers.ts'
 import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from '../../protocols/stack/properties.ts'
 
-export function findStuckWorkInLayers(world: World<unknown>): StuckWork[] {
+export function findStuckWorkInLayers(world: World): StuckWork[] {
   const { phase, why } = mapReduceLayerOf(world).client
   if (phase === 'idle') return []
   if (phase === 'failed') return [{ says: say`The job has failed: ${formatJobFailure(why as JobFailure)}` }]

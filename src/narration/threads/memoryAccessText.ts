@@ -1,11 +1,6 @@
-import {
-  type Address,
-  changedValueInSentence,
-  errorInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { ThreadsFact } from '../../protocols/threads/facts.ts'
 import { nodesInSentence } from '../nodesInSentence.ts'
 

@@ -1,4 +1,4 @@
-import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import { defineMilestones } from '../defineMilestones.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { ThreadsFact } from '../../protocols/threads/facts.ts'
 import type { ThreadViolation } from '../../protocols/threads/releasedCodes.ts'

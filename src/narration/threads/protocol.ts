@@ -1,4 +1,4 @@
-import { nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../sentence.ts'
 import { threadsProtocol } from '../../protocols/threads/protocol.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
 import { narrateFacts, withNarration } from '../narrateFacts.ts'

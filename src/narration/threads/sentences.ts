@@ -1,11 +1,5 @@
-import {
-  type Address,
-  changedValueInSentence,
-  errorInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { ThreadsFact } from '../../protocols/threads/facts.ts'
 import type { ThreadsMessage } from '../../protocols/threads/state.ts'

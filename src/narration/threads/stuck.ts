@@ -1,4 +1,5 @@
-import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../sentence.ts'
+import { type Sentence } from '../../engine/record/stepNote.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { type ThreadStatus, ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'

@@ -1,4 +1,4 @@
-import { errorInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { errorInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { TiersNodeState } from '../../protocols/tiers/messages.ts'

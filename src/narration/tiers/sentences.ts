@@ -1,12 +1,5 @@
-import {
-  type Address,
-  changedValueInSentence,
-  errorInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import type { MissingReplies, TiersFact } from '../../protocols/tiers/facts.ts'
 import { INDEX_REBUILD_ms } from '../../protocols/tiers/latencies.ts'
 import { formatTiersMessage, type TiersMessage } from '../../protocols/tiers/messages.ts'

@@ -113,7 +113,7 @@ export function generateStageProblem(seed: number): PracticeProblem {
   }
 }
 
-function observeDriver(world: World<unknown>) {
+function observeDriver(world: World) {
   const { rdds, definedRdds, stages, tasks } = sparkDriverOf(world as World<SparkState>)
   return {
     rdds,

@@ -8,7 +8,7 @@ import type { DhtId } from './identifiers.ts'
 import type { CrashOrRecoverAllAction } from './schema.ts'
 
 /** Randomly chooses `percent` of the live nodes, and at least one. The same seed chooses the same nodes. */
-export function pickRandomNodesToCrash(world: World<unknown>, percent: number, seed: number): DhtId[] {
+export function pickRandomNodesToCrash(world: World, percent: number, seed: number): DhtId[] {
   const live = liveDhtNodes(world)
   const count = Math.min(live.length, Math.max(1, Math.round((live.length * percent) / 100)))
   const drawn = pickDistinctRandomIntegers(count, live.length, new RandomStream(seed, 'choices'))
@@ -16,7 +16,7 @@ export function pickRandomNodesToCrash(world: World<unknown>, percent: number, s
 }
 
 /** Crashes several nodes, one per step. */
-function* crashInstructions(nodes: readonly DhtId[], world: World<unknown>): Generator<KernelInstruction<never>> {
+function* crashInstructions(nodes: readonly DhtId[], world: World): Generator<KernelInstruction<never>> {
   const liveBefore = liveDhtNodes(world).length
   for (const node of nodes) {
     const isLast = node === nodes.at(-1)
@@ -26,16 +26,16 @@ function* crashInstructions(nodes: readonly DhtId[], world: World<unknown>): Gen
 }
 
 /** Returns the nodes that an action applies to: one node, or every live node in identifier order. */
-export function actionTargetNodes(node: DhtId | 'all', world: World<unknown>): DhtId[] {
+export function actionTargetNodes(node: DhtId | 'all', world: World): DhtId[] {
   return node === 'all' ? liveDhtNodes(world) : [node]
 }
 
-export function liveDhtNodes(world: World<unknown>): DhtId[] {
+export function liveDhtNodes(world: World): DhtId[] {
   return dhtNodesWithStatus(world, 'up').sort((a, b) => a - b)
 }
 
 /** Returns the nodes that have this status, in the order of their creation. */
-export function dhtNodesWithStatus(world: World<unknown>, status: 'up' | 'crashed'): DhtId[] {
+export function dhtNodesWithStatus(world: World, status: 'up' | 'crashed'): DhtId[] {
   return (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === status)
 }
 
@@ -43,7 +43,7 @@ export function dhtNodesWithStatus(world: World<unknown>, status: 'up' | 'crashe
 export function* startDhtNodeInstructions<const C>(
   node: DhtId,
   command: C,
-  world: World<unknown>,
+  world: World,
 ): Generator<KernelInstruction<C>> {
   if (world.status(node) === 'crashed') yield { do: 'recover', node }
   yield createCommandInstruction(node, command)
@@ -57,7 +57,7 @@ type GetOrPut = { do: 'get'; key: DhtId } | { do: 'put'; key: DhtId; value: stri
  */
 export function sharedDhtInstructions(
   action: CrashOrRecoverAllAction | { do: 'failPart'; percent: number; seed: number } | (GetOrPut & { from: DhtId }),
-  world: World<unknown>,
+  world: World,
 ): Iterable<KernelInstruction<GetOrPut>> {
   switch (action.do) {
     case 'get':

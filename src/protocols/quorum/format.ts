@@ -9,7 +9,7 @@ import {
   validationError,
 } from '../../engine/scenario/validationError.ts'
 import { validateAtMost, validateUnique } from '../formatChecks.ts'
-import { groupIntoMap } from '../groupIntoMap.ts'
+import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { validateQuorumActions } from './validation/validateActions.ts'
@@ -159,7 +159,7 @@ function validateWorkload(
 /** Returns the largest number of puts to a single key. */
 function getMaxPutsPerKey(actions: readonly ScenarioAction[]): number {
   const puts = actions.filter((action) => action.do === 'put')
-  return Math.max(0, ...Array.from(groupIntoMap(puts, ({ key }) => key).values(), ({ length }) => length))
+  return Math.max(0, ...Array.from(groupItemsBy(puts, ({ key }) => key).values(), ({ length }) => length))
 }
 
 /** Formats names as "N1, N2, N3", and abbreviates a long list. */

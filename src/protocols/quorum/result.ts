@@ -21,7 +21,7 @@ export function buildQuorumResult(world: World<QuorumNodeState>): Record<string,
 }
 
 /** Maps each key that an operation has used to its replicas. */
-export function replicasOfUsedKeys({ operations }: World<unknown>): Map<string, readonly QuorumNodeName[]> {
+export function replicasOfUsedKeys({ operations }: World): Map<string, readonly QuorumNodeName[]> {
   return new Map(operations.map(quorumRequestOf).map(({ key, replicas }) => [key, replicas]))
 }
 

@@ -23,18 +23,18 @@ import type { KeyValueStoreReplicaState } from './storeReplica.ts'
 export const WHOLE_STACK_LAYERS = ['mapreduce', 'mesos', 'hdfs', 'chord', 'quorum'] as const
 export type WholeStackLayer = (typeof WHOLE_STACK_LAYERS)[number]
 
-export const machineNamesInWorld = ({ addresses }: World<unknown>): string[] =>
+export const machineNamesInWorld = ({ addresses }: World): string[] =>
   addresses.map((address) => QUORUM_SUBPROTOCOL.toLocal(address)).filter(isMachineName) as string[]
-export const isMachineUp = (world: World<unknown>, machine: string): boolean =>
+export const isMachineUp = (world: World, machine: string): boolean =>
   world.status(MAPREDUCE_SUBPROTOCOL.toGlobal(machine)) === 'up'
-export const mapReduceLayerOf = (world: World<unknown>): MapReduceCluster =>
+export const mapReduceLayerOf = (world: World): MapReduceCluster =>
   mapReduceClusterOf(worldOfSubprotocol<MapReduceState>(MAPREDUCE_SUBPROTOCOL, world))
-export const getStoreReplicaOnMachine = (world: World<unknown>, machine: string): KeyValueStoreReplicaState =>
+export const getStoreReplicaOnMachine = (world: World, machine: string): KeyValueStoreReplicaState =>
   world.state(QUORUM_SUBPROTOCOL.toGlobal(machine)) as KeyValueStoreReplicaState
-export const getStoreClientState = (world: World<unknown>): KeyValueStoreClientState =>
+export const getStoreClientState = (world: World): KeyValueStoreClientState =>
   world.state(STORE_CLIENT_ADDRESS) as KeyValueStoreClientState
 
-export const liveMachinesInRingOrder = (world: World<unknown>): string[] =>
+export const liveMachinesInRingOrder = (world: World): string[] =>
   machineNamesInWorld(world)
     .filter((name) => isMachineUp(world, name))
     .sort((a, b) => ringIdOfMachineOrWord(a) - ringIdOfMachineOrWord(b))
@@ -54,7 +54,7 @@ const listStorePuts = createOperationSummarizer<UserOperation[]>(
 )
 
 /** Returns the words for which a put has been issued, with their counts. */
-export function wordCountsWrittenToStore(world: World<unknown>): Map<string, string> {
+export function wordCountsWrittenToStore(world: World): Map<string, string> {
   const puts = listStorePuts(world.operations).map(({ description }) => description as QuorumRequest & { do: 'put' })
   return new Map(puts.map(({ key, value }) => [key, value]))
 }
@@ -65,7 +65,7 @@ export function wordCountsWrittenToStore(world: World<unknown>): Map<string, str
  * @param isAccepted Whether a stored count is good enough. By default, any count is.
  */
 export function underReplicatedWords(
-  world: World<unknown>,
+  world: World,
   isAccepted: (word: string, count: string) => boolean = () => true,
 ): string[] {
   const ring = liveMachinesInRingOrder(world)
@@ -81,7 +81,7 @@ export function underReplicatedWords(
 }
 
 /** Returns whether a layer still considers a machine alive. */
-export function layerConsidersMachineAlive(world: World<unknown>, layer: WholeStackLayer, machine: string): boolean {
+export function layerConsidersMachineAlive(world: World, layer: WholeStackLayer, machine: string): boolean {
   const others = liveMachinesInRingOrder(world).filter((name) => name !== machine)
   switch (layer) {
     case 'mapreduce':

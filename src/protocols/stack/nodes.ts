@@ -98,7 +98,7 @@ export function createWholeStackNodes(scenario: Scenario, workload: RandomStream
 
 export function* instructionsToStartLayers(
   scenario: Scenario,
-  world: World<unknown>,
+  world: World,
 ): Generator<KernelInstruction<unknown>> {
   for (const part of SUBPROTOCOL_NAMES)
     for (const one of PROTOCOLS_OF_LAYERS[part].script?.startupInstructions?.(

@@ -19,14 +19,14 @@ const MAX_REPAIR_WAIT_us = fromSeconds(180)
  * Returns whether the simulation should stop waiting for repairs, which may retry forever. It never stops while the job
  * client or the store client is waiting, because these have their own timeouts.
  */
-export const shouldStopAwaitingRepairs = (world: World<unknown>, waited_us: number): boolean =>
+export const shouldStopAwaitingRepairs = (world: World, waited_us: number): boolean =>
   waited_us > MAX_REPAIR_WAIT_us &&
   !('patience' in mapReduceLayerOf(world).client) &&
   getStoreClientState(world).errands.length === 0 &&
   world.messagesInFlight(STORE_CLIENT_ADDRESS).length === 0
 
 /** Returns whether any layer still has work to finish, a failure to detect, or a repair to make. */
-export function anyLayerHasPendingWork(world: World<unknown>): boolean {
+export function anyLayerHasPendingWork(world: World): boolean {
   const live = machineNamesInWorld(world).filter((name) => isMachineUp(world, name))
   if (live.length === 0) return false
   return (

@@ -28,7 +28,7 @@ import { PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord } from './parts.ts'
 function propertyOfPart(
   part: SubprotocolName,
   name: string,
-): Property & { check(world: World<unknown>): PropertyVerdict } {
+): Property & { check(world: World): PropertyVerdict } {
   const suite = propertySuiteOf(PROTOCOLS_OF_LAYERS[part], {})
   const { label, meaning, kind, isViolationPermanent } = suite.properties.find(
     (property) => property.name === name,
@@ -55,7 +55,7 @@ export const LAYER_HEALTH_PROPERTIES: Readonly<Record<WholeStackLayer, string>> 
 }
 
 export const wholeStackProperties = createPropertySuite(
-  (world: World<unknown>) => world,
+  (world: World) => world,
   [
     propertyOfPart('mapreduce', 'OutputIsDirectCount'),
     {

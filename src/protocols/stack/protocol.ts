@@ -54,7 +54,7 @@ const stackFieldLabels: Readonly<Record<string, string>> = {
 }
 
 const mapReduceScript = PROTOCOLS_OF_LAYERS.mapreduce.script
-const mapReduceWorld = (world: World<unknown>) => worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world)
+const mapReduceWorld = (world: World) => worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world)
 
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
 export const wholeStackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, unknown> = {
@@ -152,7 +152,7 @@ function checkOperation(operation: UserOperation, world: RunningWorld<unknown>):
   return { ok: (operation.result as DhtLookupResult).owner === findKeyOwner(key, ring) }
 }
 
-function result(world: World<unknown>): Record<string, unknown> {
+function result(world: World): Record<string, unknown> {
   return {
     machines: machineNamesInWorld(world).map((name) => ({
       name,

@@ -1,4 +1,4 @@
-import { groupItemsBy } from '../groupItemsBy.ts'
+import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 
 /** The data needed to lay out a branch: its id, and the step at which it forks from its parent. */
 export interface BranchWithOrigin {

@@ -26,19 +26,19 @@ export interface LaneVisibilityOptions {
  * Returns the node at which a step happens. For a dropped message, returns the receiver, because the lost message is
  * drawn toward the receiver's lane.
  */
-export function nodeOfStep(recording: Recording<unknown>, { kind, node, messageId }: Step<unknown>): Address | null {
+export function nodeOfStep(recording: Recording, { kind, node, messageId }: Step): Address | null {
   return kind === 'drop' && messageId !== null ? (recording.message(messageId)?.to ?? null) : node
 }
 
 /** Returns the nodes involved in a step: the node that takes the step, and the sender of the message. */
-function nodesOf(recording: Recording<unknown>, index: number): Address[] {
+function nodesOf(recording: Recording, index: number): Address[] {
   const step = recording.step(index)
   if (step === undefined) return []
   return [nodeOfStep(recording, step), step.from].filter((node) => node !== null)
 }
 
 /** Returns the nodes involved in the visible steps, starting with the steps nearest to `cursor`. */
-function participants(recording: Recording<unknown>, window: VisibleStepRange, cursor: number): Set<Address> {
+function participants(recording: Recording, window: VisibleStepRange, cursor: number): Set<Address> {
   const found = new Set<Address>()
   const add = (index: number) => {
     if (index < window.first || index > window.last) return
@@ -66,7 +66,7 @@ function participants(recording: Recording<unknown>, window: VisibleStepRange, c
 export function chooseVisibleLanes(
   previous: VisibleLanes | undefined,
   lanes: readonly Address[],
-  recording: Recording<unknown>,
+  recording: Recording,
   window: VisibleStepRange,
   cursor: number,
   limit: LaneVisibilityOptions,

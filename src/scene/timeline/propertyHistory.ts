@@ -16,7 +16,7 @@ export interface PropertyStatusChange {
 
 /** Returns all verdict changes of property number `index` in a recording, in order. */
 export function findPropertyStatusChanges(
-  recording: Recording<unknown>,
+  recording: Recording,
   { kind }: Property,
   index: number,
 ): PropertyStatusChange[] {

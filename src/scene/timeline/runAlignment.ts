@@ -15,7 +15,7 @@ export type StepsGroupedByAction = readonly (readonly number[])[]
  * run.
  */
 export function splitRunByActions(
-  recording: Recording<unknown>,
+  recording: Recording,
   actions: readonly ScenarioAction[],
 ): StepsGroupedByAction {
   const partOf = new Map<number, number>()

@@ -213,7 +213,7 @@ export function laneSpacing([first = 0, second]: readonly number[], fallback: nu
  * messages that involve other nodes are omitted.
  */
 export function layOutSpaceTimeDiagram(
-  recording: Recording<unknown>,
+  recording: Recording,
   extent: RecordedLengthAndStatus,
   addresses: readonly Address[],
   axis: StepAxis,
@@ -237,7 +237,7 @@ export function layOutSpaceTimeDiagram(
   const events: EventMarker[] = []
   const world: NetworkEventMarker[] = []
   for (let index = Math.max(1, axis.first); index <= last; index++) {
-    const step = recording.step(index) as Step<unknown>
+    const step = recording.step(index) as Step
     if (isRoutineStep(step)) continue
     if (step.kind === 'partition' || step.kind === 'heal') {
       world.push({ step: index, kind: step.kind, x: axis.x(index) })
@@ -260,7 +260,7 @@ export function layOutSpaceTimeDiagram(
  * Whether a step changed its node's state. Status changes are ignored, because crashes and recoveries have their own
  * glyphs.
  */
-function isChange(step: Step<unknown>, recording: Recording<unknown>): boolean {
+function isChange(step: Step, recording: Recording): boolean {
   return step.before !== step.after && visibleStateChanges(step, recording).some(({ field }) => field !== 'status')
 }
 
@@ -268,13 +268,13 @@ function isChange(step: Step<unknown>, recording: Recording<unknown>): boolean {
  * Whether step `index` is a background event, such as a regular heartbeat. Messages that arrive in such steps are not
  * drawn.
  */
-function isRoutineAt(recording: Recording<unknown>, index: number): boolean {
+function isRoutineAt(recording: Recording, index: number): boolean {
   const step = recording.step(index)
   return step !== undefined && isRoutineStep(step)
 }
 
 /** Returns the messages that are in flight at step `first`, followed by those sent up to step `last`. */
-export function messagesInStepRange(recording: Recording<unknown>, { first, last }: VisibleStepRange): MessageRecord[] {
+export function messagesInStepRange(recording: Recording, { first, last }: VisibleStepRange): MessageRecord[] {
   const before = recording.inFlightAt(Math.min(first, recording.length)).filter(({ sentStep }) => sentStep < first)
   return [...before, ...sliceByKeyRange(recording.messages, first, last, ({ sentStep }) => sentStep)]
 }
@@ -336,7 +336,7 @@ const GLYPHS: Partial<Record<StepKind, EventGlyph>> = {
   deliver: 'dot',
 }
 
-function glyphOf({ kind, statusAfter }: Step<unknown>): EventGlyph | undefined {
+function glyphOf({ kind, statusAfter }: Step): EventGlyph | undefined {
   return GLYPHS[kind] === 'dot' && statusAfter === 'stopped' ? 'cross' : GLYPHS[kind]
 }
 
@@ -398,7 +398,7 @@ function headPath(origin: Point, to: Point, scale: number): string {
 }
 
 function laneSegments(
-  recording: Recording<unknown>,
+  recording: Recording,
   address: Address,
   window: VisibleStepRange,
   axis: StepAxis,

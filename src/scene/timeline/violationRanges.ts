@@ -16,7 +16,7 @@ export interface ViolationRange {
  * @param hidden the names of the properties that do not apply to this run.
  */
 export function findViolationRanges(
-  recording: Recording<unknown>,
+  recording: Recording,
   properties: readonly Property[],
   { first, last }: VisibleStepRange,
   config: unknown,

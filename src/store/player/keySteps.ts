@@ -1,5 +1,5 @@
-import type { Sentence } from '../../engine/kernel/role.ts'
-import { narrateStepAsText } from '../../engine/record/narrate.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
+import { narrateStepAsText } from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/runFacts.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
@@ -28,7 +28,7 @@ interface CacheEntry {
  * Caches the key steps of each recording. An entry becomes outdated when more steps are recorded, so it also stores the
  * recording's length.
  */
-const cache = new WeakMap<Recording<unknown>, CacheEntry>()
+const cache = new WeakMap<Recording, CacheEntry>()
 
 const NONE: readonly LocatedKeyStep[] = []
 

@@ -151,7 +151,7 @@ export class BranchTree {
   }
 
   /** Returns the recording of a branch, or undefined if the branch has not been shown yet. */
-  recording(id: BranchId): Recording<unknown> | undefined {
+  recording(id: BranchId): Recording | undefined {
     return this.#recorders.get(this.branch(id))?.recording
   }
 

@@ -1,4 +1,4 @@
-import { findPseudocodeLine } from '../../engine/record/narrate.ts'
+import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 

@@ -88,7 +88,7 @@ export interface SessionState {
   refreshFrame: () => void
 }
 
-const frameOf = (recording: Recording<unknown>, cursor: number) =>
+const frameOf = (recording: Recording, cursor: number) =>
   recording.frame(cursor, mainView.getState().revealsFuture)
 
 /**

@@ -1,4 +1,4 @@
-import { groupItemsBy } from '../../scene/groupItemsBy.ts'
+import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 
 /** The definition of one axis of a chart. */
 export interface ChartAxis {

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Sentence } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { type ExerciseScenario, openExerciseRun } from '../../store/url/openExerciseRun.ts'
 import { Button } from '../controls/Button.tsx'

@@ -14,7 +14,7 @@ import styles from './InvariantsPane.module.css'
 
 interface InvariantsPaneProps {
   hidden?: readonly string[]
-  formatViolation?: (property: string, frame: Frame<unknown>, where: readonly Address[]) => string | undefined
+  formatViolation?: (property: string, frame: Frame, where: readonly Address[]) => string | undefined
   explainedBy?: Readonly<Record<string, PaneId>>
 }
 

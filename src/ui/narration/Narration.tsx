@@ -1,5 +1,5 @@
 import { useContext } from 'react'
-import { type Sentence, type SentenceSegment, sentenceToText } from '../../engine/kernel/role.ts'
+import { type Sentence, type SentenceSegment, sentenceToText } from '../../engine/record/stepNote.ts'
 import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { sentenceSegmentToMentionedItem } from '../../scene/mention.ts'
 import { TextWithGlossaryTerms } from '../highlight/TextWithGlossaryTerms.tsx'

@@ -1,5 +1,5 @@
 import { createContext } from 'react'
-import type { Sentence } from '../../engine/kernel/role.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 
 // This context has its own file, so that the initial bundle can import it without loading Narration.tsx.
 

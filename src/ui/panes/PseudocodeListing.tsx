@@ -1,6 +1,7 @@
 import { memo, useEffect, useRef } from 'react'
-import type { Address, StepNote } from '../../engine/kernel/role.ts'
-import { findPseudocodeLine } from '../../engine/record/narrate.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { StepNote } from '../../engine/record/stepNote.ts'
+import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
 import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
@@ -11,7 +12,7 @@ import { FeatureSlot } from '../slots.tsx'
 import { useEditOptionsOfCodeLine } from './lineVariant.ts'
 import styles from './PseudocodeListing.module.css'
 
-type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
+type ListedStep = Pick<Step, 'node' | 'notes'>
 
 /**
  * Maps a line id to the nodes that are paused at that line, as threads can be. If a lab provides this map, all
@@ -165,7 +166,7 @@ function shortenValue(value: string, lineText: string): string {
 function goToNextRunOf(line: string): void {
   const opened = getVisibleRun()
   if (opened === undefined) return
-  const runs = (step: Step<unknown>) => step.notes.some((note) => note.line === line)
+  const runs = (step: Step) => step.notes.some((note) => note.line === line)
   const { steps } = opened.recording
   const found = steps.slice(opened.cursor).find(runs) ?? steps.find(runs)
   if (found !== undefined) jumpToStep(found.index)

@@ -41,7 +41,7 @@ export function NetworkPartitionForm({
   healHint,
   ...form
 }: {
-  world: World<unknown>
+  world: World
   /** The label of the list of nodes. */
   prompt: string
   initialSide: readonly (Address | undefined)[]

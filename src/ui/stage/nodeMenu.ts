@@ -24,7 +24,7 @@ export function createActionMenuItem(label: string, hint: string, action: Scenar
  * @param withLabItems adds the lab's own items around the Crash item. It is called only for a node that is up.
  */
 export function buildNodeMenu(
-  world: Pick<World<unknown>, 'status'>,
+  world: Pick<World, 'status'>,
   node: Address,
   hints: { readonly crash: string; readonly recover: string },
   withLabItems = (crash: MenuItem): MenuItem[] => [crash],

@@ -1,4 +1,4 @@
-import type { NarrationLabels } from '../../engine/record/narrate.ts'
+import type { NarrationLabels } from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { splitCamelCase } from '../../scene/fieldNames.ts'
@@ -7,7 +7,7 @@ import { splitCamelCase } from '../../scene/fieldNames.ts'
 export function describeUserAction(
   action: ScenarioAction,
   names: NarrationLabels,
-  recording: Recording<unknown> | undefined,
+  recording: Recording | undefined,
 ): string {
   const { do: verb, message, ms } = action
   if (verb === 'steady') return 'stop random message loss'

@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import { describeMessageLoss, type NarrationLabels } from '../../engine/record/narrate.ts'
+import { describeMessageLoss, type NarrationLabels } from '../../narration/stepSentence.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -38,7 +38,7 @@ export function formatInFlightCount(inFlight: number): string {
 }
 
 /** Describes the kind of event in a step and the node at which it happens. */
-export function describeStepEvent(step: Step<unknown>, names: NarrationLabels): string {
+export function describeStepEvent(step: Step, names: NarrationLabels): string {
   const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
   const customText = names.narration?.describeEvent?.(step)
   if (customText !== undefined) return customText
@@ -117,7 +117,7 @@ export function describeMessageTiming(
 export function describeBranchOrigin(
   branch: Branch,
   names: NarrationLabels,
-  recording: Recording<unknown> | undefined,
+  recording: Recording | undefined,
 ): string {
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'

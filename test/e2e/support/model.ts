@@ -1,6 +1,6 @@
 // A run as the engine computes it. Specs read step numbers and sentences from it instead of hard-coding them.
 import type { Page } from '@playwright/test'
-import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'

@@ -2,8 +2,8 @@
 // and these tests check the model's own answers.
 import { expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
-import { sentenceToText } from '../../../src/engine/kernel/role.ts'
-import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
+import { narrateStepAsText } from '../../../src/narration/stepSentence.ts'
 import { withPseudocodeLineVariant } from '../../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../../src/features/model-check/counterexampleSearch.ts'
 import { formatModelCheckAnswer } from '../../../src/features/model-check/resultText.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DeliveryOrderEnumerator } from '../../../src/engine/checker/whatIfOrders.ts'
+import { DeliveryOrderEnumerator } from '../../../src/features/what-if/deliveryOrders.ts'
 import { findDelayedArrivalTimes } from '../../../src/engine/run/runTrace.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { defineMilestones } from '../../../src/engine/kernel/milestone.ts'
+import { defineMilestones } from '../../../src/narration/defineMilestones.ts'
 import { findStepNumbersOfKeySteps, unreachedKeyStepWarnings } from '../../../src/engine/record/keySteps.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../support/scenarios.ts'
 

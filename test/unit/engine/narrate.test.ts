@@ -1,19 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import {
-  changedValueInSentence,
-  keyInSentence,
-  messageInSentence,
-  nodeInSentence,
-  say,
-  sentenceToText,
-} from '../../../src/engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, messageInSentence, nodeInSentence, say } from '../../../src/narration/sentence.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import {
   describeMessageLoss,
   findPseudocodeLine,
   narrateStep,
   narrateStepAsText,
   narrateStepDecision,
-} from '../../../src/engine/record/narrate.ts'
+} from '../../../src/narration/stepSentence.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayState, relay, relayScenario } from '../../support/relay.ts'

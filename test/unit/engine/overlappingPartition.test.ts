@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { areSeparatedByPartition, brokenLinks, connectedComponents } from '../../../src/engine/network/partition.ts'
-import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../src/narration/stepSentence.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'
 import { relay, relayScenario } from '../../support/relay.ts'

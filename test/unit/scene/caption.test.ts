@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { sentenceToText } from '../../../src/engine/kernel/role.ts'
-import { narrateStep } from '../../../src/engine/record/narrate.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
+import { narrateStep } from '../../../src/narration/stepSentence.ts'
 import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { captionBeforeFirstStep, captionForFrame } from '../../../src/scene/caption.ts'
 import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame, valueAtResultPath } from '../../../src/engine/run/runFacts.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import {

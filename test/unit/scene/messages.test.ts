@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { AnyProtocol } from '../../../src/narration/registry.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
-import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { describeDirectCause, findDirectCause } from '../../../src/features/why/directCause.ts'
 import { inapplicableChordProperties } from '../../../src/labs/chord/model/hiddenProperties.ts'
 import { mesosViews } from '../../../src/labs/mesos/views.ts'

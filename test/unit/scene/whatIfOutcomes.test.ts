@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createScenarioMilestone } from '../../../src/engine/kernel/milestone.ts'
-import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import {
   formatDeliveryOrderCount,
   formatOutcomeHeading,

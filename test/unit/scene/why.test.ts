@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
-import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { isRoutineStep, type Step } from '../../../src/engine/record/step.ts'
 import { traceCauses } from '../../../src/features/why/causalChain.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { DeliveryOrderEnumerator } from '../../../src/engine/checker/whatIfOrders.ts'
+import { DeliveryOrderEnumerator } from '../../../src/features/what-if/deliveryOrders.ts'
 import { withEventNames } from '../../../src/engine/run/realignActions.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'

@@ -11,7 +11,7 @@ const RADIUS = 54
 const xy = ({ x, y }: Point) => `${x} ${y}`
 
 /** The ring, with labels on the joining node and its future neighbors. */
-function Drawing({ frame }: { frame: Frame<unknown> }) {
+function Drawing({ frame }: { frame: Frame }) {
   const size = 2 ** (frame.config as ChordConfig).bits
   const stateOf = (id: number) => frame.state(id) as ChordState
   const pointOf = (id: number, radius = RADIUS): Point => ({

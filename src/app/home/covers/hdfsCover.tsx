@@ -10,7 +10,7 @@ const STORED = { fill: 'var(--key)' }
 const EXPECTED = { fill: 'var(--join-tint)', stroke: 'var(--join)', strokeDasharray: '3 2' }
 
 /** Racks of datanodes, and a block that travels along the write pipeline. */
-function Drawing({ frame }: { frame: Frame<unknown> }) {
+function Drawing({ frame }: { frame: Frame }) {
   const { racks } = buildHdfsViewModel(frame as Frame<MapReduceState>, frame.config as MapReduceConfig)
   const datanodes = racks.flatMap(({ datanodes }, column) =>
     datanodes.map(({ name, blocks }, row) => ({ name, blocks, x: 6 + RACK_PITCH * column, y: 53 + 36 * row })),

@@ -9,7 +9,7 @@ const mapTop = (index: number) => 5 + 31 * index
 const reduceTop = (index: number) => 7 + 41 * index
 
 /** Input splits, map tasks and reducers, with a curve for each partition that has pairs. */
-function Drawing({ frame }: { frame: Frame<unknown> }) {
+function Drawing({ frame }: { frame: Frame }) {
   const { maps, reduces } = buildJobViewModel(frame as Frame<MapReduceState>, frame.config as MapReduceConfig, true)
   return (
     <>

@@ -10,7 +10,7 @@ const TALLEST_BAR = 99
 const BAR_WIDTH = 24
 
 /** Each agent's CPU and memory as two bars, filled by the tasks that run there. */
-function Drawing({ frame }: { frame: Frame<unknown> }) {
+function Drawing({ frame }: { frame: Frame }) {
   const world = frame as Frame<MesosNodeState>
   const identities = getActiveFrameworkStyles(world)
   const agents = world.addresses.flatMap((name): [string, AgentState][] => {

@@ -9,7 +9,7 @@ const WIDTH = 198
 const HEIGHT = 52
 
 /** The replicas with their values, inside the outlines of a write quorum and a read quorum. */
-function Drawing({ frame }: { frame: Frame<unknown> }) {
+function Drawing({ frame }: { frame: Frame }) {
   const { key = '', put, get } = displayedOperationsAt(frame)
   const replicas = frame.addresses.flatMap((address) => {
     const state = frame.state(address) as QuorumNodeState

@@ -8,5 +8,5 @@ import type { Frame } from '../../../engine/record/frame.ts'
 export interface TopicThumbnail {
   readonly scenario: string
   readonly step: number
-  readonly Drawing: ComponentType<{ readonly frame: Frame<unknown> }>
+  readonly Drawing: ComponentType<{ readonly frame: Frame }>
 }

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/role.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
 import type { ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
 import { shortenKeyStepHeadline } from '../../../scene/keyStepClaims.ts'

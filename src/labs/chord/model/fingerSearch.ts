@@ -34,7 +34,7 @@ export function getFingersTriedForNextHop(frame: ChordFrame, id: DhtId): Fingers
 /**
  * Returns the next hops that a node chose in a step, either to forward a query itself or to suggest to another node.
  */
-const listChosenHops = ({ facts }: Step<unknown>): TracedChordHop[] =>
+const listChosenHops = ({ facts }: Step): TracedChordHop[] =>
   (facts as readonly ChordFact[]).flatMap((fact) =>
     fact.kind === 'hopChosen' || fact.kind === 'hopSuggested' ? [fact.hop] : [],
   )
@@ -42,11 +42,11 @@ const listChosenHops = ({ facts }: Step<unknown>): TracedChordHop[] =>
 /**
  * Returns the index of the finger whose lookup fix_fingers() starts in a step. If it starts several, returns the last.
  */
-export const findLookedUpFingerIndex = ({ facts }: Step<unknown>): number | undefined =>
+export const findLookedUpFingerIndex = ({ facts }: Step): number | undefined =>
   (facts as readonly ChordFact[]).findLast((fact) => fact.kind === 'fingerLookupStarted')?.index
 
 /** Returns the index of the finger that fix_fingers looks up, or else of the finger that a lookup selects. */
-export const findActiveFingerIndex = (step: Step<unknown>): number | undefined =>
+export const findActiveFingerIndex = (step: Step): number | undefined =>
   findLookedUpFingerIndex(step) ?? listChosenHops(step).findLast((hop) => hop.passedIndex !== undefined)?.passedIndex
 
 /** Returns the result for each finger. The search starts at the last finger and stops at the first match. */

@@ -36,7 +36,7 @@ export function findNodeOfShownFingerTable(
  * Returns whether a step handles a query that another node sent to fill its finger table. During such a step, the stage
  * keeps showing the table that is being filled.
  */
-function isFingerQuery({ kind, input }: Step<unknown>): boolean {
+function isFingerQuery({ kind, input }: Step): boolean {
   return kind === 'message' && chordQueryIn(input)?.do === 'finger'
 }
 

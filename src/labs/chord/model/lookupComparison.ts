@@ -122,7 +122,7 @@ function findCausingOperation(frame: ChordFrame): OperationId | undefined {
 }
 
 /** Returns the query in a message that this step delivers or loses. */
-function queryOf(step: Step<unknown> | undefined): ChordQuery | undefined {
+function queryOf(step: Step | undefined): ChordQuery | undefined {
   return step?.kind === 'message' || step?.kind === 'lost' ? chordQueryIn(step.input) : undefined
 }
 

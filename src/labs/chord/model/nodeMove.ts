@@ -1,5 +1,6 @@
 import { groups } from 'd3-array'
-import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
+import { type Sentence } from '../../../engine/record/stepNote.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { formatKeysOrCount } from './nodeText.ts'

@@ -21,7 +21,7 @@ export function findWrongLookupResult(frame: ChordFrame, operation: UserOperatio
   if (answered === null || (judgement as { ok: boolean }).ok) return undefined
   const { key } = description as ChordOperation
   // Use the frame at which the reply arrived, because the key's owner may have changed since.
-  const frameAtReply = new Frame(frame.recording, frame.recording.returnedStep(id)) as World<unknown>
+  const frameAtReply = new Frame(frame.recording, frame.recording.returnedStep(id)) as World
   const { ring, members } = analyzeChordRing(frameAtReply as World<ChordState>)
   // If the pointers form no ring, find the owner among the live members by identifier.
   const owner = findKeyOwner(key, ring.length > 0 ? ring : members)

@@ -1,4 +1,4 @@
-import { findPseudocodeLine } from '../../../engine/record/narrate.ts'
+import { findPseudocodeLine } from '../../../narration/stepSentence.ts'
 import { lastPseudocodeLineId } from '../../../engine/record/step.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'

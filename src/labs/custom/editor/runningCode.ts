@@ -5,7 +5,7 @@ import type { RunningCodeMark } from '../../../ui/code-editor/lineMarks.ts'
 import { protocolSourceOf } from './editorVisibility.ts'
 
 /** Returns the handler that ran in the frame's last step, and the lines in which it called a method of `ctx`. */
-export function findRunningCode(frame: Frame<unknown>): RunningCodeMark | undefined {
+export function findRunningCode(frame: Frame): RunningCodeMark | undefined {
   const step = frame.last
   const lines = (step?.notes ?? []).flatMap(({ line, value = '' }) =>
     line === undefined ? [] : [[customSourceLineNumber(line), value] as const],

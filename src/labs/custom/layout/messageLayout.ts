@@ -99,7 +99,7 @@ const countLabels = (messages: readonly DrawnMessage[]): number => messages.filt
  * long as no other message loses its label.
  */
 export function layOutCustomMessages(
-  frame: Frame<unknown>,
+  frame: Frame,
   layout: CustomFigureLayout,
   formatLabel: (message: unknown) => string,
 ): DrawnMessage[] {

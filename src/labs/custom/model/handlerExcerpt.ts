@@ -3,7 +3,7 @@ import type { PseudocodeLine, PseudocodeProcedure } from '../../../engine/run/pr
 import type { ProtocolHandlerName, ProtocolModule, SourceLineRange } from '../../../protocols/custom/runtime/types.ts'
 import type { CustomCommand } from '../../../protocols/custom/state.ts'
 
-const HANDLERS_BY_STEP_KIND: Partial<Record<Step<unknown>['kind'], ProtocolHandlerName>> = {
+const HANDLERS_BY_STEP_KIND: Partial<Record<Step['kind'], ProtocolHandlerName>> = {
   command: 'onStart',
   message: 'onMessage',
   deliver: 'onMessage',
@@ -16,7 +16,7 @@ const MAX_INDENT = 3
 
 /** Returns the handler or command that ran in a step. Undefined if the module does not define one for the step. */
 export function findHandlerOfStep(
-  { kind, input, after }: Step<unknown>,
+  { kind, input, after }: Step,
   { handlers, commands }: ProtocolModule,
 ): { readonly name: string; readonly lines: SourceLineRange } | undefined {
   if (after === undefined) return undefined
@@ -48,7 +48,7 @@ function removeCommonIndent(lines: readonly PseudocodeLine[]): PseudocodeLine[] 
 export function excerptCodeOfStep(
   whole: PseudocodeProcedure,
   module: ProtocolModule,
-  step: Step<unknown> | undefined,
+  step: Step | undefined,
 ): PseudocodeProcedure | undefined {
   const handler = step && findHandlerOfStep(step, module)
   if (step === undefined || handler === undefined) return undefined

@@ -54,7 +54,7 @@ export function listNodeCardFields(
   })
 }
 
-function describeCrash({ recording, cursor }: Frame<unknown>, node: string): string {
+function describeCrash({ recording, cursor }: Frame, node: string): string {
   for (let index = cursor; index > 0; index--) {
     const step = recording.step(index)
     if (step?.node === node && step.statusAfter !== step.statusBefore) return `crashed at ${formatMs(step.time_us)}`

@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { NarrationLabels } from '../../../engine/record/narrate.ts'
+import type { NarrationLabels } from '../../../narration/stepSentence.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
@@ -25,7 +25,7 @@ const MAX_HOPS = 64
  * The route is still returned while the reply is in flight and in the step where it arrives. The result is empty if the
  * request was never forwarded.
  */
-export function findRequestRoute(frame: Frame<unknown>, { label: labelOf }: NarrationLabels): RouteHop[] {
+export function findRequestRoute(frame: Frame, { label: labelOf }: NarrationLabels): RouteHop[] {
   const inFlight = messagesMentionedInNarration(frame)[0]
   const arrived = frame.last && isMessage(frame.last) ? frame.last : undefined
   const head = inFlight?.message ?? arrived?.input
@@ -44,12 +44,12 @@ export function findRequestRoute(frame: Frame<unknown>, { label: labelOf }: Narr
   return isForwarded ? route : []
 }
 
-function isMessage(step: Step<unknown>): boolean {
+function isMessage(step: Step): boolean {
   return step.kind === 'message' || step.kind === 'lost'
 }
 
 /** Returns the step that sent a message. For a retry after a timeout, returns the step that set the timer. */
-function sendingStep({ recording }: Frame<unknown>, sentStep: number | null | undefined): Step<unknown> | undefined {
+function sendingStep({ recording }: Frame, sentStep: number | null | undefined): Step | undefined {
   const found = sentStep == null ? undefined : recording.step(sentStep)
   if (found?.kind !== 'timer' || found.causedBy === null) return found
   return recording.step(found.causedBy)

@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react'
 import { memo, type ReactNode, useMemo } from 'react'
-import { sentenceToText } from '../../../engine/kernel/role.ts'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'

@@ -1,5 +1,6 @@
 import { groups } from 'd3-array'
-import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
+import { type Sentence } from '../../../engine/record/stepNote.ts'
 import type { ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair, formatQuotedKey, formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { spellOutCount } from './phaseSummaries.ts'

@@ -7,7 +7,7 @@ import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrin
 import { keyAsText, keysShownAs, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePair, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import { cacheByIdentity } from '../../../protocols/mapreduce/reduction/cacheByIdentity.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import {
   type KeyValuePair,
   type MapAttempt,

@@ -95,7 +95,7 @@ function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputRe
 const nameOfEndpoint = (endpoint: JobMessageEndpoint): string => Object.values(endpoint).join(' ')
 
 /** Returns the elements to highlight: the endpoints of the delivered message, or the task whose timer fired. */
-function activeEndpoints(step: Step<unknown> | undefined, viewModel: JobViewModel): JobMessageEndpoint[] {
+function activeEndpoints(step: Step | undefined, viewModel: JobViewModel): JobMessageEndpoint[] {
   if (step?.kind === 'message' && step.from !== null && step.node !== null) {
     const { from, to } = findJobMessagePath(
       { from: step.from, to: step.node, message: step.input as MapReduceMessage },

@@ -14,7 +14,7 @@ export function findColumnGroupOfCurrentEvent(frame: Frame<MapReduceState>): Job
   return findInRecentSteps(frame, sectionOfStep) ?? 'map'
 }
 
-function sectionOfStep({ kind, input }: Step<unknown>): JobColumnGroup | undefined {
+function sectionOfStep({ kind, input }: Step): JobColumnGroup | undefined {
   if (kind === 'message') return sectionOfMessage(input as MapReduceMessage)
   return kind === 'timer' ? sectionOfTimer(input as MapReduceTimer) : undefined
 }

@@ -9,7 +9,7 @@ export type JobDisplayPhase = (typeof JOB_DISPLAY_PHASES)[number]
  * Returns the phase to highlight for a job. Different tasks can be in different phases at once, so the last step is
  * used to choose between map, combine and shuffle.
  */
-export function currentJobPhase({ maps, reduces }: JobViewModel, last: Step<unknown> | undefined): JobDisplayPhase {
+export function currentJobPhase({ maps, reduces }: JobViewModel, last: Step | undefined): JobDisplayPhase {
   if (maps.every(({ status }) => status === 'planned')) return 'input'
   const areMapsDone = maps.every(({ status }) => status === 'done')
   if (reduces.length === 0 && !areMapsDone) return 'map'

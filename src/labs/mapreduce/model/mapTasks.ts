@@ -2,7 +2,7 @@ import type { ByteString } from '../../../engine/input/utf8.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { parsePair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import { cacheByIdentity } from '../../../protocols/mapreduce/reduction/cacheByIdentity.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import {
   formatAttemptId,
   type KeyValuePair,

@@ -30,7 +30,7 @@ const MAX_LISTED_PAIRS = 3
 export function buildPhaseDetails(
   viewModel: JobViewModel,
   phase: JobDisplayPhase,
-  last: Step<unknown> | undefined,
+  last: Step | undefined,
 ): JobPhaseDetails {
   const { splits, maps, reduces } = viewModel
   const isMapping = phase === 'map' || phase === 'combine'
@@ -51,7 +51,7 @@ export function buildPhaseDetails(
 /** Returns the task on the worker that received or sent the step's message. Unfinished tasks are preferred. */
 function taskOfStep<T extends MapTaskViewModel | ReduceTaskViewModel>(
   tasks: readonly T[],
-  last: Step<unknown> | undefined,
+  last: Step | undefined,
 ): T | undefined {
   const isFetch = last?.notes.some(({ line }) => line === 'fetch.return')
   const workers = isFetch ? [last?.from] : [last?.node, last?.from]

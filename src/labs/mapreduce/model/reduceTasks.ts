@@ -12,7 +12,7 @@ import {
 } from '../../../protocols/mapreduce/data/pairs.ts'
 import { alphabetIndexOfFirstLetter, formatReducerLetterRange } from '../../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import { cacheByIdentity } from '../../../protocols/mapreduce/reduction/cacheByIdentity.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import {
   type FetchedPartition,
   formatAttemptId,

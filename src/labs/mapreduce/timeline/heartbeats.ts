@@ -20,8 +20,8 @@ const scanHeartbeats = createRecordingScanner(
   },
 )
 
-const byIndex = bisector(({ index }: Step<unknown>) => index)
-const byTime = bisector(({ time_us }: Step<unknown>) => time_us)
+const byIndex = bisector(({ index }: Step) => index)
+const byTime = bisector(({ time_us }: Step) => time_us)
 
 /** The recent heartbeats that the master has received from one worker. */
 interface RecentHeartbeats {

@@ -1,4 +1,5 @@
-import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
+import { type Sentence } from '../../../engine/record/stepNote.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'

@@ -4,7 +4,7 @@ import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 
 export type OverlayNodeStatus = 'member' | 'joining' | 'down' | 'absent'
 
-export function getOverlayNodeStatus(world: World<unknown>, id: Address): OverlayNodeStatus {
+export function getOverlayNodeStatus(world: World, id: Address): OverlayNodeStatus {
   const status = world.status(id)
   if (status === undefined) return 'absent'
   if (status !== 'up') return 'down'

@@ -31,7 +31,7 @@ const MAX_LISTED_NAMES = 4
  * Each side is identified by one of its replicas. The default is a side that has no client yet, because no existing
  * client can send requests there.
  */
-function partitionSideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): ActionFormField[] {
+function partitionSideFields(frame: Frame, { nodes }: QuorumConfig): ActionFormField[] {
   const sides = getLabeledPartitionSides(frame).flatMap(({ letter, members }) => {
     const replicas = members.filter((name) => nodes.includes(name))
     const [first] = replicas

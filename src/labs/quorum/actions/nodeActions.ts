@@ -21,7 +21,7 @@ const CLIENT_HINTS = {
 }
 
 /** Returns the menu items for a replica or client. The inspector also shows the first two as buttons. */
-export function quorumNodeActions(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
+export function quorumNodeActions(node: QuorumNodeName, frame: Frame, config: QuorumConfig): MenuItem[] {
   return config.nodes.includes(node)
     ? buildNodeMenu(frame, node, REPLICA_HINTS, (crash) => replicaActions(node, frame, config, crash))
     : buildNodeMenu(frame, node, CLIENT_HINTS, (crash) => [crash, ...clockActions(node, frame)])
@@ -29,7 +29,7 @@ export function quorumNodeActions(node: QuorumNodeName, frame: Frame<unknown>, c
 
 function replicaActions(
   node: QuorumNodeName,
-  frame: Frame<unknown>,
+  frame: Frame,
   config: QuorumConfig,
   crash: MenuItem,
 ): MenuItem[] {
@@ -53,7 +53,7 @@ function replicaActions(
 }
 
 /** Returns the replicas that share at least one known key with the node. */
-function peersOf(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): QuorumNodeName[] {
+function peersOf(node: QuorumNodeName, frame: Frame, config: QuorumConfig): QuorumNodeName[] {
   const replicasOf = createReplicaPlacement(config)
   const keys = [
     ...quorumOperationsOf(frame).map(({ description }) => description.key),
@@ -65,7 +65,7 @@ function peersOf(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConf
     .slice(0, MAX_PEERS)
 }
 
-function clockActions(node: QuorumNodeName, frame: Frame<unknown>): MenuItem[] {
+function clockActions(node: QuorumNodeName, frame: Frame): MenuItem[] {
   const skew_us = (frame.state(node) as QuorumClientState | undefined)?.skew_us
   const clock = (label: string, hint: string, ms: number) =>
     createActionMenuItem(label, hint, { do: 'clockSkew', node, ms })

@@ -11,7 +11,7 @@ import styles from './PartitionGesture.module.css'
 /**
  * An overlay on which the user draws a line to partition the network. It is active while the partition form is open.
  */
-export function PartitionDrawingOverlay({ layout, frame }: { layout: QuorumStageLayout; frame: Frame<unknown> }) {
+export function PartitionDrawingOverlay({ layout, frame }: { layout: QuorumStageLayout; frame: Frame }) {
   const armed = usePartitionDrawingMode()
   const [line, setLine] = useState<{ from: Point; to: Point }>()
   if (!armed && line === undefined) return null

@@ -22,7 +22,7 @@ import { formatGetResult, formatPutStatus } from '../text.ts'
 import styles from './QuorumTable.module.css'
 
 interface QuorumTableProps {
-  frame: Frame<unknown>
+  frame: Frame
   shown: DisplayedOperations
   config: QuorumConfig
   /** The replicas of the key. Undefined if there is no key yet. */

@@ -14,7 +14,7 @@ import styles from './RepliesTable.module.css'
 const MAX_COLUMNS = 6
 
 interface QuorumRepliesTableProps {
-  frame: Frame<unknown>
+  frame: Frame
   shown: DisplayedOperations
   /** The replicas that get a column even before they reply. */
   replicas?: readonly QuorumNodeName[]
@@ -29,7 +29,7 @@ interface ReplySummary {
   readonly outcome: ReactNode
 }
 
-function summarizeGet(frame: Frame<unknown>, get: ReadViewModel): ReplySummary {
+function summarizeGet(frame: Frame, get: ReadViewModel): ReplySummary {
   const copies = get.answers.map(({ copy }) => copy)
   const best = formatReplicaValue(mergeNewestVersions(copies))
   const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
@@ -55,7 +55,7 @@ function summarizeGet(frame: Frame<unknown>, get: ReadViewModel): ReplySummary {
   }
 }
 
-function summarizePut(frame: Frame<unknown>, put: WriteViewModel): ReplySummary {
+function summarizePut(frame: Frame, put: WriteViewModel): ReplySummary {
   const replies = [
     ...put.acks.map((from) => ({ from, text: '✓' })),
     ...put.refused.map((from) => ({ from, text: 'refused' })),
@@ -73,7 +73,7 @@ function summarizePut(frame: Frame<unknown>, put: WriteViewModel): ReplySummary 
 }
 
 /** Whether the last step delivered one of an operation's messages to its client. */
-function arrivedNow(frame: Frame<unknown>, { id, client }: ReadViewModel | WriteViewModel): boolean {
+function arrivedNow(frame: Frame, { id, client }: ReadViewModel | WriteViewModel): boolean {
   return messagesOfQuorumOperation(frame, id).some(
     ({ endStep, to, lost }) => endStep === frame.cursor && to === client && lost === undefined,
   )

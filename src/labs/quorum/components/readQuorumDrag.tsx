@@ -1,11 +1,5 @@
-import {
-  changedValueInSentence,
-  errorInSentence,
-  keyInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, keyInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
+import { type Sentence } from '../../../engine/record/stepNote.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { startDrag } from '../../../store/dragStore.ts'

@@ -49,12 +49,12 @@ const indexByKey = createIndexOfGrowingList(
 )
 
 /** Returns the recorded operations on one key, in call order. */
-export function operationRecordsOfKey({ operationRecords }: Recording<unknown>, key: string): OperationRecord[] {
+export function operationRecordsOfKey({ operationRecords }: Recording, key: string): OperationRecord[] {
   return (indexByKey(operationRecords).get(key) ?? []).map((position) => operationRecords[position] as OperationRecord)
 }
 
 /** Returns the operations on one key as history intervals, in call order. */
-export function historyOperationsOfKey(recording: Recording<unknown>, key: string): OperationOnKey[] {
+export function historyOperationsOfKey(recording: Recording, key: string): OperationOnKey[] {
   const records = operationRecordsOfKey(recording, key)
   const all = records.map(({ operation }) => operation as QuorumOperation)
   const ordinals = ordinalsOfGets(all)
@@ -88,7 +88,7 @@ function ordinalsOfGets(operations: readonly QuorumOperation[]): Map<OperationId
 }
 
 /** Returns the keys of a recording's operations, in order of first use. */
-export function keysUsedInRecording(recording: Recording<unknown>): string[] {
+export function keysUsedInRecording(recording: Recording): string[] {
   return [...indexByKey(recording.operationRecords).keys()]
 }
 

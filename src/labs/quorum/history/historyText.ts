@@ -1,5 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { sentenceToText } from '../../../engine/kernel/role.ts'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { clientInSentence } from '../../../narration/quorum/phrases.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'

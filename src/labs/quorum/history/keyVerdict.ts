@@ -35,7 +35,7 @@ const EMPTY_HISTORY_VERDICT: KeyLinearizabilityVerdict = { linearizable: true, o
  * later steps report that first violation.
  */
 export function linearizabilityVerdictAt(
-  recording: Recording<unknown>,
+  recording: Recording,
   key: string,
   cursor: number,
 ): KeyLinearizabilityVerdict {
@@ -62,7 +62,7 @@ export function linearizabilityVerdictAt(
   return violation
 }
 
-function checkKey(recording: Recording<unknown>, key: string, step: number): KeyLinearizabilityVerdict {
+function checkKey(recording: Recording, key: string, step: number): KeyLinearizabilityVerdict {
   const operations = quorumOperationsOnKey(recording.frame(step), key)
   const { verdict, witness } = checkQuorumLinearizability(operations, MAX_LINEARIZABILITY_STATES_PER_KEY)
   const ids = witness.map(({ operation }) => operation.id)

@@ -106,7 +106,7 @@ function fitCall(operation: ShownOperation, availableChars: number): string {
 }
 
 /** Whether the client's operation returned in this step. */
-function completesOperation({ before, after }: Step<unknown>, id: OperationId): boolean {
+function completesOperation({ before, after }: Step, id: OperationId): boolean {
   const last = (state: unknown) => (state as Partial<QuorumClientState> | undefined)?.returned?.at(-1)
   return last(after) === id && last(before) !== id
 }

@@ -36,7 +36,7 @@ const MIN_POSITION = 0.1
  * labels.
  */
 export function layOutQuorumMessages(
-  frame: Frame<unknown>,
+  frame: Frame,
   layout: QuorumStageLayout,
   obstacles: readonly PixelRect[],
   read: ReadRepairPolicy | undefined,

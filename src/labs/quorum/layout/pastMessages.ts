@@ -54,7 +54,7 @@ const MIN_LENGTH_FOR_LABELS = 50
 
 /** Returns the arrows for the past messages of the displayed put and get. */
 export function layOutPastMessages(
-  frame: Frame<unknown>,
+  frame: Frame,
   { put, get }: DisplayedOperations,
   layout: QuorumStageLayout,
   read: ReadRepairPolicy | undefined,

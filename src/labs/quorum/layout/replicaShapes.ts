@@ -24,7 +24,7 @@ const NOTE_FONT_SIZE = 13
 
 /** The input for laying out the figure: the system at one step (`frame`), and data derived from that frame. */
 export interface QuorumDrawingContext extends Partial<Pick<QuorumConfig, 'read' | 'scheme' | 'votes'>> {
-  readonly frame: Frame<unknown>
+  readonly frame: Frame
   readonly focus: DisplayedStepDetails
   readonly shown: DisplayedOperations
   readonly cast: QuorumParticipants

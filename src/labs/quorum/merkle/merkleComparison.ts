@@ -18,7 +18,7 @@ export type MerkleComparisonView = ReturnType<typeof buildComparisonView>
  * replica's latest comparison.
  */
 export function merkleComparisonAt(
-  frame: Frame<unknown>,
+  frame: Frame,
   selected: QuorumNodeName | undefined,
   config: QuorumConfig,
 ): MerkleComparisonView | undefined {
@@ -36,7 +36,7 @@ function comparisonsOf(state: unknown): readonly MerkleComparison[] {
 }
 
 function buildComparisonView(
-  frame: Frame<unknown>,
+  frame: Frame,
   name: QuorumNodeName,
   mine: MerkleComparison,
   config: QuorumConfig,

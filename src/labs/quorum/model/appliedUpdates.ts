@@ -20,7 +20,7 @@ interface Index {
 
 const indices = new WeakMap<object, Index>()
 
-function updatesOf({ recording, cursor }: Frame<unknown>): readonly Update[] {
+function updatesOf({ recording, cursor }: Frame): readonly Update[] {
   const index: Index = indices.get(recording) ?? { seen: 0, updates: [] }
   indices.set(recording, index)
   while (index.seen < cursor) {
@@ -41,7 +41,7 @@ function updatesOf({ recording, cursor }: Frame<unknown>): readonly Update[] {
  * Returns the values that each replica has stored for a key up to this frame, in the order in which it applied them.
  */
 export function appliedValuesByReplica(
-  frame: Frame<unknown>,
+  frame: Frame,
   key: string | undefined,
 ): ReadonlyMap<QuorumNodeName, readonly string[]> {
   const updates = updatesOf(frame).filter((update) => update.step <= frame.cursor && update.key === key)

@@ -42,7 +42,7 @@ export interface DisplayedOperations {
   readonly current?: 'put' | 'get'
 }
 
-export function displayedOperationsAt(frame: Frame<unknown>): DisplayedOperations {
+export function displayedOperationsAt(frame: Frame): DisplayedOperations {
   const current = operationOfLastStep(frame) ?? quorumOperationsOf(frame).at(-1)
   if (current === undefined) return {}
   const { key, do: verb } = current.description
@@ -59,7 +59,7 @@ export function displayedOperationsAt(frame: Frame<unknown>): DisplayedOperation
   }
 }
 
-function operationOfLastStep(frame: Frame<unknown>): QuorumOperation | undefined {
+function operationOfLastStep(frame: Frame): QuorumOperation | undefined {
   const step = frame.last
   if (step === undefined) return undefined
   const id = operationIdOfStep(step)
@@ -72,24 +72,24 @@ function operationOfLastStep(frame: Frame<unknown>): QuorumOperation | undefined
 }
 
 /** Returns a key that the step added to its replica, if any. */
-function gainedKey({ before, after }: Step<unknown>): string | undefined {
+function gainedKey({ before, after }: Step): string | undefined {
   const old = asQuorumReplicaState(before)?.copies
   return (
     old && Object.keys((after as QuorumReplicaState | undefined)?.copies ?? {}).find((key) => !Object.hasOwn(old, key))
   )
 }
 
-function operationIdOfStep(step: Step<unknown>): OperationId | undefined {
+function operationIdOfStep(step: Step): OperationId | undefined {
   if (step.messageId === null && step.kind !== 'timer') return undefined
   return (step.input as QuorumMessage | QuorumTimer | null)?.operation
 }
 
-function clientStateOf(frame: Frame<unknown>, { id, node }: UserOperation): QuorumOperationState | undefined {
+function clientStateOf(frame: Frame, { id, node }: UserOperation): QuorumOperationState | undefined {
   const state = frame.state(node) as QuorumNodeState | undefined
   return state?.role === 'client' ? state.operations.find((operation) => operation.id === id) : undefined
 }
 
-function toDisplayedPut(frame: Frame<unknown>, operation: QuorumPutOperation) {
+function toDisplayedPut(frame: Frame, operation: QuorumPutOperation) {
   const { id, node, description, result } = operation
   const state = clientStateOf(frame, operation) as QuorumPutState | undefined
   return {
@@ -103,7 +103,7 @@ function toDisplayedPut(frame: Frame<unknown>, operation: QuorumPutOperation) {
   } as const
 }
 
-function toDisplayedGet(frame: Frame<unknown>, operation: QuorumOperation) {
+function toDisplayedGet(frame: Frame, operation: QuorumOperation) {
   const result = operation.result as QuorumGetResult | undefined
   const state = clientStateOf(frame, operation) as QuorumGetState | undefined
   const answers = result?.answers ?? state?.answers ?? []
@@ -166,13 +166,13 @@ export function formatReplicaFreshness(freshness: ReplicaFreshness | undefined):
 }
 
 /** Returns the newest versions written to a key. There are several only if vector clocks detect concurrent writes. */
-export function latestVersionsOfKey(frame: Frame<unknown>, key: string | undefined): WriteVersion[] {
+export function latestVersionsOfKey(frame: Frame, key: string | undefined): WriteVersion[] {
   return findPutsNotSuperseded(quorumOperationsOnKey(frame, key).filter(isQuorumPut)).map(versionWrittenByPut)
 }
 
 /** Returns the view model of a client's latest operation on a key. */
 export function lastOperationOfClient(
-  frame: Frame<unknown>,
+  frame: Frame,
   client: QuorumNodeName,
   key: string | undefined,
 ): WriteViewModel | ReadViewModel | undefined {

@@ -74,7 +74,7 @@ export interface QuorumOverlapOutcome {
  * failed, because the guarantee does not cover it.
  */
 export function checkQuorumOverlap(
-  frame: Frame<unknown>,
+  frame: Frame,
   { put: drawn, get }: DisplayedOperations,
   isGuaranteed: boolean,
 ): QuorumOverlapOutcome | undefined {

@@ -20,7 +20,7 @@ export type WriteMissedByRead = NonNullable<ReturnType<typeof findWriteMissedByR
  * Returns the put that a stale get missed, or undefined if the get is fresh or has not returned ok. No client could
  * compute this, because each client sees only its own messages.
  */
-export function findWriteMissedByRead(frame: Frame<unknown>, get: Pick<ReadViewModel, 'id' | 'key'> | undefined) {
+export function findWriteMissedByRead(frame: Frame, get: Pick<ReadViewModel, 'id' | 'key'> | undefined) {
   const operation = get && findOperationById(frame.operations, get.id)
   const { fresh, newest } = verdictOnQuorumGet(operation) ?? {}
   if (operation === undefined || fresh || !newest) return undefined

@@ -6,7 +6,7 @@ import type { QuorumMessageRecord } from './typedFrame.ts'
 const indexByOperation = createIndexOfGrowingList(({ message }: QuorumMessageRecord) => message.operation)
 
 /** Returns the messages that an operation has sent up to this frame, in sending order. */
-export function messagesOfQuorumOperation(frame: Frame<unknown>, operation: OperationId): QuorumMessageRecord[] {
+export function messagesOfQuorumOperation(frame: Frame, operation: OperationId): QuorumMessageRecord[] {
   const messages = frame.recording.messages as readonly QuorumMessageRecord[]
   return (indexByOperation(messages).get(operation) ?? [])
     .map((position) => messages[position] as QuorumMessageRecord)

@@ -15,7 +15,7 @@ const MAX_CLIENTS_PER_ROW = 4
  * partitions the network.
  */
 export function quorumParticipantsOf(
-  frame: Frame<unknown>,
+  frame: Frame,
   config: QuorumConfig,
   actions: readonly ScenarioAction[],
   key: string | undefined,
@@ -46,7 +46,7 @@ export function quorumParticipantsOf(
  * Returns the replicas of the key's latest operation, and any other node that stores the key. The scenario alone is not
  * enough, because a Chord ring may choose the replicas during the run.
  */
-function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): readonly QuorumNodeName[] {
+function replicasAt(frame: Frame, config: QuorumConfig, key: string): readonly QuorumNodeName[] {
   const last = quorumOperationsOnKey(frame, key).at(-1)
   if (last === undefined) return createReplicaPlacement(config)(key)
   const holders = config.nodes.filter((name) => Object.hasOwn((frame.state(name) as QuorumReplicaState).copies, key))
@@ -58,7 +58,7 @@ const plannedPartition = (actions: readonly ScenarioAction[]) =>
 
 /** Returns the clients that write, either in the scenario or in user actions so far. */
 export function findWriterClients(
-  frame: Frame<unknown>,
+  frame: Frame,
   actions: readonly ScenarioAction[],
 ): ReadonlySet<QuorumNodeName> {
   const actualWriters = quorumOperationsOf(frame)
@@ -68,7 +68,7 @@ export function findWriterClients(
 }
 
 /** Returns the most recently active clients that fit in a row, in their original order. */
-function mostRecent(frame: Frame<unknown>, clients: QuorumNodeName[]): QuorumNodeName[] {
+function mostRecent(frame: Frame, clients: QuorumNodeName[]): QuorumNodeName[] {
   if (clients.length <= MAX_CLIENTS_PER_ROW) return clients
   const last = (name: QuorumNodeName) => frame.operations.findLastIndex(({ node }) => node === name)
   const chosen = clients.toSorted((a, b) => last(b) - last(a)).slice(0, MAX_CLIENTS_PER_ROW)

@@ -16,7 +16,7 @@ export interface LabeledPartitionSide {
 export function getLabeledPartitionSides({
   networkPartition,
   addresses,
-}: Pick<World<unknown>, 'networkPartition' | 'addresses'>): LabeledPartitionSide[] {
+}: Pick<World, 'networkPartition' | 'addresses'>): LabeledPartitionSide[] {
   if (networkPartition === undefined) return []
   const names = addresses as readonly QuorumNodeName[]
   const alone = names.filter((name) => !networkPartition.flat().includes(name)).map((name) => [name])

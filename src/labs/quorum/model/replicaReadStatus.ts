@@ -18,7 +18,7 @@ export const NOT_READ_REASON_LABELS = {
  * or too late, or the replica received the value afterward. Returns undefined if there is nothing to explain.
  */
 export function findWhyReplicaWasNotRead(
-  frame: Frame<unknown>,
+  frame: Frame,
   get: ReadViewModel | undefined,
   missed: WriteMissedByRead | undefined,
   name: QuorumNodeName,

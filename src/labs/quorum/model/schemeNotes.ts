@@ -23,7 +23,7 @@ export interface ReplicaCaption {
  * term. If none does yet, returns the first replica.
  */
 export function leaderOfKeyAt(
-  frame: Frame<unknown>,
+  frame: Frame,
   replicas: readonly QuorumNodeName[],
   key: string | undefined,
 ): { readonly name: QuorumNodeName; readonly term: number } | undefined {
@@ -37,7 +37,7 @@ export function leaderOfKeyAt(
 
 /** Returns the captions below the replicas of a key. The quorum scheme has them only with weighted voting. */
 export function buildReplicaCaptions(
-  frame: Frame<unknown>,
+  frame: Frame,
   scheme: QuorumConfig['scheme'],
   replicas: readonly QuorumNodeName[],
   key: string | undefined,

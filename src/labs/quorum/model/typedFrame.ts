@@ -28,9 +28,9 @@ export interface QuorumMessageRecord extends MessageRecord {
   readonly message: QuorumMessage
 }
 
-export const quorumOperationsOf = ({ operations }: Frame<unknown>) => operations as readonly QuorumOperation[]
+export const quorumOperationsOf = ({ operations }: Frame) => operations as readonly QuorumOperation[]
 
-export const quorumOperationsOnKey = (frame: Frame<unknown>, key: string | undefined): QuorumOperation[] =>
+export const quorumOperationsOnKey = (frame: Frame, key: string | undefined): QuorumOperation[] =>
   quorumOperationsOf(frame).filter(({ description }) => description.key === key)
 
 export const isQuorumPut = (operation: QuorumOperation): operation is QuorumPutOperation =>
@@ -47,5 +47,5 @@ export function asQuorumReplicaState(state: unknown): QuorumReplicaState | undef
 }
 
 /** Returns all nodes except the `storageNodes`. */
-export const quorumClientsOf = ({ addresses }: Frame<unknown>, storageNodes: readonly string[]): QuorumNodeName[] =>
+export const quorumClientsOf = ({ addresses }: Frame, storageNodes: readonly string[]): QuorumNodeName[] =>
   addresses.map(String).filter((name) => !storageNodes.includes(name))

@@ -13,7 +13,7 @@ const MAX_KEY_LENGTH = 6
  */
 export function quorumViolationLabel(
   property: string,
-  frame: Frame<unknown>,
+  frame: Frame,
   where: readonly unknown[],
 ): string | undefined {
   if (property === 'FreshReads') return staleReadsText(positionsOfViolatingGets(property, frame))
@@ -31,7 +31,7 @@ export function quorumViolationLabel(
 const CHECKED_FIELDS = { FreshReads: 'fresh', SetsOverlap: 'overlaps', NoInventedValues: 'known' } as const
 
 /** Returns the positions of the gets that violate a property, counted from 1 among all gets of the run. */
-export function positionsOfViolatingGets(property: keyof typeof CHECKED_FIELDS, frame: Frame<unknown>): number[] {
+export function positionsOfViolatingGets(property: keyof typeof CHECKED_FIELDS, frame: Frame): number[] {
   const gets = quorumOperationsOf(frame).filter(({ description }) => description.do === 'get')
   return gets.flatMap((get, i) => {
     const checked = verdictOnQuorumGet(get)

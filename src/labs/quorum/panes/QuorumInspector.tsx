@@ -151,7 +151,7 @@ function ReplicaFields({
   )
 }
 
-function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame<unknown> }) {
+function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame }) {
   const listed = state.operations.slice(-MAX_LISTED_ITEMS).reverse()
   return (
     <>
@@ -170,7 +170,7 @@ function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame
   )
 }
 
-function OperationOutcome({ operation, frame }: { operation: QuorumOperationState; frame: Frame<unknown> }) {
+function OperationOutcome({ operation, frame }: { operation: QuorumOperationState; frame: Frame }) {
   const isPut = operation.do === 'put'
 
   const senders = isPut ? operation.acks : sendersOfReplies(takeQuorumOfReplies(operation.answers, operation))

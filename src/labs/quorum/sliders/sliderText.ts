@@ -1,4 +1,5 @@
-import { changedValueInSentence, errorInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, say } from '../../../narration/sentence.ts'
+import { type Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumSystemSizes } from '../../../experiments/quorum/wars.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'

@@ -52,7 +52,7 @@ const isAnsweredGet = ({ description, result }: UserOperation): boolean =>
   (description as RaftClientRequest).do === 'get' && (result as RaftRequestOutcome | undefined)?.status === 'ok'
 
 /** Describes how a frame violates a property, as a clause in the past tense. */
-export function describeRaftViolation(property: string, shown: Frame<unknown>): string | undefined {
+export function describeRaftViolation(property: string, shown: Frame): string | undefined {
   const frame = shown as Frame<RaftNodeState>
   if (property === 'Linearizable') {
     const { witness } = checkRaftLinearizability(frame.operations)

@@ -18,7 +18,7 @@ import { SparkStatePane } from './SparkStatePane.tsx'
  * Returns the program lines to highlight. For a step that runs no line, such as a fetch, these are the lines of the
  * executor's current task.
  */
-function findCurrentLines(frame: Frame<SparkState>): Pick<Step<unknown>, 'node' | 'notes'> | undefined {
+function findCurrentLines(frame: Frame<SparkState>): Pick<Step, 'node' | 'notes'> | undefined {
   const step = frame.last
   const task = step?.after?.role === 'executor' ? step.after.running?.task : undefined
   if (step === undefined || task === undefined || step.notes.some(({ line }) => line !== undefined)) return step

@@ -13,7 +13,7 @@ export interface MaxItemsPerMachine {
   readonly blocks: number
 }
 
-export function findMaxItemsPerMachine(steps: readonly Step<unknown>[]): MaxItemsPerMachine {
+export function findMaxItemsPerMachine(steps: readonly Step[]): MaxItemsPerMachine {
   const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as MapReduceWorkerState) : []))
   const maxCount = (itemsOf: (worker: MapReduceWorkerState) => object) =>
     workers.reduce((count, worker) => Math.max(count, Object.keys(itemsOf(worker)).length), 2)

@@ -20,7 +20,7 @@ type Failure = NonNullable<WholeStackViewModel['failure']>
 /** The effect of a crash on one layer up to the current step. It uses no information from later steps. */
 export interface CrashEffectOnLayer {
   readonly layer: WholeStackLayer
-  readonly detectionStep: Step<unknown> | undefined
+  readonly detectionStep: Step | undefined
   /** The time for which the layer has considered the crashed machine alive, in seconds. */
   readonly undetected_s: number
   readonly isUndetected: boolean
@@ -35,8 +35,8 @@ export interface CrashEffectOnLayer {
   readonly recoveryTime: string | undefined
 }
 
-const secondsBetween = (died: Step<unknown>, time_us: number) => (time_us - died.time_us) / 1e6
-export const formatSecondsSince = (died: Step<unknown>, time_us: number): string =>
+const secondsBetween = (died: Step, time_us: number) => (time_us - died.time_us) / 1e6
+export const formatSecondsSince = (died: Step, time_us: number): string =>
   `${secondsBetween(died, time_us).toFixed(1)} s`
 
 export function getCrashEffectsOnLayers(model: WholeStackViewModel): CrashEffectOnLayer[] {
@@ -74,10 +74,10 @@ export function getCrashEffectsOnLayers(model: WholeStackViewModel): CrashEffect
  * property in `LAYER_HEALTH_PROPERTIES` holds, such as "all blocks are replicated" for HDFS.
  */
 function findRecoveryStep(
-  { recording, cursor }: Frame<unknown>,
+  { recording, cursor }: Frame,
   layer: WholeStackLayer,
   start: number,
-): Step<unknown> | undefined {
+): Step | undefined {
   const propertyIndex = wholeStackProperties.properties.findIndex(({ name }) => name === LAYER_HEALTH_PROPERTIES[layer])
   const holds = (index: number) => recording.step(index)?.verdicts[propertyIndex]?.holds
   for (let index = start; index <= cursor; index++) if (holds(index) && !holds(index - 1)) return recording.step(index)
@@ -128,7 +128,7 @@ function losses(
 
 function repairs({ frame, config }: WholeStackViewModel, failure: Failure): Record<WholeStackLayer, string | false> {
   const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
-  const tasksAt = (at: Frame<unknown>) => {
+  const tasksAt = (at: Frame) => {
     const { job } = mapReduceLayerOf(at).master
     return [...(job?.maps ?? []), ...(job?.reduces ?? [])]
   }

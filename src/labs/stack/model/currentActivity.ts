@@ -28,7 +28,7 @@ export interface TaskAndItsLocation {
   readonly block: string | undefined
 }
 
-export function findTaskOfCurrentStep(frame: Frame<unknown>, config: WholeStackConfig): TaskAndItsLocation | undefined {
+export function findTaskOfCurrentStep(frame: Frame, config: WholeStackConfig): TaskAndItsLocation | undefined {
   const { last } = frame
   const body: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
     Object(last?.input).body,
@@ -71,7 +71,7 @@ export interface KeyValueStoreRequest {
 }
 
 export function currentKeyValueStoreRequest(
-  frame: Frame<unknown>,
+  frame: Frame,
   { parts: { quorum } }: WholeStackConfig,
 ): KeyValueStoreRequest | undefined {
   const { errands, lookupTimer, operations } = getStoreClientState(frame)

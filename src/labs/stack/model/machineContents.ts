@@ -35,7 +35,7 @@ export interface MachineContents {
 /** Returns the task that an attempt or a Mesos task belongs to. */
 export const taskOfAttemptId = (id: string): string => id.replace(/\.\d+$/, '')
 
-export function machineContentsOf(world: World<unknown>, name: string): MachineContents {
+export function machineContentsOf(world: World, name: string): MachineContents {
   const { maps, reduces, blocks } = world.state(MAPREDUCE_SUBPROTOCOL.toGlobal(name)) as MapReduceWorkerState
   const { lacking = [] } = world.state(NAMENODE) as NamenodeState
   const { agents } = world.state(MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState

@@ -12,14 +12,14 @@ import { layerOfNode, MASTER_NODE_BY_LAYER } from './layerNodes.ts'
 /** A period during which a machine is down. */
 export interface MachineOutage {
   readonly machine: string
-  readonly crashStep: Step<unknown>
-  recoveryStep: Step<unknown> | undefined
+  readonly crashStep: Step
+  recoveryStep: Step | undefined
   /**
    * For each layer, the step at which the layer detected the crash and stopped using the machine. Chord can add a dead
    * node again because of outdated information, and then detect the crash a second time. In that case, the later step
    * is stored.
    */
-  readonly detectionSteps: Map<WholeStackLayer, Step<unknown>>
+  readonly detectionSteps: Map<WholeStackLayer, Step>
 }
 
 const scanOutages = createRecordingScanner<unknown, MachineOutage[]>(
@@ -35,13 +35,13 @@ const scanOutages = createRecordingScanner<unknown, MachineOutage[]>(
 )
 
 /** Returns the outages of a recording, in order. */
-export const machineOutagesOf = (recording: Recording<unknown>): readonly MachineOutage[] =>
+export const machineOutagesOf = (recording: Recording): readonly MachineOutage[] =>
   scanOutages(recording, recording.length)
 
 function updateDetection(
   { machine, crashStep, detectionSteps }: MachineOutage,
-  step: Step<unknown>,
-  recording: Recording<unknown>,
+  step: Step,
+  recording: Recording,
 ): void {
   const { node, before, after, index } = step
   const mayLearn = (layer: WholeStackLayer) =>
@@ -52,7 +52,7 @@ function updateDetection(
 }
 
 /** Returns the step if it is at or before the cursor. */
-export const stepIfReached = (step: Step<unknown> | undefined, cursor: number): Step<unknown> | undefined =>
+export const stepIfReached = (step: Step | undefined, cursor: number): Step | undefined =>
   step !== undefined && step.index <= cursor ? step : undefined
 
 export const isOutageUndetected = (

@@ -20,7 +20,7 @@ export interface MachineViewModel extends MachineContents {
 }
 
 export interface WholeStackViewModel {
-  readonly frame: Frame<unknown>
+  readonly frame: Frame
   readonly config: WholeStackConfig
   readonly machines: readonly MachineViewModel[]
   /** The layer and machine on which the last step happened. */
@@ -31,11 +31,11 @@ export interface WholeStackViewModel {
    * The crash that the page describes. `world` is the state of the simulation at the crash, and `lost` is what the
    * machine held at that time.
    */
-  readonly failure: (MachineOutage & { readonly world: Frame<unknown>; readonly lost: MachineContents }) | undefined
+  readonly failure: (MachineOutage & { readonly world: Frame; readonly lost: MachineContents }) | undefined
 }
 
 export function buildWholeStackViewModel(
-  frame: Frame<unknown>,
+  frame: Frame,
   config: WholeStackConfig,
   outage?: MachineOutage,
 ): WholeStackViewModel {

@@ -1,4 +1,4 @@
-import { isEventOfOtherSubprotocol, SubprotocolProjection } from '../../../engine/compose/partProjection.ts'
+import { isEventOfOtherSubprotocol, SubprotocolProjection } from '../../../narration/stack/subprotocolProjection.ts'
 import type { StepEvent } from '../../../engine/kernel/observer.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
@@ -7,7 +7,7 @@ import type { AnyProtocol } from '../../../narration/registry.ts'
 import { NARRATED_LAYERS } from '../../../narration/stack/layers.ts'
 import { narratedWholeStackProtocol } from '../../../narration/stack/protocol.ts'
 import { HDFS_LISTING } from '../../../protocols/mapreduce/listing.ts'
-import { cacheByIdentity } from '../../../protocols/mapreduce/reduction/cacheByIdentity.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME } from '../../../protocols/stack/addresses.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
@@ -47,11 +47,11 @@ export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRu
     progress: { ...narratedWholeStackProtocol.progress, stuck: () => [] },
   }
   const projectionOf = cacheByIdentity(
-    (full: Recording<unknown>) => new SubprotocolProjection(full, share, narratedWholeStackProtocol),
+    (full: Recording) => new SubprotocolProjection(full, share, narratedWholeStackProtocol),
   )
-  const recordingOf = (full: Recording<unknown>) => projectionOf(full).recording()
-  const frameOf = cacheByIdentity(({ recording, cursor, revealsFuture }: Frame<unknown>) =>
-    recordingOf(recording as Recording<unknown>).frame(cursor, revealsFuture),
+  const recordingOf = (full: Recording) => projectionOf(full).recording()
+  const frameOf = cacheByIdentity(({ recording, cursor, revealsFuture }: Frame) =>
+    recordingOf(recording as Recording).frame(cursor, revealsFuture),
   )
   const scenarioOf = cacheByIdentity((full: Scenario) => layerScenario(full, layer))
   const treeOf = cacheByIdentity((full: BranchTree) => full.mapScenarios(scenarioOf))

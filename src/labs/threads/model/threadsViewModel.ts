@@ -38,7 +38,7 @@ export interface ThreadTurn {
   readonly line: string
 }
 
-export function threadTurnsOf(steps: readonly Step<unknown>[]): ThreadTurn[] {
+export function threadTurnsOf(steps: readonly Step[]): ThreadTurn[] {
   return steps.flatMap(({ kind, index, node, before }) =>
     kind === 'timer' ? { step: index, name: node as string, line: (before as ThreadState).line as string } : [],
   )
@@ -48,7 +48,7 @@ export function threadTurnsOf(steps: readonly Step<unknown>[]): ThreadTurn[] {
  * Running one line of code takes several simulation steps, such as a request to the shared memory and its reply. Given
  * one of these steps, returns the last of them.
  */
-export function lastStepOfCodeLine(recording: Pick<Recording<unknown>, 'step'>, step: number): number {
+export function lastStepOfCodeLine(recording: Pick<Recording, 'step'>, step: number): number {
   const kind = recording.step(step + 1)?.kind
   return kind === 'message' || kind === 'lost' ? lastStepOfCodeLine(recording, step + 1) : step
 }

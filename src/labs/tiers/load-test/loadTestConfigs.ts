@@ -12,7 +12,7 @@ const MAX_SHARD_READS = 500_000
  */
 export function loadTestsForScenario(
   { network, seed, without = [], config }: TiersScenario,
-  world: World<unknown>,
+  world: World,
 ): MultiTierLoadTestConfig[] {
   const down = world.addresses.filter(
     (name) => world.status(name) !== 'up' && !TIERS_USERS.some((user) => user === name),

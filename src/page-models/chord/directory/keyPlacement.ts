@@ -1,12 +1,7 @@
 import { range } from 'd3-array'
 import { RandomStream } from '../../../engine/kernel/random.ts'
-import {
-  changedValueInSentence,
-  keyInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
+import { type Sentence } from '../../../engine/record/stepNote.ts'
 import {
   keysMovedByConsistentHashing,
   keysMovedByModuloHashing,

@@ -38,7 +38,7 @@ interface QuorumReadVerdict {
   readonly known: boolean
 }
 
-export function checkQuorumOperation(operation: UserOperation, world: World<unknown>): QuorumOperationVerdict {
+export function checkQuorumOperation(operation: UserOperation, world: World): QuorumOperationVerdict {
   const isGet = !isPutRequest(operation) && didOperationSucceed(operation)
   const invoked = world.operations.length
   return isGet ? { invoked, get: checkGet(operation, world.operations) } : { invoked }

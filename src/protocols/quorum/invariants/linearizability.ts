@@ -3,7 +3,7 @@ import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { checkLinearizability, type HistoryEntry } from '../../../engine/linearizability/checkLinearizability.ts'
 import { GrowingKeyHistory } from '../../../engine/linearizability/growingHistory.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
-import { groupIntoMap } from '../../groupIntoMap.ts'
+import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
 import {
   didOperationSucceed,
@@ -75,7 +75,7 @@ export function checkQuorumLinearizability(
 }
 
 const groupByKey = (operations: readonly UserOperation[]) =>
-  groupIntoMap(operations, (operation) => quorumRequestOf(operation).key)
+  groupItemsBy(operations, (operation) => quorumRequestOf(operation).key)
 
 const countReturned = (operations: readonly UserOperation[] = []): number =>
   operations.filter((operation) => operation.returned_us !== undefined).length
@@ -103,14 +103,14 @@ export interface ClientsViolatingLinearizability {
  */
 export const MAX_LINEARIZABILITY_STATES_PER_KEY = 2_000
 
-const verdicts = new WeakMap<World<unknown>, Map<string, KeyVerdict>>()
+const verdicts = new WeakMap<World, Map<string, KeyVerdict>>()
 
 /**
  * Returns the clients involved in a linearizability violation at this point of a run. The verdict for a key is cached
  * until another operation on that key returns. A violation is cached permanently, because later operations cannot undo
  * it.
  */
-export function findClientsViolatingLinearizability(world: World<unknown>): ClientsViolatingLinearizability {
+export function findClientsViolatingLinearizability(world: World): ClientsViolatingLinearizability {
   // The first check of a world uses the higher default limit. A run that is not recorded is checked only once, at its
   // end, and that check must agree with the final result.
   const bound = verdicts.has(world) ? MAX_LINEARIZABILITY_STATES_PER_KEY : undefined
@@ -127,7 +127,7 @@ export function findClientsViolatingLinearizability(world: World<unknown>): Clie
  * Returns a faster version of `findClientsViolatingLinearizability`, to call after each step of a run. It reads only
  * the recent operations of the keys on which an operation has returned.
  */
-export function followQuorumLinearizability(world: World<unknown>): () => ClientsViolatingLinearizability {
+export function followQuorumLinearizability(world: World): () => ClientsViolatingLinearizability {
   let found = findClientsViolatingLinearizability(world)
   const known = verdicts.get(world) as Map<string, KeyVerdict>
   const changes = followOperationChanges(world)
@@ -178,7 +178,7 @@ const earlierViolations = new WeakSet<KeyVerdict>()
  * Whether the most recent return on a key made its history non-linearizable. Valid only in a run that is checked at
  * every step, after that step's check.
  */
-export function didLastResultBreakLinearizability(world: World<unknown>, key: string): boolean {
+export function didLastResultBreakLinearizability(world: World, key: string): boolean {
   const checked = verdicts.get(world)?.get(key)
   if (checked === undefined || checked.violators.length === 0 || earlierViolations.has(checked)) return false
   if (countReturned(groupByKey(world.operations).get(key)) !== checked.returned) earlierViolations.add(checked)

@@ -1,5 +1,5 @@
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { groupIntoMap } from '../../groupIntoMap.ts'
+import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { chooseInitialReplicas } from '../client/getCoordinator.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { quorumOfRequest } from '../settings.ts'
@@ -20,7 +20,7 @@ export function findReplicaSymmetryClasses(traits: QuorumSearchTraits): QuorumNo
   const { nodes, votes, antiEntropy_us } = traits.quorum
   // Periodic anti-entropy visits the other replicas in a fixed order.
   if (antiEntropy_us !== undefined) return []
-  const classes = groupIntoMap(nodes, (name) => {
+  const classes = groupItemsBy(nodes, (name) => {
     const roles = traits.actions.map((action) => roleInAction(name, action, traits))
     return JSON.stringify([countVotes([name], votes), roles, LIKE_A_FIELD_NAME.test(name) && name])
   })

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Sentence } from '../../../engine/kernel/role.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import type { DragGesture, DraggableItem } from '../../../store/dragStore.ts'

@@ -39,7 +39,7 @@ export const DiagramLanes = memo(function DiagramLanes({
 })
 
 interface DiagramLaneNamesProps {
-  recording: Recording<unknown>
+  recording: Recording
   lanes: readonly SpaceTimeLane[]
   cursor: number
   active: ReadonlySet<Address | null>

@@ -1,10 +1,10 @@
 import { memo } from 'react'
-import type { NarrationLabels } from '../../../engine/record/narrate.ts'
+import type { NarrationLabels } from '../../../narration/stepSentence.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { describeStepEvent, formatSimulatedTime } from '../timelineText.ts'
 
-type DiagramTableProps = { recording: Recording<unknown>; first: number; last: number; names: NarrationLabels }
+type DiagramTableProps = { recording: Recording; first: number; last: number; names: NarrationLabels }
 
 /** The space-time diagram as a table for screen readers, with a row for each step in the window. */
 export const DiagramTable = memo(function DiagramTable({ recording, first, last, names }: DiagramTableProps) {

@@ -1,4 +1,4 @@
-import { narrateStepAsText } from '../../../engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../narration/stepSentence.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { DiagramHoverTarget } from '../../../scene/timeline/spaceTimeLayout.ts'

@@ -17,7 +17,7 @@ const HIT_RADIUS = 9
 export type DiagramHover = ReturnType<typeof useDiagramHover>
 
 /** Tracks the pointer over the diagram. A hovered message is also highlighted on the stage. */
-export function useDiagramHover(origin: HtmlElementRef, layout: SpaceTimeLayout, recording: Recording<unknown>) {
+export function useDiagramHover(origin: HtmlElementRef, layout: SpaceTimeLayout, recording: Recording) {
   const [target, setTarget] = useState<DiagramHoverTarget>()
   const hoverMessage = useView((view) => view.hoverMessage)
   const point = useCallback(
@@ -54,7 +54,7 @@ export function useDiagramHover(origin: HtmlElementRef, layout: SpaceTimeLayout,
   }
 }
 
-function messageOf(target: DiagramHoverTarget | undefined, recording: Recording<unknown>): number | undefined {
+function messageOf(target: DiagramHoverTarget | undefined, recording: Recording): number | undefined {
   if (target === undefined) return undefined
   return 'message' in target ? target.message : (recording.step(target.event)?.messageId ?? undefined)
 }

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useLayoutEffect, useRef } from 'react'
-import { narrateStepAsText } from '../../../engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../narration/stepSentence.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { formatStepPosition } from '../controls/stepCounterText.ts'

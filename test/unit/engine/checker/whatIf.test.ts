@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DeliveryOrderEnumerator, MAX_REORDERED_MESSAGES } from '../../../../src/engine/checker/whatIfOrders.ts'
+import { DeliveryOrderEnumerator, MAX_REORDERED_MESSAGES } from '../../../../src/features/what-if/deliveryOrders.ts'
 import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'
 import { relay, relayScenario } from '../../../support/relay.ts'

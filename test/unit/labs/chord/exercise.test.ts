@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
-import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { findFailedResultChecks, resultSnapshotOfFrame } from '../../../../src/engine/run/runFacts.ts'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { describeFollowedWordEvent } from '../../../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
 import { findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'

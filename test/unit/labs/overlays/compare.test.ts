@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { NO_OP_YIELD } from '../../../../src/experiments/chord/ChordTestRing.ts'
 import { layOutCanDiagram } from '../../../../src/labs/overlays/pages/compare/layout/canDiagram.ts'

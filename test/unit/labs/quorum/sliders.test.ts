@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../../../src/engine/run/runFacts.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { replicaNameAt } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'

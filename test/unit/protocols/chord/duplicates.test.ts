@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const RING = { bits: 8, nodes: { count: 64, placement: 'even' } }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { chordResult, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import { type ChordMessage, chordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Fact } from '../../../../src/engine/kernel/fact.ts'
-import type { HandlerContext, StepNote } from '../../../../src/engine/kernel/role.ts'
+import type { HandlerContext } from '../../../../src/engine/kernel/role.ts'
+import type { StepNote } from '../../../../src/engine/record/stepNote.ts'
 import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../../../src/protocols/chord/messages.ts'
 import { chordNodeRole } from '../../../../src/protocols/chord/node/role.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../../src/engine/causes/causeAnalyzer.ts'
-import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { narratedMapReduceProtocol } from '../../../../src/narration/mapreduce/protocol.ts'
 import { MAPREDUCE_LISTING } from '../../../../src/protocols/mapreduce/listing.ts'
 import { mapReduceMessageLabel } from '../../../../src/protocols/mapreduce/messages.ts'

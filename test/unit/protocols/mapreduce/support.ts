@@ -1,4 +1,4 @@
-import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'

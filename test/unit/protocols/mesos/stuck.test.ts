@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'

@@ -1,4 +1,4 @@
-import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { isRoutineStep } from '../../../../src/engine/record/step.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'

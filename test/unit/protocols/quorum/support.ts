@@ -1,4 +1,4 @@
-import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { narratedQuorumProtocol } from '../../../../src/narration/quorum/protocol.ts'

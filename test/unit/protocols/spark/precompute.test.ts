@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/narration/stepSentence.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { SparkInterpreter } from '../../../../src/protocols/spark/program/programInterpreter.ts'

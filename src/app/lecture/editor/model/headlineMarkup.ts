@@ -1,4 +1,4 @@
-import { type Sentence, sentenceToText } from '../../../../engine/kernel/role.ts'
+import { type Sentence, sentenceToText } from '../../../../engine/record/stepNote.ts'
 import { HEADLINE_HIGHLIGHT, HEADLINE_WORD_CHARACTER } from '../../../../scene/keyStepClaims.ts'
 
 /** The limit of the lecture format for a headline and for a question. */

@@ -12,7 +12,7 @@ import { proposeChecks } from './proposeChecks.ts'
 interface RecordedScenarioRun {
   readonly scenario: Scenario
   readonly protocol: AnyProtocol
-  readonly recording: Recording<unknown>
+  readonly recording: Recording
 }
 
 export const resultAtStep = ({ protocol, recording }: RecordedScenarioRun, step: number): RunResultSnapshot =>

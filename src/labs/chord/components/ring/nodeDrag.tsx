@@ -1,4 +1,4 @@
-import { nodeInSentence, say } from '../../../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../../../narration/sentence.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { distance } from '../../../../scene/graphics/geometry.ts'
 import { startDrag } from '../../../../store/dragStore.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Sentence } from '../../../../engine/kernel/role.ts'
+import type { Sentence } from '../../../../engine/record/stepNote.ts'
 import type { DirectoryPageState } from '../../../../page-models/chord/directory/directoryState.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import styles from './DirectoryPageLayout.module.css'

@@ -1,13 +1,7 @@
-import {
-  changedValueInSentence,
-  keyInSentence,
-  nodeInSentence,
-  type Sentence,
-  type SentenceSegment,
-  say,
-} from '../../../../engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, nodeInSentence, say } from '../../../../narration/sentence.ts'
+import { type Sentence, type SentenceSegment } from '../../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
-import { joinSentences } from '../../../../narration/joinSentences.ts'
+import { joinSentences } from '../../../../narration/sentence.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
 import type { ChordExercise } from './chordExercise.ts'

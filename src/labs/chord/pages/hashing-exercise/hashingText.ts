@@ -1,4 +1,5 @@
-import { changedValueInSentence, type Sentence, say } from '../../../../engine/kernel/role.ts'
+import { changedValueInSentence, say } from '../../../../narration/sentence.ts'
+import { type Sentence } from '../../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { formatKeysOrCount } from '../../model/nodeText.ts'
 import type { HashingAnswer, HashingScheme } from './solveHashing.ts'

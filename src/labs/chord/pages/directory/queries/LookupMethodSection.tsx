@@ -1,4 +1,4 @@
-import { say } from '../../../../../engine/kernel/role.ts'
+import { say } from '../../../../../narration/sentence.ts'
 import {
   type InjectedLookupFault,
   LOG2_NODE_COUNT_LIMITS,

@@ -1,4 +1,5 @@
-import { changedValueInSentence, type Sentence, say } from '../../../../../engine/kernel/role.ts'
+import { changedValueInSentence, say } from '../../../../../narration/sentence.ts'
+import { type Sentence } from '../../../../../engine/record/stepNote.ts'
 import type { LookupMethodSectionState } from '../../../../../page-models/chord/directory/directoryState.ts'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
 

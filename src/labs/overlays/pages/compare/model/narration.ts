@@ -1,10 +1,5 @@
-import {
-  errorInSentence,
-  keyInSentence,
-  nodeInSentence,
-  type Sentence,
-  say,
-} from '../../../../../engine/kernel/role.ts'
+import { errorInSentence, keyInSentence, nodeInSentence, say } from '../../../../../narration/sentence.ts'
+import { type Sentence } from '../../../../../engine/record/stepNote.ts'
 import { comparedDhtTitle } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import {
   type DhtLookupComparison,

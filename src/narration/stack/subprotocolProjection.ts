@@ -1,17 +1,18 @@
-import { renameInNote } from '../../narration/stack/renameInNote.ts'
-import type { StepEvent } from '../kernel/observer.ts'
-import { type Address, type StepNote, sentenceToText } from '../kernel/role.ts'
-import { type NarrationLabels, narrateStep } from '../record/narrate.ts'
-import { RecordedStep, type StepExplainer } from '../record/recordedStep.ts'
-import { type OperationRecord, Recording } from '../record/recording.ts'
-import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../record/step.ts'
-import type { StepReport } from '../record/stepReport.ts'
+import { renameInNote } from './renameInNote.ts'
+import type { StepEvent } from '../../engine/kernel/observer.ts'
+import { type Address } from '../../engine/kernel/role.ts'
+import { type StepNote, sentenceToText } from '../../engine/record/stepNote.ts'
+import { type NarrationLabels, narrateStep } from '../stepSentence.ts'
+import { RecordedStep, type StepExplainer } from '../../engine/record/recordedStep.ts'
+import { type OperationRecord, Recording } from '../../engine/record/recording.ts'
+import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../../engine/record/step.ts'
+import type { StepReport } from '../../engine/record/stepReport.ts'
 import {
   isSubprotocolFact,
   type Subprotocol,
   type SubprotocolEnvelope,
   toSubprotocolOperation,
-} from './protocolPart.ts'
+} from '../../engine/compose/protocolPart.ts'
 
 /** Selects which subprotocol to display, in a run that combines several protocols. */
 export interface SubprotocolSelection {

@@ -1,4 +1,4 @@
-/** Groups items by a key, and keeps their order. It replaces `Map.groupBy`, which older browsers do not have. */
+/** Groups items by a key, and keeps their order. It replaces `Map.groupBy`, which Node.js 20 does not have. */
 export function groupItemsBy<Item, Key>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,
